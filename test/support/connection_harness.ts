@@ -1,6 +1,5 @@
-// A connection with a clock of its own, and a peer that speaks the library's codecs.
-
 import {
+  type CommandResult,
   Connection,
   type ConnectionAction,
   type ConnectionEffect,
@@ -9,6 +8,7 @@ import {
   type ConnectionOptions,
   type ConnectionReport,
   type ConnectionState,
+  type SendCommand,
   type VersionTable,
 } from "../../codec/client/connection/mod.ts";
 import {
@@ -17,17 +17,14 @@ import {
   peekRequestFrame,
   type RequestFrame,
 } from "../../codec/protocol/frame/mod.ts";
-import type { CommandResult } from "../../codec/client/connection/mod.ts";
 import { ApiVersionsServer } from "../../codec/protocol/messages/api-versions.ts";
 import { SaslAuthenticateServer } from "../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../codec/protocol/messages/sasl-handshake.ts";
 import type { ServerApi } from "../../codec/protocol/wire/mod.ts";
+import { cloneMachine, listTimers, stateKey } from "./machine_state.ts";
 
-/** Without a type of its own an input is a report about this attempt. */
-type Input = ConnectionInput;
-
-/** What the broker of these tests offers. */
-export const OFFERED: VersionTable = {
+/** The API versions of the broker in these tests. */
+export const BROKER_VERSIONS: VersionTable = {
   0: { min: 0, max: 13 },
   3: { min: 0, max: 13 },
   17: { min: 0, max: 1 },
@@ -38,152 +35,148 @@ export const OFFERED: VersionTable = {
 
 export const OPTIONS: ConnectionOptions = { host: "b1.internal", port: 9092, seed: 1 };
 
-/** Nothing is drawn: each backoff is 50 ms, each setup limit 10 s. */
-export const STEADY: Partial<ConnectionOptions> = {
+/** Fixes the backoff at 50 ms and the setup timeout at 10 s. */
+export const NO_JITTER: Partial<ConnectionOptions> = {
   reconnectBackoffMs: 50,
   socketConnectionSetupTimeoutMaxMs: 10_000,
 };
 
-/** PLAIN, which the connection speaks itself. */
 export const PLAIN: Partial<ConnectionOptions> = {
   securityProtocol: "SASL_PLAINTEXT",
   sasl: { mechanism: "PLAIN", plain: { username: "alice", password: "alice-secret" } },
 };
 
-/** A mechanism that is asked. */
+/** A SASL mechanism that the driver has to evaluate. */
 export const SCRAM: Partial<ConnectionOptions> = {
   securityProtocol: "SASL_PLAINTEXT",
   sasl: { mechanism: "SCRAM-SHA-256" },
 };
 
-/** An action of one type. */
 export type Action<T extends ConnectionAction["type"]> = Extract<ConnectionAction, { type: T }>;
-/** An event of one type. */
 export type Event<T extends ConnectionEvent["type"]> = Extract<ConnectionEvent, { type: T }>;
 
 const STARTS: readonly string[] = ["redirect", "resolve", "open"];
 
-/** What one report says, beside its attempt. */
-type Said<T extends ConnectionReport["type"]> = Omit<
+type ReportFields<T extends ConnectionReport["type"]> = Omit<
   Extract<ConnectionReport, { type: T }>,
   "type" | "attempt"
 >;
 
-/** A connection, the time, and what it has asked and told. */
-export class Lane {
+/** A connection with a manual clock, a log of its effects, and methods that play the broker. */
+export class Harness {
   machine: Connection;
   now = 0;
-  /** Every effect so far. */
-  readonly all: ConnectionEffect[] = [];
+  /** Every effect polled so far. */
+  readonly effects: ConnectionEffect[] = [];
 
   readonly options: ConnectionOptions;
 
-  constructor(options: Partial<ConnectionOptions> = {}, machine?: Connection) {
+  constructor(options: Partial<ConnectionOptions> = {}) {
     this.options = { ...OPTIONS, ...options };
-    this.machine = machine ?? new Connection(this.options);
+    this.machine = new Connection(this.options);
   }
 
-  /** Where the connection says that it is. */
+  /** The state according to the polled events. */
   get state(): ConnectionState {
     return this.allOf("stateChanged").at(-1)?.to ?? "idle";
   }
 
-  /** The attempt that is going on, or was the last. */
+  /** The number of the most recent attempt. */
   get attempt(): number {
-    const found = this.all.findLast(({ type }) => STARTS.includes(type));
-    if (!found || !("attempt" in found)) throw new Error("Cannot find an attempt");
+    const found = this.effects.findLast(({ type }) => STARTS.includes(type));
+    if (!found || !("attempt" in found)) throw new Error("No attempt has started");
     return found.attempt;
   }
 
-  /** All effects of one type so far. */
+  /** The timer with the earliest deadline. */
+  get nextTimer(): { timer: string; deadlineMs: number } {
+    const timers = Object.entries(listTimers(this.machine["engine"].timers));
+    const [timer, deadlineMs] = timers.toSorted(([, a], [, b]) => a - b)[0]!;
+    return { timer, deadlineMs };
+  }
+
+  get stateWithoutClock(): string {
+    return stateWithoutClock(this.machine);
+  }
+
   allOf<T extends ConnectionEffect["type"]>(type: T): Extract<ConnectionEffect, { type: T }>[] {
-    return this.all.filter((effect): effect is Extract<ConnectionEffect, { type: T }> =>
+    return this.effects.filter((effect): effect is Extract<ConnectionEffect, { type: T }> =>
       effect.type === type
     );
   }
 
-  /** The last event of a type so far. */
-  told<T extends ConnectionEvent["type"]>(type: T): Event<T> {
-    const found = this.all.findLast((effect) => effect.type === type);
-    if (!found) throw new Error(`Cannot find an event: expected ${type}`);
+  lastEvent<T extends ConnectionEvent["type"]>(type: T): Event<T> {
+    const found = this.effects.findLast((effect) => effect.type === type);
+    if (!found) throw new Error(`No ${type} event was emitted`);
     return found as Event<T>;
   }
 
-  /** Hands in a report about the attempt that is going on. */
-  report<T extends ConnectionReport["type"]>(type: T, more: Said<T>): ConnectionEffect[] {
-    return this.do({ type, attempt: this.attempt, ...more } as unknown as ConnectionReport);
+  /** Passes a report about the current attempt and returns the effects. */
+  report<T extends ConnectionReport["type"]>(type: T, fields: ReportFields<T>): ConnectionEffect[] {
+    return this.step({ type, attempt: this.attempt, ...fields } as unknown as ConnectionReport);
   }
 
-  /** Hands in one input and takes the effects. */
-  do(input: Input, nowMs: number = this.now): ConnectionEffect[] {
-    this.answer(input, nowMs);
-    return this.take();
+  /** Passes an input and returns the effects. */
+  step(input: ConnectionInput, nowMs: number = this.now): ConnectionEffect[] {
+    this.handle(input, nowMs);
+    return this.pollAll();
   }
 
-  /** Hands in one input; the effects stay. */
-  answer(input: Input, nowMs: number = this.now): CommandResult {
+  /** Passes an input and leaves its effects pending. */
+  handle(input: ConnectionInput, nowMs: number = this.now): CommandResult {
     this.now = Math.max(this.now, nowMs);
     return this.machine.handle(input, nowMs);
   }
 
-  /** Takes all effects. */
-  take(): ConnectionEffect[] {
-    const taken: ConnectionEffect[] = [];
-    for (let effect; (effect = this.machine.poll()) !== undefined;) taken.push(effect);
-    this.all.push(...taken);
-    return taken;
+  pollAll(): ConnectionEffect[] {
+    const effects = pollAll(this.machine);
+    this.effects.push(...effects);
+    return effects;
   }
 
-  /** Lets time pass. */
-  at(nowMs: number): ConnectionEffect[] {
-    return this.do({ type: "tick" }, nowMs);
+  tickAt(nowMs: number): ConnectionEffect[] {
+    return this.step({ type: "tick" }, nowMs);
   }
 
-  /** Wakes it at its deadline; fails if it has none. */
-  wake(): ConnectionEffect[] {
+  tickAtDeadline(): ConnectionEffect[] {
     const { deadlineMs } = this.machine;
-    if (deadlineMs === undefined) throw new Error("Cannot wake: expected a deadline");
-    return this.at(deadlineMs);
+    if (deadlineMs === undefined) throw new Error("The connection has no deadline");
+    return this.tickAt(deadlineMs);
   }
 
-  /** The last action of a type so far. */
-  last<T extends ConnectionAction["type"]>(type: T): Action<T> {
-    const found = this.all.findLast((effect) => effect.type === type);
-    if (!found) throw new Error(`Cannot find an action: expected ${type}`);
+  lastAction<T extends ConnectionAction["type"]>(type: T): Action<T> {
+    const found = this.effects.findLast((effect) => effect.type === type);
+    if (!found) throw new Error(`No ${type} action was emitted`);
     return found as Action<T>;
   }
 
-  /** Reports the open transport, of the last `open`. */
-  opened(more: { secured?: boolean } = {}): ConnectionEffect[] {
-    const { attempt } = this.last("open");
-    return this.do({ type: "opened", attempt, remote: "10.0.0.1:9092", ...more });
+  opened(fields: { secured?: boolean } = {}): ConnectionEffect[] {
+    const { attempt } = this.lastAction("open");
+    return this.step({ type: "opened", attempt, remote: "10.0.0.1:9092", ...fields });
   }
 
-  /** Bytes come from the peer. */
   receive(bytes: Uint8Array): ConnectionEffect[] {
-    return this.do({ type: "received", attempt: this.last("open").attempt, bytes });
+    return this.step({ type: "received", attempt: this.lastAction("open").attempt, bytes });
   }
 
-  /** The last request that was written. */
-  written<Req>(api: ServerApi<Req, never>): RequestFrame<Req> {
-    return decodeRequestFrame(api, this.last("write").bytes);
+  lastRequest<Req>(api: ServerApi<Req, never>): RequestFrame<Req> {
+    return decodeRequestFrame(api, this.lastAction("write").bytes);
   }
 
-  /** The peer answers the last request that was written. */
+  /** Responds to the most recently written request. */
   reply<Res>(
     api: ServerApi<unknown, Res>,
     message: NoInfer<Res>,
     version?: number,
   ): ConnectionEffect[] {
-    const { apiVersion, correlationId } = peekRequestFrame(this.last("write").bytes);
+    const { apiVersion, correlationId } = peekRequestFrame(this.lastAction("write").bytes);
     return this.receive(
       encodeResponseFrame(api, { correlationId }, message, version ?? apiVersion),
     );
   }
 
-  /** The peer answers ApiVersions. */
   replyVersions(
-    versions: VersionTable = OFFERED,
+    versions: VersionTable = BROKER_VERSIONS,
     errorCode = 0,
     version?: number,
   ): ConnectionEffect[] {
@@ -195,12 +188,10 @@ export class Lane {
     return this.reply(ApiVersionsServer, { errorCode, apiKeys }, version);
   }
 
-  /** The peer answers SaslHandshake. */
   replyHandshake(errorCode = 0, mechanisms: string[] = ["PLAIN"]): ConnectionEffect[] {
     return this.reply(SaslHandshakeServer, { errorCode, mechanisms });
   }
 
-  /** The peer answers SaslAuthenticate. */
   replyToken(
     { errorCode = 0, errorMessage = null, authBytes = new Uint8Array(0), sessionLifetimeMs = 0n }: {
       errorCode?: number;
@@ -217,32 +208,53 @@ export class Lane {
     });
   }
 
-  /** Everything that was written is flushed. */
+  /** Reports the most recent write as flushed. */
   flush(): ConnectionEffect[] {
-    const { attempt, writeSeq } = this.last("write");
-    return this.do({ type: "flushed", attempt, writeSeq });
+    const { attempt, writeSeq } = this.lastAction("write");
+    return this.step({ type: "flushed", attempt, writeSeq });
   }
 
-  /** The peer answers the request of this correlation id with bytes of the test. */
+  /** Responds with a raw body. */
   respond(correlationId: number, body: readonly number[] = []): ConnectionEffect[] {
     return this.receive(responseFrame(correlationId, body));
   }
 
-  /** Sends Metadata 1 with an empty body, or what is said instead. */
-  send(id: number, more: Partial<Extract<ConnectionInput, { type: "send" }>> = {}): CommandResult {
-    return this.answer({
+  /** Sends Metadata v1 with an empty body, and leaves the write pending. */
+  send(id: number, fields: Partial<SendCommand> = {}): CommandResult {
+    return this.handle({
       type: "send",
       id,
       apiKey: 3,
       apiVersion: 1,
       flexible: false,
       body: new Uint8Array(0),
-      ...more,
+      ...fields,
     });
+  }
+
+  /** Sends a request and flushes it, so that the next one can be sent. */
+  sendAndFlush(id: number, fields: Partial<SendCommand> = {}): CommandResult {
+    const result = this.send(id, fields);
+    this.pollAll();
+    if (result.ok) this.flush();
+    return result;
   }
 }
 
-/** A response with header 0. */
+export function pollAll(machine: Connection): ConnectionEffect[] {
+  const effects: ConnectionEffect[] = [];
+  for (let effect; (effect = machine.poll()) !== undefined;) effects.push(effect);
+  return effects;
+}
+
+/** Returns a key of the connection's state that ignores its clock and its effects. */
+export function stateWithoutClock(machine: Connection): string {
+  const copy = cloneMachine(machine);
+  Object.assign(copy["engine"], { nowMs: 0, nextSeq: 0, effects: [], head: 0 });
+  return stateKey(copy);
+}
+
+/** Returns a frame with response header v0. */
 export function responseFrame(correlationId: number, body: readonly number[] = []): Uint8Array {
   const frame = new Uint8Array(8 + body.length);
   const view = new DataView(frame.buffer);
@@ -252,129 +264,144 @@ export function responseFrame(correlationId: number, body: readonly number[] = [
   return frame;
 }
 
-/** A connection that is opening its transport. */
-export function openingLane(options: Partial<ConnectionOptions> = {}): Lane {
-  const lane = new Lane(options);
-  lane.do({ type: "connect" });
-  const resolve = lane.all.find(({ type }) => type === "resolve");
+export function openingConnection(options: Partial<ConnectionOptions> = {}): Harness {
+  const conn = new Harness(options);
+  conn.step({ type: "connect" });
+  const resolve = conn.effects.find(({ type }) => type === "resolve");
   if (resolve) {
-    const { attempt } = lane.last("resolve");
-    lane.do({ type: "resolved", attempt, addresses: ["10.0.0.1"] });
+    const { attempt } = conn.lastAction("resolve");
+    conn.step({ type: "resolved", attempt, addresses: ["10.0.0.1"] });
   }
-  return lane;
+  return conn;
 }
 
-/** A connection that is ready, with nothing left to take. */
-export function readyLane(options: Partial<ConnectionOptions> = {}, versions?: VersionTable): Lane {
-  const lane = openingLane(options);
-  lane.opened();
-  lane.flush();
-  lane.replyVersions(versions);
-  return lane;
+export function readyConnection(
+  options: Partial<ConnectionOptions> = {},
+  versions?: VersionTable,
+): Harness {
+  const conn = openingConnection(options);
+  conn.opened();
+  conn.flush();
+  conn.replyVersions(versions);
+  return conn;
 }
 
-/** The types of effects, states with where they go. */
-export function typesOf(effects: readonly ConnectionEffect[]): string[] {
+/** Returns a ready connection with requests 1 to `count` in flight. Their IDs are their correlation IDs. */
+export function inFlight(count: number, options: Partial<ConnectionOptions> = {}): Harness {
+  const conn = readyConnection({ ...NO_JITTER, ...options });
+  for (let id = 1; id <= count; id++) conn.sendAndFlush(id);
+  return conn;
+}
+
+/** Waits for the backoff, then starts a new attempt and opens its socket. */
+export function reconnect(conn: Harness): void {
+  conn.tickAtDeadline();
+  conn.step({ type: "connect" });
+  conn.report("resolved", { addresses: ["10.0.0.1"] });
+  conn.opened();
+}
+
+/** Returns the type of each effect, and `from>to` for a state change. */
+export function effectTypes(effects: readonly ConnectionEffect[]): string[] {
   return effects.map((effect) =>
     effect.type === "stateChanged" ? `${effect.from}>${effect.to}` : effect.type
   );
 }
 
-/** A connection that has failed, and may not try again for 50 ms. */
-export function backoffLane(options: Partial<ConnectionOptions> = {}): Lane {
-  const lane = openingLane({ ...STEADY, ...options });
-  lane.report("openFailed", { code: "ECONNREFUSED" });
-  return lane;
+/** Returns a connection that has failed once and is backing off for 50 ms. */
+export function backoffConnection(options: Partial<ConnectionOptions> = {}): Harness {
+  const conn = openingConnection({ ...NO_JITTER, ...options });
+  conn.report("openFailed", { code: "ECONNREFUSED" });
+  return conn;
 }
 
-/** A connection that waits for the first token of its mechanism. */
-export function saslLane(options: Partial<ConnectionOptions> = {}): Lane {
-  const lane = openingLane({ ...SCRAM, ...options });
-  lane.opened();
-  lane.flush();
-  lane.replyVersions();
-  lane.flush();
-  lane.replyHandshake(0, [lane.options.sasl!.mechanism]);
-  return lane;
+/** Returns a connection whose SaslHandshake has succeeded. */
+export function saslConnection(options: Partial<ConnectionOptions> = {}): Harness {
+  const conn = openingConnection({ ...SCRAM, ...options });
+  conn.opened();
+  conn.flush();
+  conn.replyVersions();
+  conn.flush();
+  conn.replyHandshake(0, [conn.options.sasl!.mechanism]);
+  return conn;
 }
 
-/** A connection that has authenticated with PLAIN and is ready; its session lasts for `sessionLifetimeMs`. */
-export function plainLane(
+/** Returns a ready connection that has authenticated with PLAIN. */
+export function plainConnection(
   options: Partial<ConnectionOptions> = {},
   sessionLifetimeMs: bigint = 0n,
-): Lane {
-  const lane = saslLane({ ...PLAIN, ...options });
-  lane.flush();
-  lane.replyToken({ sessionLifetimeMs });
-  lane.flush();
-  lane.replyVersions();
-  return lane;
+): Harness {
+  const conn = saslConnection({ ...PLAIN, ...options });
+  conn.flush();
+  conn.replyToken({ sessionLifetimeMs });
+  conn.flush();
+  conn.replyVersions();
+  return conn;
 }
 
-/** A connection in any state, without jitter; in `draining` request 1 is in flight. */
-export function laneIn(state: ConnectionState, options: Partial<ConnectionOptions> = {}): Lane {
-  const steady = { ...STEADY, ...options };
+/** Returns a connection in `state`, without jitter. In `draining`, request 1 is in flight. */
+export function connectionIn(
+  state: ConnectionState,
+  options: Partial<ConnectionOptions> = {},
+): Harness {
+  const steady = { ...NO_JITTER, ...options };
   switch (state) {
     case "idle":
-      return new Lane(steady);
+      return new Harness(steady);
     case "backoff":
-      return backoffLane(steady);
+      return backoffConnection(steady);
     case "redirecting":
-      return connecting(new Lane({ ...steady, redirector: "ask-driver" }));
+      return connecting(new Harness({ ...steady, redirector: "ask-driver" }));
     case "resolving":
-      return connecting(new Lane(steady));
+      return connecting(new Harness(steady));
     case "tcp":
-      return openingLane(steady);
+      return openingConnection(steady);
     case "tls": {
-      const lane = openingLane({ ...steady, securityProtocol: "SSL" });
-      lane.opened();
-      return lane;
+      const conn = openingConnection({ ...steady, securityProtocol: "SSL" });
+      conn.opened();
+      return conn;
     }
     case "sasl":
-      return saslLane(steady);
+      return saslConnection(steady);
     case "negotiating": {
-      const lane = openingLane(steady);
-      lane.opened();
-      return lane;
+      const conn = openingConnection(steady);
+      conn.opened();
+      return conn;
     }
     case "ready":
-      return readyLane(steady);
+      return readyConnection(steady);
     case "draining": {
-      const lane = readyLane(steady);
-      lane.send(1);
-      lane.take();
-      lane.do({ type: "drain" });
-      return lane;
+      const conn = readyConnection(steady);
+      conn.send(1);
+      conn.pollAll();
+      conn.step({ type: "drain" });
+      return conn;
     }
     case "closed": {
-      const lane = new Lane(steady);
-      lane.do({ type: "close" });
-      return lane;
+      const conn = new Harness(steady);
+      conn.step({ type: "close" });
+      return conn;
     }
   }
 }
 
-function connecting(lane: Lane): Lane {
-  lane.do({ type: "connect" });
-  return lane;
+function connecting(conn: Harness): Harness {
+  conn.step({ type: "connect" });
+  return conn;
 }
 
-/** Effects without their numbers. */
-export function bare(effects: readonly ConnectionEffect[]): object[] {
+export function withoutSeq(effects: readonly ConnectionEffect[]): object[] {
   return effects.map(({ seq: _, ...rest }) => rest);
 }
 
-/** A big-endian int32 of a frame; the correlation id of a request is at 8. */
 export function int32At(bytes: Uint8Array, offset: number): number {
   return new DataView(bytes.buffer, bytes.byteOffset).getInt32(offset);
 }
 
-/** Bytes one after the other. */
-export function joined(...parts: readonly Iterable<number>[]): Uint8Array {
+export function concat(...parts: readonly Iterable<number>[]): Uint8Array {
   return new Uint8Array(parts.flatMap((part) => [...part]));
 }
 
-/** The start of a frame of this size. */
 export function sizePrefix(size: number): Uint8Array {
   return new Uint8Array([size >>> 24, size >>> 16 & 255, size >>> 8 & 255, size & 255]);
 }

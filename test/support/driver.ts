@@ -1,38 +1,38 @@
-// Performs what a connection asks for, with a peer that answers everything at once. One action may go wrong.
+// A test driver whose broker responds immediately, and which can inject a fault into one action.
 
 import type { ConnectionAction, ConnectionEffect } from "../../codec/client/connection/mod.ts";
+import { ApiKey } from "../../codec/protocol/catalog/constants.ts";
 import { peekRequestFrame } from "../../codec/protocol/frame/mod.ts";
-import type { Lane } from "./connection_harness.ts";
+import type { Harness } from "./connection_harness.ts";
 
-/** How an action goes wrong: the platform's call throws, the peer closes, or nothing comes of it. */
+/** The platform's call throws, the broker closes the socket, or nothing happens. */
 export type FaultKind = "throws" | "closes" | "stalls";
 
-/** Which action goes wrong, counted from 1. */
+/** The action to fail, counted from 1. */
 export interface Fault {
   readonly at: number;
   readonly kind: FaultKind;
 }
 
-/** A driver with its peer. */
 export class Driver {
-  readonly #lane: Lane;
+  readonly #conn: Harness;
   readonly #fault: Fault | undefined;
   #next: number;
-  /** How many actions there were. */
+  /** The number of actions so far. */
   actions = 0;
-  /** Attempts whose transport is open or opening. */
+  /** The attempts whose socket is open or opening. */
   readonly transports: Set<number> = new Set();
 
-  constructor(lane: Lane, fault?: Fault) {
-    this.#lane = lane;
+  constructor(conn: Harness, fault?: Fault) {
+    this.#conn = conn;
     this.#fault = fault;
-    this.#next = lane.all.length;
+    this.#next = conn.effects.length;
   }
 
-  /** Performs until nothing is asked. */
+  /** Performs actions until none is pending. */
   perform(): void {
-    this.#lane.take();
-    for (let effect; (effect = this.#lane.all[this.#next]) !== undefined; this.#next++) {
+    this.#conn.pollAll();
+    for (let effect; (effect = this.#conn.effects[this.#next]) !== undefined; this.#next++) {
       if (isAction(effect)) this.#act(effect);
     }
   }
@@ -47,49 +47,49 @@ export class Driver {
   }
 
   #succeed(action: ConnectionAction): void {
-    const lane = this.#lane;
+    const conn = this.#conn;
     switch (action.type) {
       case "redirect":
-        return void lane.report("redirected", { decision: null });
+        return void conn.report("redirected", { decision: null });
       case "resolve":
-        return void lane.report("resolved", { addresses: ["10.0.0.1", "10.0.0.2"] });
+        return void conn.report("resolved", { addresses: ["10.0.0.1", "10.0.0.2"] });
       case "open":
-        return void lane.opened();
+        return void conn.opened();
       case "secure":
-        return void lane.report("secured", {});
+        return void conn.report("secured", {});
       case "evaluateChallenge":
-        return void lane.report("saslToken", {
+        return void conn.report("saslToken", {
           round: action.round,
           token: new Uint8Array(action.round),
           done: action.round === 2,
         });
       case "write":
-        return this.#answer(action);
+        return this.#respond(action);
     }
   }
 
-  #answer({ bytes, writeSeq }: ConnectionAction & { type: "write" }): void {
-    const lane = this.#lane;
-    lane.report("flushed", { writeSeq });
+  #respond({ bytes, writeSeq }: ConnectionAction & { type: "write" }): void {
+    const conn = this.#conn;
+    conn.report("flushed", { writeSeq });
     const { apiKey, correlationId } = peekRequestFrame(bytes);
-    if (apiKey === 18) lane.replyVersions();
-    else if (apiKey === 17) lane.replyHandshake();
-    else if (apiKey === 36) lane.replyToken();
-    else lane.respond(correlationId);
+    if (apiKey === ApiKey.ApiVersions) conn.replyVersions();
+    else if (apiKey === ApiKey.SaslHandshake) conn.replyHandshake();
+    else if (apiKey === ApiKey.SaslAuthenticate) conn.replyToken();
+    else conn.respond(correlationId);
   }
 
   #fail({ type, attempt }: ConnectionAction, kind: FaultKind): void {
-    const lane = this.#lane;
+    const conn = this.#conn;
     const code = "EIO";
-    if (type === "redirect") lane.report("redirectFailed", { message: code });
-    else if (type === "resolve") lane.report("resolveFailed", { code });
-    else if (kind === "throws" && type === "secure") lane.report("secureFailed", { code });
+    if (type === "redirect") conn.report("redirectFailed", { message: code });
+    else if (type === "resolve") conn.report("resolveFailed", { code });
+    else if (kind === "throws" && type === "secure") conn.report("secureFailed", { code });
     else if (kind === "throws" && type === "evaluateChallenge") {
-      lane.report("saslFailed", { round: 0, message: code });
+      conn.report("saslFailed", { round: 0, message: code });
     } else {
       this.transports.delete(attempt);
-      if (kind === "throws" && type === "open") lane.report("openFailed", { code });
-      else lane.report("peerClosed", kind === "throws" ? { code } : {});
+      if (kind === "throws" && type === "open") conn.report("openFailed", { code });
+      else conn.report("peerClosed", kind === "throws" ? { code } : {});
     }
   }
 }

@@ -388,13 +388,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   }
 
   private endBackoff(): void {
-    const { engine } = this;
-    // With no backoff and an attempt that fails at once, `handle` could otherwise loop forever.
-    if (this.isConnectQueued && engine.nowMs - this.attemptStartMs < 1) {
-      return engine.timers.set("backoffEnd", engine.nowMs + 1);
-    }
     this.enter("idle", "backoffEnd");
-    engine.emit({ type: "available" });
+    this.engine.emit({ type: "available" });
     if (this.isConnectQueued) this.startAttempt();
   }
 

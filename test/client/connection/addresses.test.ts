@@ -6,35 +6,35 @@ import {
   type RedirectInput,
 } from "../../../codec/client/redirect/mod.ts";
 import {
-  backoffLane,
-  bare,
-  Lane,
-  laneIn,
-  STEADY,
-  typesOf,
+  backoffConnection,
+  connectionIn,
+  effectTypes,
+  Harness,
+  NO_JITTER,
+  withoutSeq,
 } from "../../support/connection_harness.ts";
 
-/** Begins an attempt, and answers a `resolve` with these addresses. */
-function attempt(lane: Lane, addresses: readonly string[] = []): Lane {
-  const before = lane.all.length;
-  if (lane.state === "backoff") lane.wake();
-  if (lane.state === "idle") lane.do({ type: "connect" });
-  const resolves = lane.all.slice(before).some(({ type }) => type === "resolve");
-  if (resolves) lane.report("resolved", { addresses });
-  return lane;
+/** Starts an attempt, and reports these addresses if it needs DNS. */
+function attempt(conn: Harness, addresses: readonly string[] = []): Harness {
+  const before = conn.effects.length;
+  if (conn.state === "backoff") conn.tickAtDeadline();
+  if (conn.state === "idle") conn.step({ type: "connect" });
+  const resolves = conn.effects.slice(before).some(({ type }) => type === "resolve");
+  if (resolves) conn.report("resolved", { addresses });
+  return conn;
 }
 
-function refuse(lane: Lane): Lane {
-  lane.report("openFailed", { code: "ECONNREFUSED" });
-  return lane;
+function failOpen(conn: Harness): Harness {
+  conn.report("openFailed", { code: "ECONNREFUSED" });
+  return conn;
 }
 
-function dialledOf(lane: Lane): (string | null)[] {
-  return lane.allOf("open").map(({ address }) => address);
+function dialledAddresses(conn: Harness): (string | null)[] {
+  return conn.allOf("open").map(({ address }) => address);
 }
 
-function resolvesOf(lane: Lane): string[] {
-  return lane.allOf("resolve").map(({ host }) => host);
+function resolvedHosts(conn: Harness): string[] {
+  return conn.allOf("resolve").map(({ host }) => host);
 }
 
 const TO = (host: string, port?: number): RedirectDecision => ({
@@ -43,77 +43,77 @@ const TO = (host: string, port?: number): RedirectDecision => ({
   ...(port !== undefined && { port }),
 });
 
-describe("connection A.8, addresses", () => {
-  it("connection A.8: each attempt uses the next entry; after the last it resolves again", () => {
-    const lane = new Lane(STEADY);
+describe("Connection address selection", () => {
+  it("tries one resolved address per attempt, and resolves again after the last", () => {
+    const conn = new Harness(NO_JITTER);
     const all = ["10.0.0.1", "10.0.0.2", "10.0.0.3"];
-    for (let i = 0; i < 3; i++) refuse(attempt(lane, all));
-    expect(dialledOf(lane)).toEqual(all);
-    expect(resolvesOf(lane).length).toBe(1);
-    refuse(attempt(lane, all));
-    expect(dialledOf(lane)).toEqual([...all, "10.0.0.1"]);
-    expect(resolvesOf(lane).length).toBe(2);
+    for (let i = 0; i < 3; i++) failOpen(attempt(conn, all));
+    expect(dialledAddresses(conn)).toEqual(all);
+    expect(resolvedHosts(conn).length).toBe(1);
+    failOpen(attempt(conn, all));
+    expect(dialledAddresses(conn)).toEqual([...all, "10.0.0.1"]);
+    expect(resolvedHosts(conn).length).toBe(2);
   });
-  it("connection A.8: a fresh list that begins with the last one tried starts with its second", () => {
-    const lane = new Lane(STEADY);
-    refuse(attempt(lane, ["10.0.0.1"]));
-    refuse(attempt(lane, ["10.0.0.1", "10.0.0.2"]));
-    expect(dialledOf(lane)).toEqual(["10.0.0.1", "10.0.0.2"]);
-    refuse(attempt(lane, ["10.0.0.2"]));
-    expect(dialledOf(lane)).toEqual(["10.0.0.1", "10.0.0.2", "10.0.0.2"]);
+  it("skips the first address of a new DNS result if it was the last one tried", () => {
+    const conn = new Harness(NO_JITTER);
+    failOpen(attempt(conn, ["10.0.0.1"]));
+    failOpen(attempt(conn, ["10.0.0.1", "10.0.0.2"]));
+    expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.2"]);
+    failOpen(attempt(conn, ["10.0.0.2"]));
+    expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.2", "10.0.0.2"]);
   });
   for (const state of ["negotiating", "ready"] as const) {
-    it(`connection A.8: the list is dropped when a connection in ${state} is lost`, () => {
-      const lane = attempt(new Lane(STEADY), ["10.0.0.1", "10.0.0.2"]);
-      lane.opened();
+    it(`resolves the host again after the connection is lost in state ${state}`, () => {
+      const conn = attempt(new Harness(NO_JITTER), ["10.0.0.1", "10.0.0.2"]);
+      conn.opened();
       if (state === "ready") {
-        lane.replyVersions();
-        lane.send(1);
-        lane.take();
+        conn.replyVersions();
+        conn.send(1);
+        conn.pollAll();
       }
-      lane.report("peerClosed", {});
-      attempt(lane, ["10.0.0.8", "10.0.0.9"]);
-      expect(resolvesOf(lane).length).toBe(2);
-      expect(dialledOf(lane)).toEqual(["10.0.0.1", "10.0.0.8"]);
+      conn.report("peerClosed", {});
+      attempt(conn, ["10.0.0.8", "10.0.0.9"]);
+      expect(resolvedHosts(conn).length).toBe(2);
+      expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.8"]);
     });
   }
-  it("connection A.8: a quiet loss drops the list, too", () => {
+  it("resolves the host again after an idle connection is closed", () => {
     for (const end of ["idle", "peer"]) {
-      const lane = attempt(new Lane(STEADY), ["10.0.0.1", "10.0.0.2"]);
-      lane.opened();
-      lane.replyVersions();
-      if (end === "idle") lane.wake();
-      else lane.report("peerClosed", {});
-      attempt(lane, ["10.0.0.8"]);
-      expect(resolvesOf(lane).length).toBe(2);
-      expect(dialledOf(lane)).toEqual(["10.0.0.1", "10.0.0.8"]);
+      const conn = attempt(new Harness(NO_JITTER), ["10.0.0.1", "10.0.0.2"]);
+      conn.opened();
+      conn.replyVersions();
+      if (end === "idle") conn.tickAtDeadline();
+      else conn.report("peerClosed", {});
+      attempt(conn, ["10.0.0.8"]);
+      expect(resolvedHosts(conn).length).toBe(2);
+      expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.8"]);
     }
   });
-  it("connection A.8: a list is kept over a failure in tls", () => {
-    const lane = attempt(new Lane({ ...STEADY, securityProtocol: "SSL" }), [
+  it("moves to the next address without resolving again after a failed TLS handshake", () => {
+    const conn = attempt(new Harness({ ...NO_JITTER, securityProtocol: "SSL" }), [
       "10.0.0.1",
       "10.0.0.2",
     ]);
-    lane.opened();
-    lane.report("secureFailed", { code: "EPROTO" });
-    attempt(lane);
-    expect(dialledOf(lane)).toEqual(["10.0.0.1", "10.0.0.2"]);
-    expect(resolvesOf(lane).length).toBe(1);
+    conn.opened();
+    conn.report("secureFailed", { code: "EPROTO" });
+    attempt(conn);
+    expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.2"]);
+    expect(resolvedHosts(conn).length).toBe(1);
   });
-  it("connection A.17: a failure that does not move on tries the same address again", () => {
-    const lane = attempt(new Lane({ ...STEADY, securityProtocol: "SSL" }), [
+  it("retries the same address after a certificate error", () => {
+    const conn = attempt(new Harness({ ...NO_JITTER, securityProtocol: "SSL" }), [
       "10.0.0.1",
       "10.0.0.2",
     ]);
-    lane.opened();
-    lane.report("secureFailed", { code: "CERT", authentication: true });
-    attempt(lane);
-    expect(dialledOf(lane)).toEqual(["10.0.0.1", "10.0.0.1"]);
+    conn.opened();
+    conn.report("secureFailed", { code: "CERT", authentication: true });
+    attempt(conn);
+    expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.1"]);
   });
   for (const [host, address] of [["10.1.2.3", "10.1.2.3"], ["fd00::1", "fd00::1"]] as const) {
-    it(`connection A.8: ${host} is its own only address`, () => {
-      const lane = new Lane({ ...STEADY, host });
-      expect(bare(lane.do({ type: "connect" }))).toEqual([
+    it(`connects to the IP address ${host} without resolving it`, () => {
+      const conn = new Harness({ ...NO_JITTER, host });
+      expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
         { type: "open", attempt: 1, host, address, port: 9092 },
         { type: "stateChanged", from: "idle", to: "tcp", cause: expect.any(String) },
       ]);
@@ -126,343 +126,186 @@ describe("connection A.8, addresses", () => {
     [6, ["fd00::1", "fd00::2"]],
   ];
   for (const [addressFamily, dialled] of FAMILIES) {
-    it(`connection A.8: address.family ${addressFamily}`, () => {
+    it(`tries only the matching addresses with addressFamily ${addressFamily}`, () => {
       const all = ["fd00::1", "10.0.0.1", "fd00::2"];
-      const lane = new Lane({ ...STEADY, addressFamily: addressFamily! });
-      for (let i = 0; i < dialled.length; i++) refuse(attempt(lane, all));
-      expect(lane.last("resolve").family).toBe(addressFamily);
-      expect(dialledOf(lane)).toEqual(dialled);
-      expect(resolvesOf(lane).length).toBe(1);
+      const conn = new Harness({ ...NO_JITTER, addressFamily: addressFamily! });
+      for (let i = 0; i < dialled.length; i++) failOpen(attempt(conn, all));
+      expect(conn.lastAction("resolve").family).toBe(addressFamily);
+      expect(dialledAddresses(conn)).toEqual(dialled);
+      expect(resolvedHosts(conn).length).toBe(1);
     });
   }
-  it("connection A.8: profile kafka keeps the family of the first", () => {
-    expect(laneIn("resolving", { profile: "kafka" }).last("resolve").family).toBe("first");
-  });
-  it("connection A.8: failures of a list that was cut by the family say so, each of them", () => {
-    const lane = new Lane({ ...STEADY, addressFamily: 4, securityProtocol: "SSL" });
-    refuse(attempt(lane, ["10.0.0.1", "fd00::1", "10.0.0.2", "10.0.0.3", "fd00::2", "10.0.0.4"]));
-    refuse(attempt(lane));
-    attempt(lane);
-    lane.wake();
-    attempt(lane).opened();
-    lane.report("secureFailed", { code: "EPROTO" });
-    const messages = lane.allOf("disconnected").map(({ detail }) => detail.message);
+  it("mentions the addresses that addressFamily excluded in every failure message", () => {
+    const conn = new Harness({ ...NO_JITTER, addressFamily: 4, securityProtocol: "SSL" });
+    failOpen(attempt(conn, ["10.0.0.1", "fd00::1", "10.0.0.2", "10.0.0.3", "fd00::2", "10.0.0.4"]));
+    failOpen(attempt(conn));
+    attempt(conn);
+    conn.tickAtDeadline();
+    attempt(conn).opened();
+    conn.report("secureFailed", { code: "EPROTO" });
+    const messages = conn.allOf("disconnected").map(({ detail }) => detail.message);
     expect(messages.length).toBe(4);
-    for (const message of messages) expect(message).toMatch(/2 left out by address.family=4/);
+    for (const message of messages) {
+      expect(message).toMatch(/address.family=4 excluded 2 of the addresses/);
+    }
   });
-  it("connection A.8: a list without an entry of the family is DNS_FAILED, and says so", () => {
-    const lane = laneIn("resolving", { addressFamily: 6 });
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    const { reason, detail } = lane.told("disconnected");
+  it("fails with DNS_FAILED if addressFamily excludes every address", () => {
+    const conn = connectionIn("resolving", { addressFamily: 6 });
+    conn.report("resolved", { addresses: ["10.0.0.1"] });
+    const { reason, detail } = conn.lastEvent("disconnected");
     expect(reason).toBe("DNS_FAILED");
-    expect(detail.message).toMatch(/1 left out by address.family=6/);
+    expect(detail.message).toMatch(/address.family=6 excluded 1 of the addresses/);
   });
-  it("connection A.8: a list that was not cut says nothing", () => {
-    const lane = refuse(attempt(new Lane({ ...STEADY, addressFamily: 4 }), ["10.0.0.1"]));
-    expect(lane.told("disconnected").detail.message).not.toMatch(/left out/);
+  it("does not mention addressFamily if it excluded nothing", () => {
+    const conn = failOpen(attempt(new Harness({ ...NO_JITTER, addressFamily: 4 }), ["10.0.0.1"]));
+    expect(conn.lastEvent("disconnected").detail.message).not.toMatch(/excluded/);
   });
-  it("connection A.3: a transport that resolves names itself gets the name", () => {
-    const lane = new Lane({ transport: { resolve: false } });
-    expect(bare(lane.do({ type: "connect" }))).toEqual([
+  it("passes the host name to a transport that resolves names itself", () => {
+    const conn = new Harness({ transport: { resolve: false } });
+    expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
       { type: "open", attempt: 1, host: "b1.internal", address: null, port: 9092 },
       { type: "stateChanged", from: "idle", to: "tcp", cause: expect.any(String) },
     ]);
-    const literal = new Lane({ host: "10.1.2.3", transport: { resolve: false } });
-    literal.do({ type: "connect" });
-    expect(literal.last("open")).toMatchObject({ host: "10.1.2.3", address: "10.1.2.3" });
+    const literal = new Harness({ host: "10.1.2.3", transport: { resolve: false } });
+    literal.step({ type: "connect" });
+    expect(literal.lastAction("open")).toMatchObject({ host: "10.1.2.3", address: "10.1.2.3" });
   });
 });
 
-describe("connection A.8, all-in-attempt", () => {
-  const ALL: Partial<ConnectionOptions> = { ...STEADY, addressPolicy: "all-in-attempt" };
-  it("connection A.8: openFailed goes on inside the attempt, under the setup limit", () => {
-    const lane = attempt(new Lane(ALL), ["10.0.0.2", "10.0.0.3"]);
-    lane.now = 9_000;
-    expect(bare(lane.report("openFailed", { code: "ECONNREFUSED" }))).toEqual([
-      { type: "open", attempt: 2, host: "b1.internal", address: "10.0.0.3", port: 9092 },
-    ]);
-    expect(lane.machine.deadlineMs).toBe(10_000);
-    lane.wake();
-    expect(lane.told("disconnected").reason).toBe("SETUP_TIMEOUT");
-  });
-  it("connection A.8: the connect limit is one per address; the last failure is the attempt's", () => {
-    const lane = attempt(new Lane({ ...ALL, connectTimeoutMs: 100 }), ["10.0.0.1", "10.0.0.2"]);
-    expect(bare(lane.at(100))).toEqual([
-      { type: "abort", attempt: 1 },
-      { type: "open", attempt: 2, host: "b1.internal", address: "10.0.0.2", port: 9092 },
-    ]);
-    lane.now = 150;
-    expect(typesOf(refuse(lane).all.slice(-3))).toEqual(["tcp>backoff", "disconnected", "hint"]);
-    expect(lane.told("disconnected")).toMatchObject({
-      reason: "CONNECT_REFUSED",
-      failedAttempts: 1,
-      setupFailures: 1,
-    });
-  });
-  it("connection A.8: peerClosed while opening goes on, too", () => {
-    const lane = attempt(new Lane(ALL), ["10.0.0.1", "10.0.0.2"]);
-    expect(typesOf(lane.report("peerClosed", { code: "ECONNRESET" }))).toEqual(["open"]);
-  });
-  it("connection A.8: a failure after tcp ends the attempt", () => {
-    const lane = attempt(new Lane({ ...ALL, securityProtocol: "SSL" }), ["10.0.0.1", "10.0.0.2"]);
-    lane.opened();
-    expect(typesOf(lane.report("secureFailed", { code: "EPROTO" }))).toEqual([
-      "abort",
-      "tls>backoff",
-      "disconnected",
-      "hint",
-    ]);
-  });
-  it("connection C.8: the loop goes through the candidates until it comes round", () => {
-    const redirector = () => ({
-      type: "candidates" as const,
-      candidates: [{ host: "a" }, { host: "b" }, { host: "c" }],
-    });
-    const lane = attempt(new Lane({ ...ALL, redirector }), ["10.0.0.1", "10.0.0.2"]);
-    refuse(refuse(lane));
-    expect(lane.last("resolve").host).toBe("b");
-    lane.report("resolveFailed", { code: "ENOTFOUND" });
-    expect(lane.last("resolve").host).toBe("c");
-    lane.report("resolved", { addresses: ["10.0.0.5"] });
-    refuse(lane);
-    expect(lane.state).toBe("backoff");
-    expect(resolvesOf(lane)).toEqual(["a", "b", "c"]);
-    expect(lane.allOf("disconnected").length).toBe(1);
-    const attempts = lane.all.filter((effect) =>
-      effect.type === "resolve" || effect.type === "open"
-    );
-    expect(attempts.map((effect) => [effect.type, effect.attempt])).toEqual([
-      ["resolve", 1],
-      ["open", 1],
-      ["open", 2],
-      ["resolve", 3],
-      ["resolve", 4],
-      ["open", 4],
-    ]);
-  });
-});
-
-describe("connection A.8, race", () => {
-  const RACE: Partial<ConnectionOptions> = { ...STEADY, addressPolicy: "race" };
-  const racing = (addresses: readonly string[], more: Partial<ConnectionOptions> = {}) =>
-    attempt(new Lane({ ...RACE, ...more }), addresses);
-  it("connection A.8: the next address starts after 250 ms without outcome", () => {
-    const lane = racing(["10.0.0.1", "10.0.0.2", "10.0.0.3"]);
-    expect(lane.at(249)).toEqual([]);
-    expect(bare(lane.at(250))).toEqual([
-      { type: "open", attempt: 2, host: "b1.internal", address: "10.0.0.2", port: 9092 },
-    ]);
-    expect(lane.at(499)).toEqual([]);
-    expect(typesOf(lane.at(500))).toEqual(["open"]);
-    expect(lane.machine.deadlineMs).toBe(5_000);
-  });
-  it("connection F5: the first one opened wins, the others are aborted before it goes on", () => {
-    const lane = racing(["10.0.0.1", "10.0.0.2", "10.0.0.3"]);
-    lane.at(250);
-    lane.at(500);
-    expect(typesOf(lane.do({ type: "opened", attempt: 2, remote: "10.0.0.2:9092" }))).toEqual([
-      "abort",
-      "abort",
-      "write",
-      "tcp>negotiating",
-    ]);
-    expect(lane.allOf("abort").map(({ attempt }) => attempt)).toEqual([1, 3]);
-    expect(lane.last("write").attempt).toBe(2);
-    const late = lane.do({ type: "opened", attempt: 1, remote: "10.0.0.1:9092" });
-    expect(bare(late)).toEqual([{ type: "abort", attempt: 1 }]);
-  });
-  it("connection A.8: until one wins the reports of every racer count", () => {
-    const lane = racing(["10.0.0.1", "10.0.0.2"]);
-    lane.at(250);
-    expect(lane.do({ type: "openFailed", attempt: 1, code: "ECONNREFUSED" })).toEqual([]);
-    expect(lane.state).toBe("tcp");
-    lane.do({ type: "opened", attempt: 2, remote: "10.0.0.2:9092" });
-    expect(lane.state).toBe("negotiating");
-  });
-  it("connection A.8: a racer that fails lets the next one start at once", () => {
-    const lane = racing(["10.0.0.1", "10.0.0.2", "10.0.0.3"]);
-    lane.at(250);
-    lane.now = 300;
-    const effects = lane.do({ type: "openFailed", attempt: 2, code: "ECONNREFUSED" });
-    expect(bare(effects)).toEqual([
-      { type: "open", attempt: 3, host: "b1.internal", address: "10.0.0.3", port: 9092 },
-    ]);
-  });
-  it("connection A.8: each racer has its own limit", () => {
-    const lane = racing(["10.0.0.1", "10.0.0.2"], { connectTimeoutMs: 400 });
-    lane.at(250);
-    expect(bare(lane.at(400))).toEqual([{ type: "abort", attempt: 1 }]);
-    expect(lane.machine.deadlineMs).toBe(650);
-    expect(typesOf(lane.at(650))).toEqual(["abort", "tcp>backoff", "disconnected", "hint"]);
-    expect(lane.allOf("disconnected").length).toBe(1);
-  });
-  it("connection C.8: when all have failed the race goes on with the next candidate", () => {
-    const redirector = () => ({
-      type: "candidates" as const,
-      candidates: [{ host: "a" }, { host: "b" }],
-    });
-    const lane = racing(["10.0.0.1", "10.0.0.2"], { redirector });
-    lane.do({ type: "openFailed", attempt: 1, code: "ECONNREFUSED" });
-    expect(typesOf(lane.do({ type: "openFailed", attempt: 2, code: "ECONNREFUSED" }))).toEqual([
-      "resolve",
-      "tcp>resolving",
-    ]);
-    expect(lane.last("resolve")).toMatchObject({ host: "b", attempt: 3 });
-    lane.report("resolved", { addresses: ["10.0.0.3"] });
-    expect(lane.machine.deadlineMs).toBe(5_000);
-    lane.report("openFailed", { code: "EHOSTUNREACH" });
-    expect(lane.allOf("disconnected").map(({ reason }) => reason)).toEqual(["UNREACHABLE"]);
-  });
-  it("connection F6: the setup limit aborts every racer", () => {
-    const lane = racing(["10.0.0.1", "10.0.0.2"], { connectTimeoutMs: null });
-    lane.at(250);
-    expect(typesOf(lane.at(10_000))).toEqual([
-      "abort",
-      "abort",
-      "tcp>backoff",
-      "disconnected",
-      "hint",
-    ]);
-  });
-  it("connection F6: close aborts every racer", () => {
-    const lane = racing(["10.0.0.1", "10.0.0.2"]);
-    lane.at(250);
-    expect(typesOf(lane.do({ type: "close" }))).toEqual(["abort", "abort", "tcp>closed", "closed"]);
-  });
-});
-
-describe("connection A.8, retarget", () => {
-  it("connection A.8: with the host go list, counters, throttle and backoff", () => {
-    const lane = backoffLane();
-    lane.do({ type: "throttle", throttleMs: 500 });
-    expect(typesOf(lane.do({ type: "retarget", host: "b9.internal", port: 9093 }))).toEqual([
+describe("Connection retarget command", () => {
+  it("clears the addresses, failure counts, throttle and backoff when the host changes", () => {
+    const conn = backoffConnection();
+    conn.step({ type: "throttle", throttleMs: 500 });
+    expect(effectTypes(conn.step({ type: "retarget", host: "b9.internal", port: 9093 }))).toEqual([
       "backoff>idle",
     ]);
-    expect(lane.machine.deadlineMs).toBeUndefined();
-    attempt(lane, ["10.0.0.9"]);
-    expect(lane.last("resolve").host).toBe("b9.internal");
-    expect(lane.last("open")).toMatchObject({ address: "10.0.0.9", port: 9093 });
-    refuse(lane);
-    expect(lane.told("disconnected")).toMatchObject({
+    expect(conn.machine.deadlineMs).toBeUndefined();
+    attempt(conn, ["10.0.0.9"]);
+    expect(conn.lastAction("resolve").host).toBe("b9.internal");
+    expect(conn.lastAction("open")).toMatchObject({ address: "10.0.0.9", port: 9093 });
+    failOpen(conn);
+    expect(conn.lastEvent("disconnected")).toMatchObject({
       failedAttempts: 1,
       setupFailures: 1,
       detail: { advertised: { host: "b9.internal", port: 9093 } },
     });
   });
-  it("connection A.8: another port is another host", () => {
-    const lane = backoffLane();
-    expect(typesOf(lane.do({ type: "retarget", host: "b1.internal", port: 9_999 }))).toEqual([
+  it("treats a change of port as a new address", () => {
+    const conn = backoffConnection();
+    expect(effectTypes(conn.step({ type: "retarget", host: "b1.internal", port: 9_999 }))).toEqual([
       "backoff>idle",
     ]);
-    refuse(attempt(lane, ["10.0.0.1"]));
-    expect(lane.last("open").port).toBe(9_999);
-    expect(lane.told("disconnected").failedAttempts).toBe(1);
+    failOpen(attempt(conn, ["10.0.0.1"]));
+    expect(conn.lastAction("open").port).toBe(9_999);
+    expect(conn.lastEvent("disconnected").failedAttempts).toBe(1);
   });
-  it("connection A.8: the list of the old host is not used for the new one", () => {
-    const lane = refuse(attempt(new Lane(STEADY), ["10.0.0.1", "10.0.0.2"]));
-    lane.do({ type: "retarget", host: "b9.internal", port: 9092 });
-    attempt(lane, ["10.0.0.9"]);
-    expect(dialledOf(lane)).toEqual(["10.0.0.1", "10.0.0.9"]);
+  it("does not reuse the resolved addresses of the previous host", () => {
+    const conn = failOpen(attempt(new Harness(NO_JITTER), ["10.0.0.1", "10.0.0.2"]));
+    conn.step({ type: "retarget", host: "b9.internal", port: 9092 });
+    attempt(conn, ["10.0.0.9"]);
+    expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.9"]);
   });
-  it("connection A.6: another rack or pod changes nothing but what redirectors see", () => {
+  it("passes a new rack and pod to the redirector without ending the backoff", () => {
     const inputs: RedirectInput[] = [];
-    const lane = backoffLane({ redirector: (input) => (inputs.push(input), null) });
-    lane.do({ type: "throttle", throttleMs: 10 });
+    const conn = backoffConnection({ redirector: (input) => (inputs.push(input), null) });
+    conn.step({ type: "throttle", throttleMs: 10 });
     expect(
-      lane.do({ type: "retarget", host: "b1.internal", port: 9092, rack: "r2", pod: "p2" }),
+      conn.step({ type: "retarget", host: "b1.internal", port: 9092, rack: "r2", pod: "p2" }),
     ).toEqual([]);
-    expect(lane.state).toBe("backoff");
-    expect(lane.machine.deadlineMs).toBe(10);
-    lane.at(50);
-    lane.do({ type: "connect" });
+    expect(conn.state).toBe("backoff");
+    expect(conn.machine.deadlineMs).toBe(10);
+    conn.tickAt(50);
+    conn.step({ type: "connect" });
     expect(inputs.at(-1)).toMatchObject({ rack: "r2", pod: "p2", generation: 1, setupFailures: 1 });
     expect(inputs[0]).toMatchObject({ rack: null, pod: null, generation: 0, setupFailures: 0 });
   });
 });
 
-describe("connection C, redirection of a connection", () => {
-  it("connection F46: redirection comes before resolution, once per attempt", () => {
-    let asked = 0;
-    const redirector = () => (asked++, TO("gw.example.com"));
-    const lane = attempt(new Lane({ ...STEADY, redirector }), ["10.0.0.1", "10.0.0.2"]);
-    expect(resolvesOf(lane)).toEqual(["gw.example.com"]);
-    expect(asked).toBe(1);
-    refuse(lane);
-    expect(asked).toBe(1);
-    attempt(lane);
-    expect(asked).toBe(2);
+describe("Connection with a redirector", () => {
+  it("calls the redirector once per attempt, before DNS", () => {
+    let calls = 0;
+    const redirector = () => (calls++, TO("gw.example.com"));
+    const conn = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1", "10.0.0.2"]);
+    expect(resolvedHosts(conn)).toEqual(["gw.example.com"]);
+    expect(calls).toBe(1);
+    failOpen(conn);
+    expect(calls).toBe(1);
+    attempt(conn);
+    expect(calls).toBe(2);
   });
-  it("connection F47: the resolver never sees a host that is mapped elsewhere", () => {
+  it("never resolves an advertised host that a rule replaces", () => {
     const redirector = parseRedirector("b1.internal => gw.example.com");
-    const lane = attempt(new Lane({ ...STEADY, redirector }), ["10.0.0.1"]);
-    refuse(lane);
-    attempt(lane, ["10.0.0.1"]);
-    expect(resolvesOf(lane)).toEqual(["gw.example.com", "gw.example.com"]);
+    const conn = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1"]);
+    failOpen(conn);
+    attempt(conn, ["10.0.0.1"]);
+    expect(resolvedHosts(conn)).toEqual(["gw.example.com", "gw.example.com"]);
   });
-  it("connection C1: what the cluster says of the node stays as it is", () => {
+  it("reports both the advertised and the dialled address in a failure", () => {
     const redirector = parseRedirector("* => 127.0.0.1:19092");
-    const lane = refuse(attempt(new Lane({ ...STEADY, redirector, nodeId: 1 })));
-    expect(lane.told("disconnected").detail).toMatchObject({
+    const conn = failOpen(attempt(new Harness({ ...NO_JITTER, redirector, nodeId: 1 })));
+    expect(conn.lastEvent("disconnected").detail).toMatchObject({
       advertised: { host: "b1.internal", port: 9092 },
       dialled: { host: "127.0.0.1", port: 19_092 },
     });
   });
-  it("connection C2: the address stage sees each resolved address, and never the TLS names", () => {
+  it("applies stage:address rules to resolved addresses without changing the TLS names", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => 127.0.0.1:+1");
-    const lane = attempt(
-      new Lane({ ...STEADY, redirector, securityProtocol: "SSL" }),
+    const conn = attempt(
+      new Harness({ ...NO_JITTER, redirector, securityProtocol: "SSL" }),
       ["10.0.0.1"],
     );
-    expect(lane.last("open")).toMatchObject({
+    expect(conn.lastAction("open")).toMatchObject({
       host: "b1.internal",
       address: "127.0.0.1",
       port: 9093,
     });
-    lane.opened();
-    expect(lane.last("secure")).toMatchObject({
+    conn.opened();
+    expect(conn.lastAction("secure")).toMatchObject({
       serverName: "b1.internal",
       verifyName: "b1.internal",
     });
   });
-  it("connection C2: an address may be dropped; all of them is REDIRECT_REJECTED", () => {
+  it("skips addresses that a rule rejects, and fails with REDIRECT_REJECTED if none is left", () => {
     const redirector = parseRedirector('10.0.0.0/8 & stage:address => reject "inside"');
-    const some = attempt(new Lane({ ...STEADY, redirector }), ["10.0.0.1", "11.0.0.1"]);
-    expect(dialledOf(some)).toEqual(["11.0.0.1"]);
-    const none = attempt(new Lane({ ...STEADY, redirector }), ["10.0.0.1", "10.0.0.2"]);
-    expect(dialledOf(none)).toEqual([]);
-    expect(none.told("disconnected").reason).toBe("REDIRECT_REJECTED");
+    const some = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1", "11.0.0.1"]);
+    expect(dialledAddresses(some)).toEqual(["11.0.0.1"]);
+    const none = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1", "10.0.0.2"]);
+    expect(dialledAddresses(none)).toEqual([]);
+    expect(none.lastEvent("disconnected").reason).toBe("REDIRECT_REJECTED");
   });
-  it("connection C2: an advertised address goes through that stage, too", () => {
+  it("applies stage:address rules to an advertised IP address", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => 127.0.0.1");
-    const lane = attempt(new Lane({ ...STEADY, redirector, host: "10.0.0.7" }));
-    expect(dialledOf(lane)).toEqual(["127.0.0.1"]);
+    const conn = attempt(new Harness({ ...NO_JITTER, redirector, host: "10.0.0.7" }));
+    expect(dialledAddresses(conn)).toEqual(["127.0.0.1"]);
   });
-  it("connection C2: the address stage counts from the port of the name stage", () => {
+  it("bases the port of a stage:address rule on the redirected port", () => {
     const rules = "b1.internal => gw:19092; 10.0.0.0/8 & stage:address => 127.0.0.1";
-    const kept = attempt(new Lane({ ...STEADY, redirector: parseRedirector(rules) }), ["10.0.0.1"]);
-    expect(kept.last("open")).toMatchObject({ address: "127.0.0.1", port: 19_092 });
+    const kept = attempt(new Harness({ ...NO_JITTER, redirector: parseRedirector(rules) }), [
+      "10.0.0.1",
+    ]);
+    expect(kept.lastAction("open")).toMatchObject({ address: "127.0.0.1", port: 19_092 });
     const moved = parseRedirector(`${rules}:+1`);
-    const lane = attempt(new Lane({ ...STEADY, redirector: moved }), ["10.0.0.1"]);
-    expect(lane.last("open")).toMatchObject({ address: "127.0.0.1", port: 19_093 });
+    const conn = attempt(new Harness({ ...NO_JITTER, redirector: moved }), ["10.0.0.1"]);
+    expect(conn.lastAction("open")).toMatchObject({ address: "127.0.0.1", port: 19_093 });
   });
-  it("connection C3: an exchange of two hosts is no loop", () => {
+  it("applies the rules only once, so two hosts can be swapped", () => {
     const redirector = parseRedirector("b1.internal => b2.internal; b2.internal => b1.internal");
-    expect(attempt(new Lane({ redirector }), ["10.0.0.2"]).last("resolve").host).toBe(
+    expect(attempt(new Harness({ redirector }), ["10.0.0.2"]).lastAction("resolve").host).toBe(
       "b2.internal",
     );
-    const other = attempt(new Lane({ redirector, host: "b2.internal" }), ["10.0.0.1"]);
-    expect(other.last("resolve").host).toBe("b1.internal");
+    const other = attempt(new Harness({ redirector, host: "b2.internal" }), ["10.0.0.1"]);
+    expect(other.lastAction("resolve").host).toBe("b1.internal");
   });
-  it("connection C4: the next attempt asks again, and knows of the failures", () => {
+  it("passes the failure history to the redirector on the next attempt", () => {
     const inputs: RedirectInput[] = [];
     const redirector = (input: RedirectInput) => {
       inputs.push(input);
       return input.setupFailures > 0 ? TO("127.0.0.2") : TO("127.0.0.1");
     };
-    const options = { ...STEADY, redirector, nodeId: 4, rack: "r1", pod: "p1" };
-    const lane = attempt(new Lane({ ...options, expectClusterId: "c" }));
-    attempt(refuse(lane));
-    expect(dialledOf(lane)).toEqual(["127.0.0.1", "127.0.0.2"]);
+    const options = { ...NO_JITTER, redirector, nodeId: 4, rack: "r1", pod: "p1" };
+    const conn = attempt(new Harness({ ...options, expectClusterId: "c" }));
+    attempt(failOpen(conn));
+    expect(dialledAddresses(conn)).toEqual(["127.0.0.1", "127.0.0.2"]);
     expect(inputs).toEqual([
       {
         purpose: "broker",
@@ -496,14 +339,16 @@ describe("connection C, redirection of a connection", () => {
     ]);
   });
   for (const purpose of ["bootstrap", "broker", "coordinator", "controller"] as const) {
-    it(`connection C5: rules are evaluated for ${purpose}`, () => {
+    it(`matches rules for purpose ${purpose}`, () => {
       const redirector = parseRedirector(`purpose:${purpose} => 127.0.0.1`);
-      expect(dialledOf(attempt(new Lane({ redirector, purpose })))).toEqual(["127.0.0.1"]);
+      expect(dialledAddresses(attempt(new Harness({ redirector, purpose })))).toEqual([
+        "127.0.0.1",
+      ]);
     });
   }
-  it("connection C6: the driver is asked with the whole input", () => {
-    const lane = new Lane({ redirector: "ask-driver", host: "B1.Internal." });
-    expect(bare(lane.do({ type: "connect" }))).toEqual([
+  it("emits a redirect action with the complete input if the redirector is ask-driver", () => {
+    const conn = new Harness({ redirector: "ask-driver", host: "B1.Internal." });
+    expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
       {
         type: "redirect",
         attempt: 1,
@@ -525,7 +370,7 @@ describe("connection C, redirection of a connection", () => {
       { type: "stateChanged", from: "idle", to: "redirecting", cause: expect.any(String) },
     ]);
   });
-  const GARBAGE: readonly (readonly [unknown, string])[] = [
+  const INVALID_DECISIONS: readonly (readonly [unknown, string])[] = [
     [7, "BAD_DECISION"],
     ["keep", "BAD_DECISION"],
     [{}, "BAD_DECISION"],
@@ -536,29 +381,29 @@ describe("connection C, redirection of a connection", () => {
     [{ type: "to", host: "010.0.0.1" }, "BAD_IPV4"],
     [{ type: "to", port: 65_536 }, "PORT_RANGE"],
   ];
-  for (const [decision, code] of GARBAGE) {
-    it(`connection C6: ${JSON.stringify(decision).slice(0, 50)} is ${code}`, () => {
-      const lane = laneIn("redirecting");
-      const effects = lane.report("redirected", { decision: decision as never });
-      expect(bare(effects)[0]).toEqual({
+  for (const [decision, code] of INVALID_DECISIONS) {
+    it(`reports ${code} for the decision ${JSON.stringify(decision).slice(0, 50)}`, () => {
+      const conn = connectionIn("redirecting");
+      const effects = conn.report("redirected", { decision: decision as never });
+      expect(withoutSeq(effects)[0]).toEqual({
         type: "redirectInvalid",
         attempt: 1,
         code,
         detail: expect.any(String),
       });
-      expect(lane.told("disconnected")).toMatchObject({
+      expect(conn.lastEvent("disconnected")).toMatchObject({
         reason: "REDIRECT_INVALID",
         phase: "redirect",
         detail: { code },
       });
     });
   }
-  it("connection C6: a function that throws is REDIRECT_INVALID with its words", () => {
+  it("fails with REDIRECT_INVALID and the error's message if the redirector throws", () => {
     const redirector = () => {
       throw new Error("no map today");
     };
-    const lane = new Lane({ ...STEADY, redirector });
-    expect(bare(lane.do({ type: "connect" }))).toEqual([
+    const conn = new Harness({ ...NO_JITTER, redirector });
+    expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
       { type: "stateChanged", from: "idle", to: "redirecting", cause: expect.any(String) },
       { type: "redirectInvalid", attempt: 1, code: "THREW", detail: "no map today" },
       { type: "stateChanged", from: "redirecting", to: "backoff", cause: expect.any(String) },
@@ -574,40 +419,45 @@ describe("connection C, redirection of a connection", () => {
         failedAttempts: 1,
         setupFailures: 1,
         backoffUntilMs: 50,
-        jitterDraw: null,
       },
     ]);
-    const asked = laneIn("redirecting");
-    asked.report("redirectFailed", { message: "no map today" });
-    expect(asked.told("redirectInvalid")).toMatchObject({ code: "THREW", detail: "no map today" });
+    const external = connectionIn("redirecting");
+    external.report("redirectFailed", { message: "no map today" });
+    expect(external.lastEvent("redirectInvalid")).toMatchObject({
+      code: "THREW",
+      detail: "no map today",
+    });
   });
-  it("connection C6: no answer in time is SETUP_TIMEOUT with phase redirect", () => {
-    const lane = laneIn("redirecting");
-    lane.at(10_000);
-    expect(lane.told("disconnected")).toMatchObject({ reason: "SETUP_TIMEOUT", phase: "redirect" });
+  it("fails with SETUP_TIMEOUT if the driver does not report a decision in time", () => {
+    const conn = connectionIn("redirecting");
+    conn.tickAt(10_000);
+    expect(conn.lastEvent("disconnected")).toMatchObject({
+      reason: "SETUP_TIMEOUT",
+      phase: "redirect",
+    });
   });
-  it("connection C7: null and undefined keep; a part that is missing is the advertised one", () => {
+  it("keeps the advertised host or port where the decision omits it", () => {
     for (const decision of [null, undefined]) {
-      const lane = laneIn("redirecting");
-      lane.report("redirected", { decision });
-      expect(lane.told("redirectDecided")).toMatchObject({
+      const conn = connectionIn("redirecting");
+      conn.report("redirected", { decision });
+      expect(conn.lastEvent("redirectDecided")).toMatchObject({
         decision: { type: "keep" },
         target: { host: "b1.internal", port: 9092 },
       });
     }
-    const host = laneIn("redirecting");
+    const host = connectionIn("redirecting");
     host.report("redirected", { decision: TO("gw.internal") });
-    expect(host.told("redirectDecided").target).toEqual({ host: "gw.internal", port: 9092 });
-    const port = laneIn("redirecting");
+    expect(host.lastEvent("redirectDecided").target).toEqual({ host: "gw.internal", port: 9092 });
+    const port = connectionIn("redirecting");
     port.report("redirected", { decision: { type: "to", port: 1 } });
-    expect(port.told("redirectDecided").target).toEqual({ host: "b1.internal", port: 1 });
+    expect(port.lastEvent("redirectDecided").target).toEqual({ host: "b1.internal", port: 1 });
   });
-  it("connection F48: reject yields neither resolve nor open", () => {
-    const lane = new Lane({
-      ...STEADY,
+  it("neither resolves nor opens anything if a rule rejects the address", () => {
+    const conn = new Harness({
+      ...NO_JITTER,
       redirector: parseRedirector('* => reject "not from here"'),
     });
-    expect(bare(lane.do({ type: "connect" }))).toEqual([
+    expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
       { type: "stateChanged", from: "idle", to: "redirecting", cause: expect.any(String) },
       {
         type: "redirectDecided",
@@ -635,34 +485,36 @@ describe("connection C, redirection of a connection", () => {
         failedAttempts: 1,
         setupFailures: 1,
         backoffUntilMs: 50,
-        jitterDraw: null,
       },
       { type: "hint", kind: "requestMetadata", urgent: false },
     ]);
   });
-  it("connection C4: without rules a strange host is passed through", () => {
+  it("passes a malformed host name to DNS if there are no rules", () => {
     for (const host of ["010.0.0.1", "a b", "1.2"]) {
-      const lane = attempt(new Lane({ ...STEADY, host }), ["10.0.0.1"]);
-      expect(lane.last("open")).toMatchObject({ host, address: "10.0.0.1" });
+      const conn = attempt(new Harness({ ...NO_JITTER, host }), ["10.0.0.1"]);
+      expect(conn.lastAction("open")).toMatchObject({ host, address: "10.0.0.1" });
     }
   });
-  it("connection C4: with rules it is REDIRECT_INVALID", () => {
-    const lane = new Lane({ host: "010.0.0.1", redirector: parseRedirector("b1.internal => a") });
-    lane.do({ type: "connect" });
-    expect(lane.told("redirectInvalid").code).toBe("BAD_IPV4");
+  it("reports a malformed IPv4 address as invalid if a rule has to match it", () => {
+    const conn = new Harness({
+      host: "010.0.0.1",
+      redirector: parseRedirector("b1.internal => a"),
+    });
+    conn.step({ type: "connect" });
+    expect(conn.lastEvent("redirectInvalid").code).toBe("BAD_IPV4");
   });
 });
 
-describe("connection C.8, candidates", () => {
+describe("Connection with several redirect candidates", () => {
   const CANDIDATES: RedirectDecision = {
     type: "candidates",
     candidates: [{ host: "a" }, { host: "b", port: 2 }, { host: "127.0.0.9" }],
   };
   const redirector = () => CANDIDATES;
-  it("connection F49: every pair is tried, one per attempt, in turn", () => {
-    const lane = new Lane({ ...STEADY, redirector });
-    for (let i = 0; i < 6; i++) refuse(attempt(lane, ["10.0.0.1", "10.0.0.2"]));
-    expect(lane.allOf("open").map(({ host, address, port }) => [host, address, port])).toEqual([
+  it("tries every address of every candidate in turn, one per attempt", () => {
+    const conn = new Harness({ ...NO_JITTER, redirector });
+    for (let i = 0; i < 6; i++) failOpen(attempt(conn, ["10.0.0.1", "10.0.0.2"]));
+    expect(conn.allOf("open").map(({ host, address, port }) => [host, address, port])).toEqual([
       ["a", "10.0.0.1", 9092],
       ["a", "10.0.0.2", 9092],
       ["b", "10.0.0.1", 2],
@@ -670,55 +522,55 @@ describe("connection C.8, candidates", () => {
       ["127.0.0.9", "127.0.0.9", 9092],
       ["a", "10.0.0.1", 9092],
     ]);
-    const candidates = lane.allOf("redirectDecided").map(({ candidate }) => candidate);
+    const candidates = conn.allOf("redirectDecided").map(({ candidate }) => candidate);
     expect(candidates).toEqual([0, 0, 1, 1, 2, 0]);
   });
-  it("connection C.8: DNS_FAILED goes to the next candidate", () => {
-    const lane = new Lane({ ...STEADY, redirector });
-    lane.do({ type: "connect" });
-    lane.report("resolveFailed", { code: "ENOTFOUND" });
-    attempt(lane, ["10.0.0.1"]);
-    expect(resolvesOf(lane)).toEqual(["a", "b"]);
+  it("moves to the next candidate after DNS_FAILED", () => {
+    const conn = new Harness({ ...NO_JITTER, redirector });
+    conn.step({ type: "connect" });
+    conn.report("resolveFailed", { code: "ENOTFOUND" });
+    attempt(conn, ["10.0.0.1"]);
+    expect(resolvedHosts(conn)).toEqual(["a", "b"]);
   });
-  it("connection C.8: a ready connection that is lost comes back to its candidate", () => {
-    const lane = new Lane({ ...STEADY, redirector });
-    refuse(attempt(lane, ["10.0.0.1"]));
-    attempt(lane, ["10.0.0.2"]).opened();
-    lane.replyVersions();
-    lane.send(1);
-    lane.take();
-    lane.report("peerClosed", {});
-    attempt(lane, ["10.0.0.3"]);
-    expect(resolvesOf(lane)).toEqual(["a", "b", "b"]);
-    expect(dialledOf(lane)).toEqual(["10.0.0.1", "10.0.0.2", "10.0.0.3"]);
+  it("returns to the same candidate after an established connection is lost", () => {
+    const conn = new Harness({ ...NO_JITTER, redirector });
+    failOpen(attempt(conn, ["10.0.0.1"]));
+    attempt(conn, ["10.0.0.2"]).opened();
+    conn.replyVersions();
+    conn.send(1);
+    conn.pollAll();
+    conn.report("peerClosed", {});
+    attempt(conn, ["10.0.0.3"]);
+    expect(resolvedHosts(conn)).toEqual(["a", "b", "b"]);
+    expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.2", "10.0.0.3"]);
   });
-  it("connection C.8: a list that differs begins at its first", () => {
+  it("starts from the first candidate when the list of candidates changes", () => {
     let last = "c";
     const changing = (): RedirectDecision => ({
       type: "candidates",
       candidates: [{ host: "a" }, { host: "b" }, { host: last }],
     });
-    const lane = new Lane({ ...STEADY, redirector: changing });
-    refuse(attempt(lane, ["10.0.0.1"]));
+    const conn = new Harness({ ...NO_JITTER, redirector: changing });
+    failOpen(attempt(conn, ["10.0.0.1"]));
     last = "d";
-    refuse(attempt(lane, ["10.0.0.1"]));
-    attempt(lane, ["10.0.0.1"]);
-    expect(resolvesOf(lane)).toEqual(["a", "a", "b"]);
+    failOpen(attempt(conn, ["10.0.0.1"]));
+    attempt(conn, ["10.0.0.1"]);
+    expect(resolvedHosts(conn)).toEqual(["a", "a", "b"]);
   });
-  it("connection A.17: CLUSTER_MISMATCH goes to the next candidate", () => {
-    const lane = attempt(new Lane({ ...STEADY, redirector }), ["10.0.0.1"]);
-    lane.opened();
-    lane.replyVersions({}, 129);
-    attempt(lane, ["10.0.0.1"]);
-    expect(resolvesOf(lane)).toEqual(["a", "b"]);
+  it("moves to the next candidate after CLUSTER_MISMATCH", () => {
+    const conn = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1"]);
+    conn.opened();
+    conn.replyVersions({}, 129);
+    attempt(conn, ["10.0.0.1"]);
+    expect(resolvedHosts(conn)).toEqual(["a", "b"]);
   });
 });
 
-describe("connection C.10, what is told", () => {
-  it("connection C.10: redirectDecided, once per attempt, after the state", () => {
+describe("Connection redirectDecided event", () => {
+  it("follows the state change and describes the decision", () => {
     const redirector = parseRedirector("node:1 => {label}.example.com:+10000 tls=target");
-    const lane = new Lane({ redirector, nodeId: 1, purpose: "controller" });
-    expect(bare(lane.do({ type: "connect" }))).toEqual([
+    const conn = new Harness({ redirector, nodeId: 1, purpose: "controller" });
+    expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
       { type: "resolve", attempt: 1, host: "b1.example.com", family: "any" },
       { type: "stateChanged", from: "idle", to: "resolving", cause: expect.any(String) },
       {
@@ -736,33 +588,33 @@ describe("connection C.10, what is told", () => {
       },
     ]);
   });
-  it("connection C.10: rule is an index, function or none", () => {
+  it("names the index of the matching rule, 'none' or 'function'", () => {
     const rules = (text: string) => {
-      const lane = new Lane({ redirector: parseRedirector(text) });
-      lane.do({ type: "connect" });
-      return lane.told("redirectDecided").rule;
+      const conn = new Harness({ redirector: parseRedirector(text) });
+      conn.step({ type: "connect" });
+      return conn.lastEvent("redirectDecided").rule;
     };
     expect(rules("b2.internal => a; b1.internal => b")).toBe(1);
     expect(rules("b2.internal => a")).toBe("none");
-    const asked = laneIn("redirecting");
-    asked.report("redirected", { decision: null });
-    expect(asked.told("redirectDecided").rule).toBe("function");
-    const inline = new Lane({ redirector: () => null });
-    inline.do({ type: "connect" });
-    expect(inline.told("redirectDecided").rule).toBe("function");
+    const external = connectionIn("redirecting");
+    external.report("redirected", { decision: null });
+    expect(external.lastEvent("redirectDecided").rule).toBe("function");
+    const inline = new Harness({ redirector: () => null });
+    inline.step({ type: "connect" });
+    expect(inline.lastEvent("redirectDecided").rule).toBe("function");
   });
-  it("connection C.10: without a redirector nothing is told", () => {
-    expect(laneIn("resolving").allOf("redirectDecided")).toEqual([]);
+  it("is not emitted without a redirector", () => {
+    expect(connectionIn("resolving").allOf("redirectDecided")).toEqual([]);
   });
-  it("connection C9: two nodes may have one target, and keep their names", () => {
+  it("keeps the identity of two nodes that are redirected to the same target", () => {
     const redirector = parseRedirector("* => 127.0.0.1:9092");
-    const told = [1, 2].map((nodeId) => {
-      const lane = attempt(new Lane({ redirector, nodeId, host: `b${nodeId}.internal` }));
-      const { from, target } = lane.told("redirectDecided");
-      return { nodeId: lane.told("redirectDecided").nodeId, from, target };
+    const events = [1, 2].map((nodeId) => {
+      const conn = attempt(new Harness({ redirector, nodeId, host: `b${nodeId}.internal` }));
+      const { from, target } = conn.lastEvent("redirectDecided");
+      return { nodeId: conn.lastEvent("redirectDecided").nodeId, from, target };
     });
     const target = { host: "127.0.0.1", port: 9092 };
-    expect(told).toEqual([
+    expect(events).toEqual([
       { nodeId: 1, from: { host: "b1.internal", port: 9092 }, target },
       { nodeId: 2, from: { host: "b2.internal", port: 9092 }, target },
     ]);

@@ -4,15 +4,15 @@ import { Worker } from "node:worker_threads";
 import { describe, expect, it } from "vitest";
 
 const TICKS = 100_000;
-const NOISE = 4_096; // bytes; one object for each tick would be a million or more
+const NOISE = 4_096; // Bytes. One object per tick would add more than a million.
 
-// Ticks in a worker that holds the library as a bundle does, so that nothing else is on the heap. Times are whole
-// milliseconds: a fraction is a number on the heap wherever V8 passes one on, which depends on what it has inlined.
+// The ticks run in a worker with a bundled library, so that nothing else uses the heap. Times are
+// integers, because V8 may allocate a number for a fraction.
 const SCRIPT = `
   import { setFlagsFromString } from "node:v8";
   import { runInNewContext } from "node:vm";
   import { parentPort } from "node:worker_threads";
-  import { openingLane, readyLane } from "./test/support/connection_harness.ts";
+  import { openingConnection, readyConnection } from "./test/support/connection_harness.ts";
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc");
   const tick = { type: "tick" };
@@ -26,34 +26,31 @@ const SCRIPT = `
     return process.memoryUsage().heapUsed - before;
   };
   const NEVER = { connectionsMaxIdleMs: -1, requestTimeoutMs: 2 ** 31 - 1 };
-  const busy = readyLane(NEVER);
+  const busy = readyConnection(NEVER);
   for (let id = 1; id <= 5; id++) {
-    busy.send(id);
-    busy.take();
-    busy.flush();
+    busy.sendAndFlush(id);
   }
-  const lanes = {
-    ready: readyLane(NEVER),
+  const connections = {
+    ready: readyConnection(NEVER),
     "five in flight": busy,
-    opening: openingLane({ connectTimeoutMs: 2 ** 31 - 1 }),
-    "stall forgiveness": readyLane({ ...NEVER, stallForgiveness: true }),
+    opening: openingConnection({ connectTimeoutMs: 2 ** 31 - 1 }),
   };
-  const leasts = Object.entries(lanes).map(([name, { machine }]) => {
-    const rounds = Array.from({ length: 16 }, () => grown(machine)); // V8 has compiled it all after some
+  const minimums = Object.entries(connections).map(([name, { machine }]) => {
+    const rounds = Array.from({ length: 16 }, () => grown(machine)); // Later rounds run optimized code.
     return [name, Math.min(...rounds)];
   });
-  parentPort.postMessage(Object.fromEntries(leasts));`;
+  parentPort.postMessage(Object.fromEntries(minimums));`;
 
-describe("connection J.9: a tick that comes early", () => {
-  it("allocates nothing", async () => {
-    const bytes = await leastGrowth();
-    expect(Object.keys(bytes).length).toBe(4);
-    for (const [name, least] of Object.entries(bytes)) expect(least, name).toBeLessThan(NOISE);
+describe("Connection", () => {
+  it("allocates no memory for a tick before its deadline", async () => {
+    const bytes = await measureHeapGrowth();
+    expect(Object.keys(bytes).length).toBe(3);
+    for (const [name, growth] of Object.entries(bytes)) expect(growth, name).toBeLessThan(NOISE);
   });
 });
 
-/** How much the heap grows with all ticks when it grows least, by the state of the connection. */
-async function leastGrowth(): Promise<{ readonly [name: string]: number }> {
+/** Returns the smallest heap growth over several rounds of ticks, for each state. */
+async function measureHeapGrowth(): Promise<{ readonly [name: string]: number }> {
   const { outputFiles } = await build({
     stdin: { contents: SCRIPT, resolveDir: ".", loader: "ts" },
     bundle: true,

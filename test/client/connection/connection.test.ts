@@ -1,27 +1,32 @@
 import { describe, expect, it } from "vitest";
-import { createSendCommand, readResponse } from "../../../codec/client/connection/mod.ts";
+import {
+  createSendCommand,
+  readResponse,
+  timerDelayMs,
+} from "../../../codec/client/connection/mod.ts";
 import {
   DescribeCluster,
   DescribeClusterServer,
 } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { Lane, readyLane, typesOf } from "../../support/connection_harness.ts";
+import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import { effectTypes, Harness, readyConnection } from "../../support/connection_harness.ts";
 
 describe("Connection", () => {
-  it("connection A.6: from connect to ready, effect by effect", () => {
-    const lane = new Lane({ nodeId: 1 });
-    expect(lane.do({ type: "connect" }, 100)).toEqual([
+  it("emits the expected effects from connect to ready", () => {
+    const conn = new Harness({ nodeId: 1 });
+    expect(conn.step({ type: "connect" }, 100)).toEqual([
       { type: "resolve", attempt: 1, host: "b1.internal", family: "any", seq: 0 },
       { type: "stateChanged", from: "idle", to: "resolving", cause: "connect", seq: 1 },
     ]);
-    expect(lane.do({ type: "resolved", attempt: 1, addresses: ["10.0.0.1"] }, 101)).toEqual([
+    expect(conn.step({ type: "resolved", attempt: 1, addresses: ["10.0.0.1"] }, 101)).toEqual([
       { type: "open", attempt: 1, host: "b1.internal", address: "10.0.0.1", port: 9092, seq: 2 },
       { type: "stateChanged", from: "resolving", to: "tcp", cause: "resolved", seq: 3 },
     ]);
-    lane.now = 105;
-    expect(typesOf(lane.opened())).toEqual(["write", "tcp>negotiating"]);
-    lane.flush();
-    lane.now = 107;
-    const [changed, ready] = lane.replyVersions();
+    conn.now = 105;
+    expect(effectTypes(conn.opened())).toEqual(["write", "tcp>negotiating"]);
+    conn.flush();
+    conn.now = 107;
+    const [changed, ready] = conn.replyVersions();
     expect(changed).toMatchObject({ type: "stateChanged", from: "negotiating", to: "ready" });
     expect(ready).toMatchObject({
       type: "ready",
@@ -30,25 +35,25 @@ describe("Connection", () => {
       timings: { resolve: 1, tcp: 4, negotiating: 2 },
     });
   });
-  it("a call: request out, response in", () => {
-    const lane = readyLane();
-    const { versions } = lane.told("ready");
+  it("sends a request and delivers its response", () => {
+    const conn = readyConnection();
+    const { versions } = conn.lastEvent("ready");
     const command = createSendCommand(DescribeCluster, {
       id: 7,
       message: { includeClusterAuthorizedOperations: false },
       versions,
     });
-    expect(lane.answer(command)).toEqual({ ok: true, correlationId: 1 });
-    expect(typesOf(lane.take())).toEqual(["write"]);
-    lane.now += 3;
-    const [response] = lane.reply(DescribeClusterServer, {
+    expect(conn.handle(command)).toEqual({ ok: true, correlationId: 1 });
+    expect(effectTypes(conn.pollAll())).toEqual(["write"]);
+    conn.now += 3;
+    const [response] = conn.reply(DescribeClusterServer, {
       throttleTimeMs: 0,
       errorCode: 0,
       clusterId: "c",
       controllerId: 1,
       brokers: [],
     });
-    if (response?.type !== "response") throw new Error("Cannot match: expected a response");
+    if (response?.type !== "response") throw new Error("Expected a response event");
     expect(response).toMatchObject({
       id: 7,
       apiKey: 60,
@@ -57,5 +62,53 @@ describe("Connection", () => {
       latencyMs: 3,
     });
     expect(readResponse(DescribeCluster, response).clusterId).toBe("c");
+  });
+});
+
+describe("createSendCommand", () => {
+  const create = (min: number, max: number, extra = {}) =>
+    createSendCommand(Metadata, {
+      id: 1,
+      message: { topics: [] },
+      versions: { 3: { min, max } },
+      ...extra,
+    });
+
+  it("sets flexible from the first flexible version on", () => {
+    expect([8, 9, 10].map((max) => create(0, max).flexible)).toEqual([false, true, true]);
+  });
+  it("finds the version if the two ranges overlap in only one", () => {
+    expect([create(13, 99).apiVersion, create(-1, 0).apiVersion]).toEqual([13, 0]);
+  });
+  it("throws with both ranges if they do not overlap", () => {
+    expect(() => create(14, 99)).toThrow(
+      "the broker supports versions 14 to 99, but this client supports 0 to 13",
+    );
+  });
+  it("throws if the broker does not support the API", () => {
+    expect(() => create(0, 0, { versions: {} })).toThrow(
+      "the broker does not support this API (key 3)",
+    );
+  });
+  it("includes a timeout only if one is passed", () => {
+    const { body } = create(0, 13);
+    const command = { type: "send", id: 1, apiKey: 3, apiVersion: 13, flexible: true, body };
+    expect(create(0, 13)).toStrictEqual(command);
+    expect(create(0, 13, { timeoutMs: 0 })).toStrictEqual({ ...command, timeoutMs: 0 });
+  });
+});
+
+describe("readResponse", () => {
+  it("throws for a response of another API", () => {
+    const event = { apiKey: 3, apiVersion: 1, body: new Uint8Array(0) };
+    expect(() => readResponse(DescribeCluster, event)).toThrow("a response with API key 60");
+  });
+});
+
+describe("timerDelayMs", () => {
+  it("rounds up and stays within the range of setTimeout", () => {
+    const delays = [[1_500, 1_000], [1_000, 1_000], [5, 1_000], [0.5, 0], [1.2, 0], [2 ** 53, 0]]
+      .map(([deadlineMs, nowMs]) => timerDelayMs(deadlineMs!, nowMs!));
+    expect(delays).toEqual([500, 1, 1, 1, 2, 2_147_483_647]);
   });
 });

@@ -1,162 +1,124 @@
 import { describe, expect, it } from "vitest";
 import fc from "fast-check";
 import {
+  type CommandResult,
   Connection,
-  type ConnectionEffect,
   type ConnectionInput,
   type ConnectionOptions,
-  explainWait,
-  restoreConnection,
-  timerDelayMs,
 } from "../../../codec/client/connection/mod.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import {
-  bare,
-  joined,
-  Lane,
-  laneIn,
-  OPTIONS,
+  concat,
+  connectionIn,
+  effectTypes,
+  Harness,
+  inFlight,
+  NO_JITTER,
   PLAIN,
-  plainLane,
-  readyLane,
+  plainConnection,
+  pollAll,
+  readyConnection,
   responseFrame,
-  saslLane,
+  saslConnection,
   SCRAM,
   sizePrefix,
-  STEADY,
-  typesOf,
+  withoutSeq,
 } from "../../support/connection_harness.ts";
+import { cloneMachine, stateKey } from "../../support/machine_state.ts";
 
-/** One call of a recorded run. */
-interface Call {
+interface RecordedInput {
   readonly input: ConnectionInput;
   readonly nowMs: number;
-  /** How many effects are taken after it. */
-  readonly taken: number;
 }
 
-/** A lane that writes its calls down. */
-class Recorder extends Lane {
-  readonly calls: Call[] = [];
-  override answer(input: ConnectionInput, nowMs: number = this.now): ReturnType<Lane["answer"]> {
-    this.calls.push({ input, nowMs, taken: 0 });
-    return super.answer(input, nowMs);
-  }
-  override take(): ConnectionEffect[] {
-    const effects = super.take();
-    const last = this.calls.at(-1);
-    if (last) this.calls[this.calls.length - 1] = { ...last, taken: last.taken + effects.length };
-    return effects;
+class Recorder extends Harness {
+  readonly calls: RecordedInput[] = [];
+  override handle(input: ConnectionInput, nowMs: number = this.now): CommandResult {
+    this.calls.push({ input, nowMs });
+    return super.handle(input, nowMs);
   }
 }
 
-/** A life with most of what can happen: TLS, SASL, requests, a throttle, a loss, two retries, a drain. */
-function life(): { options: ConnectionOptions; calls: readonly Call[] } {
-  const lane = new Recorder({
+/** Records a session with redirects, retries, TLS, SASL, requests, a throttle, a stall and a drain. */
+function recordSession(): Recorder {
+  const conn = new Recorder({
     ...PLAIN,
     securityProtocol: "SASL_SSL",
     seed: 7,
     clientId: "c",
     nodeId: 1,
     redirector: parseRedirector("b1.internal => gw.example.com | 127.0.0.1:19092"),
-    addressPolicy: "all-in-attempt",
-    onRequestTimeout: "abandon",
-    writeGate: "buffered",
-    idleProbeAfterMs: 60_000,
-    stallForgiveness: true,
-    requestTimeoutMs: 2_000,
   });
-  lane.do({ type: "connect" }, 100);
-  lane.report("resolveFailed", { code: "ENOTFOUND" });
-  lane.now += 5;
-  lane.report("openFailed", { code: "ECONNREFUSED" });
-  lane.do({ type: "connect", asap: true });
-  lane.wake();
-  lane.report("resolved", { addresses: ["10.0.0.1", "10.0.0.2"] });
-  lane.now += 3;
-  lane.opened();
-  lane.report("secured", {});
-  lane.replyVersions({ 18: { min: 0, max: 4 } }, 35, 0);
-  lane.replyVersions();
-  lane.replyHandshake();
-  lane.now += 2;
-  lane.replyToken({ sessionLifetimeMs: 100_000n });
-  lane.replyVersions();
-  lane.flush();
-  for (const id of [1, 2, 3]) lane.send(id);
-  lane.take();
-  lane.receive(joined(responseFrame(5, [1, 2, 3]), sizePrefix(9), [0, 0]));
-  lane.do({ type: "throttle", throttleMs: 700 });
-  lane.wake();
-  lane.receive(new Uint8Array([0, 6, 1, 2, 3, 4, 5]));
-  lane.wake();
-  lane.respond(7);
-  lane.at(lane.now + 70_000);
-  lane.send(9);
-  lane.take();
-  lane.replyVersions();
-  lane.respond(9);
-  lane.flush();
-  lane.at(lane.now + 25_000);
-  lane.report("peerClosed", { code: "ECONNRESET" });
-  lane.wake();
-  lane.do({ type: "connect" });
-  lane.report("resolved", { addresses: ["10.0.0.1"] });
-  lane.do({ type: "reset", reason: "moved" });
-  lane.do({ type: "retarget", host: "10.0.0.9", port: 9_093 });
-  lane.do({ type: "connect" });
-  lane.opened();
-  lane.do({ type: "drain" });
-  return { options: lane.options, calls: lane.calls };
+  conn.step({ type: "connect" }, 100);
+  conn.report("resolveFailed", { code: "ENOTFOUND" });
+  conn.step({ type: "connect", asap: true });
+  conn.tickAtDeadline();
+  conn.opened();
+  conn.report("secured", {});
+  conn.replyVersions({ 18: { min: 0, max: 4 } }, 35, 0);
+  conn.replyVersions();
+  conn.replyHandshake();
+  conn.replyToken({ sessionLifetimeMs: 100_000n });
+  conn.replyVersions();
+  for (const id of [1, 2, 3]) conn.sendAndFlush(id);
+  conn.receive(concat(responseFrame(5, [1, 2, 3]), sizePrefix(9), [0, 0]));
+  conn.step({ type: "throttle", throttleMs: 700 });
+  conn.tickAtDeadline();
+  conn.receive(new Uint8Array([0, 6, 1, 2, 3, 4, 5]));
+  conn.respond(7);
+  conn.tickAt(99_000);
+  conn.report("peerClosed", { code: "ECONNRESET" });
+  conn.step({ type: "retarget", host: "10.0.0.9", port: 9_093 });
+  conn.step({ type: "connect" });
+  conn.opened();
+  conn.step({ type: "drain" });
+  expect(conn.allOf("response").length).toBe(3);
+  return conn;
 }
 
-/** Runs calls again; gives the answers and effects, each with the deadline after it. */
-function run(
-  machine: Connection,
-  calls: readonly Call[],
-  between: (machine: Connection, i: number) => Connection = (same) => same,
-): unknown[] {
-  const outcome: unknown[] = [];
-  calls.forEach(({ input, nowMs, taken }, i) => {
-    outcome.push(machine.handle(input, nowMs), machine.deadlineMs);
-    for (let n = 0; n < taken; n++) outcome.push(machine.poll());
-    machine = between(machine, i);
-  });
-  outcome.push(machine.snapshot());
-  return outcome;
+/** Replays the session, and returns every result, deadline and effect, and the final state. */
+function replay(afterEachInput = (machine: Connection) => machine): unknown[] {
+  let machine = new Connection(SESSION.options);
+  const log: unknown[] = [];
+  for (const { input, nowMs } of SESSION.calls) {
+    log.push(machine.handle(input, nowMs), machine.deadlineMs);
+    machine = afterEachInput(machine);
+    log.push(...pollAll(machine));
+  }
+  return [...log, stateKey(machine)];
 }
 
-const MODEL = life();
+const SESSION = recordSession();
 
-describe("connection M2, time", () => {
+describe("Connection time handling", () => {
   for (const nowMs of [NaN, Infinity, -Infinity, undefined, "1", null]) {
-    it(`connection M2: ${nowMs} throws before anything changes`, () => {
-      const lane = readyLane();
-      const before = lane.machine.snapshot();
-      expect(() => lane.machine.handle({ type: "close" }, nowMs as number)).toThrow();
-      expect(lane.machine.snapshot()).toEqual(before);
-      expect(lane.take()).toEqual([]);
+    it(`throws for the time ${nowMs} and leaves the state unchanged`, () => {
+      const conn = readyConnection();
+      const before = stateKey(conn.machine);
+      expect(() => conn.machine.handle({ type: "close" }, nowMs as number)).toThrow();
+      expect(stateKey(conn.machine)).toEqual(before);
+      expect(conn.pollAll()).toEqual([]);
     });
   }
-  it("connection F22: a clock that steps back stands still", () => {
-    const back = laneIn("ready");
-    back.at(1_000);
+  it("treats a time in the past as the previous time", () => {
+    const back = connectionIn("ready");
+    back.tickAt(1_000);
     back.machine.handle({ type: "throttle", throttleMs: 10 }, 400);
-    const same = laneIn("ready");
-    same.at(1_000);
+    const same = connectionIn("ready");
+    same.tickAt(1_000);
     same.machine.handle({ type: "throttle", throttleMs: 10 }, 1_000);
-    expect(back.machine.snapshot()).toEqual(same.machine.snapshot());
+    expect(stateKey(back.machine)).toEqual(stateKey(same.machine));
     expect(back.machine.deadlineMs).toBe(1_010);
   });
-  it("connection F21: a shift of all times shifts the deadlines, and nothing else", () => {
+  it("behaves the same if all times are shifted by a constant", () => {
     const shifted = (byMs: number) => {
-      const { machine } = new Lane(MODEL.options);
-      return MODEL.calls.map(({ input, nowMs, taken }) => {
-        const answer = machine.handle(input, nowMs + byMs);
+      const { machine } = new Harness(SESSION.options);
+      return SESSION.calls.map(({ input, nowMs }) => {
+        const result = machine.handle(input, nowMs + byMs);
         const { deadlineMs } = machine;
-        const effects = Array.from({ length: taken }, () => machine.poll());
+        const effects = pollAll(machine);
         const times = JSON.stringify(
-          [answer, effects],
+          [result, effects],
           (name, value) => /untilMs/i.test(name) && value !== null ? value - byMs : value,
         );
         return [times, deadlineMs === undefined ? null : deadlineMs - byMs];
@@ -165,75 +127,77 @@ describe("connection M2, time", () => {
     const here = shifted(0);
     for (const byMs of [1, -5_000, 10 ** 12]) expect(shifted(byMs)).toEqual(here);
   });
-  it("connection M2: any scale will do, also one below 0", () => {
-    const lane = new Lane(STEADY);
-    lane.now = -1_000;
-    lane.do({ type: "connect" }, -1_000);
-    expect(lane.machine.deadlineMs).toBe(9_000);
+  it("accepts the largest safe integer as a time, and nothing above it", () => {
+    const conn = new Harness({
+      reconnectBackoffMs: 0,
+      redirector: () => ({ type: "reject", message: "no" }),
+    });
+    for (let i = 0; i < 3; i++) conn.step({ type: "connect", asap: true }, Number.MAX_SAFE_INTEGER);
+    expect(conn.machine.deadlineMs ?? Infinity).toBeGreaterThan(Number.MAX_SAFE_INTEGER);
+    expect(() => conn.tickAt(Number.MAX_SAFE_INTEGER + 1)).toThrow(RangeError);
+  });
+  it("accepts negative times", () => {
+    const conn = new Harness(NO_JITTER);
+    conn.now = -1_000;
+    conn.step({ type: "connect" }, -1_000);
+    expect(conn.machine.deadlineMs).toBe(9_000);
   });
 });
 
-describe("connection M3, order", () => {
-  it("connection M3: the input first, then the timers", () => {
-    const lane = laneIn("tcp");
-    lane.now = 5_000;
-    expect(typesOf(lane.opened())).toEqual(["write", "tcp>negotiating"]);
-    const late = laneIn("negotiating");
+describe("Connection input order", () => {
+  it("applies an input before a timer with the same deadline", () => {
+    const conn = connectionIn("tcp");
+    conn.now = 5_000;
+    expect(effectTypes(conn.opened())).toEqual(["write", "tcp>negotiating"]);
+    const late = connectionIn("negotiating");
     late.now = 30_000;
-    expect(typesOf(late.replyVersions())).toEqual(["negotiating>ready", "ready"]);
+    expect(effectTypes(late.replyVersions())).toEqual(["negotiating>ready", "ready"]);
   });
-  it("connection M3: then all that is due, until nothing is", () => {
-    const lane = laneIn("ready", { connectionsMaxIdleMs: 540_000, reconnect: "eager" });
-    lane.send(1);
-    lane.take();
-    expect(typesOf(lane.at(999_999))).toEqual([
+  it("starts the backoff from the current time if a timeout is handled late", () => {
+    const conn = connectionIn("ready", { connectionsMaxIdleMs: 540_000 });
+    conn.send(1);
+    conn.pollAll();
+    expect(effectTypes(conn.tickAt(30_999))).toEqual([
       "abort",
       "ready>backoff",
       "requestFailed",
       "disconnected",
       "hint",
     ]);
-    expect(lane.machine.deadlineMs).toBe(1_000_049);
+    expect(conn.machine.deadlineMs).toBe(31_049);
   });
 });
 
-describe("connection M4, deadlines", () => {
-  it("connection F8: after each call the deadline is none, or later than now", () => {
-    const { machine } = new Lane(MODEL.options);
-    for (const { input, nowMs } of MODEL.calls) {
+describe("Connection deadline", () => {
+  it("is always in the future after an input", () => {
+    const { machine } = new Harness(SESSION.options);
+    for (const { input, nowMs } of SESSION.calls) {
       machine.handle(input, nowMs);
       expect(machine.deadlineMs ?? Infinity).toBeGreaterThan(nowMs);
     }
   });
-  it("connection M4: limits that are over before they begin fire in the same call", () => {
-    const lane = readyLane({ ...STEADY });
-    expect(lane.send(1, { timeoutMs: 0 })).toEqual({ ok: true, correlationId: 1 });
-    expect(typesOf(lane.take())).toEqual(
+  it("fails a request with a timeout of zero or less in the same call", () => {
+    const conn = readyConnection({ ...NO_JITTER });
+    expect(conn.send(1, { timeoutMs: 0 })).toEqual({ ok: true, correlationId: 1 });
+    expect(effectTypes(conn.pollAll())).toEqual(
       ["abort", "ready>backoff", "requestFailed", "disconnected", "hint"],
     );
-    expect(lane.told("requestFailed")).toMatchObject({ id: 1, sent: "no", timedOut: true });
-    const negative = readyLane({ ...STEADY });
+    expect(conn.lastEvent("requestFailed")).toMatchObject({ id: 1, sent: "no", timedOut: true });
+    const negative = readyConnection({ ...NO_JITTER });
     negative.send(1, { timeoutMs: -5 });
     expect(negative.machine.deadlineMs).toBe(50);
   });
-  it("connection F24: an early tick does nothing", () => {
+  it("is not affected by an early tick", () => {
     for (
       const state of ["tcp", "tls", "sasl", "negotiating", "ready", "draining", "backoff"] as const
     ) {
-      const lane = laneIn(state);
-      const { data: before } = lane.machine.snapshot() as { data: unknown };
-      expect(lane.at(lane.machine.deadlineMs! - 1)).toEqual([]);
-      expect((lane.machine.snapshot() as { data: unknown }).data).toEqual(before);
+      const conn = connectionIn(state);
+      const before = conn.stateWithoutClock;
+      expect(conn.tickAt(conn.machine.deadlineMs! - 1)).toEqual([]);
+      expect(conn.stateWithoutClock).toBe(before);
     }
   });
-  it("connection M4: reading the deadline changes nothing", () => {
-    const lane = laneIn("ready");
-    const before = lane.machine.snapshot();
-    expect(lane.machine.deadlineMs).toBe(lane.machine.deadlineMs);
-    expect(explainWait(lane.machine)).toEqual(explainWait(lane.machine));
-    expect(lane.machine.snapshot()).toEqual(before);
-  });
-  it("connection F27: with a silent peer it comes to rest, and then waits for an input only", () => {
+  it("disappears after at most three ticks if the broker is silent", () => {
     for (
       const state of [
         "redirecting",
@@ -247,34 +211,34 @@ describe("connection M4, deadlines", () => {
         "backoff",
       ] as const
     ) {
-      const lane = laneIn(state);
+      const conn = connectionIn(state);
       let ticks = 0;
-      while (lane.machine.deadlineMs !== undefined && ticks < 9) {
-        lane.wake();
+      while (conn.machine.deadlineMs !== undefined && ticks < 9) {
+        conn.tickAtDeadline();
         ticks++;
       }
       expect(ticks).toBeLessThan(4);
-      expect(["idle", "closed"]).toContain(lane.state);
+      expect(["idle", "closed"]).toContain(conn.state);
     }
   });
 });
 
-describe("connection M6, effects", () => {
-  it("connection M6: they are numbered in order, over the whole life", () => {
-    const { machine } = new Lane(MODEL.options);
+describe("Connection effects", () => {
+  it("are numbered consecutively across attempts", () => {
+    const { machine } = new Harness(SESSION.options);
     const numbers: number[] = [];
-    for (const { input, nowMs } of MODEL.calls) {
+    for (const { input, nowMs } of SESSION.calls) {
       machine.handle(input, nowMs);
       for (let effect; (effect = machine.poll());) numbers.push(effect.seq);
     }
     expect(numbers).toEqual(numbers.map((_, i) => i));
   });
-  it("connection M6: it goes on with effects that nobody has taken", () => {
-    const lane = new Lane(STEADY);
-    lane.answer({ type: "connect" });
-    lane.answer({ type: "resolved", attempt: 1, addresses: ["10.0.0.1"] });
-    lane.answer({ type: "opened", attempt: 1, remote: "10.0.0.1:9092" });
-    expect(typesOf(lane.take())).toEqual([
+  it("accumulate in order if they are not polled", () => {
+    const conn = new Harness(NO_JITTER);
+    conn.handle({ type: "connect" });
+    conn.handle({ type: "resolved", attempt: 1, addresses: ["10.0.0.1"] });
+    conn.handle({ type: "opened", attempt: 1, remote: "10.0.0.1:9092" });
+    expect(effectTypes(conn.pollAll())).toEqual([
       "resolve",
       "idle>resolving",
       "open",
@@ -283,9 +247,9 @@ describe("connection M6, effects", () => {
       "tcp>negotiating",
     ]);
   });
-  it("connection M6: each is plain data", () => {
-    const { machine } = new Lane(MODEL.options);
-    for (const { input, nowMs } of MODEL.calls) {
+  it("are plain objects without functions or undefined values", () => {
+    const { machine } = new Harness(SESSION.options);
+    for (const { input, nowMs } of SESSION.calls) {
       machine.handle(input, nowMs);
       for (let effect; (effect = machine.poll());) {
         expect(Object.getPrototypeOf(effect)).toBe(Object.prototype);
@@ -295,38 +259,19 @@ describe("connection M6, effects", () => {
       }
     }
   });
-  it("connection M6: every action about a transport names its attempt", () => {
-    const actions = [
-      "redirect",
-      "resolve",
-      "open",
-      "secure",
-      "evaluateChallenge",
-      "write",
-      "close",
-      "abort",
-    ];
-    const { machine } = new Lane(MODEL.options);
-    for (const { input, nowMs } of MODEL.calls) {
-      machine.handle(input, nowMs);
-      for (let effect; (effect = machine.poll());) {
-        if (actions.includes(effect.type)) expect(effect).toHaveProperty("attempt");
-      }
-    }
-  });
 });
 
-describe("connection M8, faults of the caller", () => {
-  const WRONG: readonly (readonly [string, unknown])[] = [
+describe("Connection input validation", () => {
+  const INVALID_INPUTS: readonly (readonly [string, unknown])[] = [
     ["null", null],
     ["undefined", undefined],
-    ["a text", "connect"],
+    ["a string", "connect"],
     ["no type", {}],
     ["an unknown type", { type: "explode" }],
     ["toString", { type: "toString" }],
     ["constructor", { type: "constructor" }],
     ["__proto__", { type: "__proto__" }],
-    ["connect, asap a text", { type: "connect", asap: "yes" }],
+    ["connect with asap as a string", { type: "connect", asap: "yes" }],
     ["send without id", {
       type: "send",
       apiKey: 3,
@@ -334,47 +279,61 @@ describe("connection M8, faults of the caller", () => {
       flexible: false,
       body: new Uint8Array(0),
     }],
-    ["send, id NaN", { ...sendOf(), id: NaN }],
-    ["send, body an array", { ...sendOf(), body: [1] }],
-    ["send, body a DataView", { ...sendOf(), body: new DataView(new ArrayBuffer(1)) }],
-    ["send, body of 16 bits", { ...sendOf(), body: new Uint16Array(1) }],
-    ["send, flexible missing", { ...sendOf(), flexible: undefined }],
-    ["send, timeout Infinity", { ...sendOf(), timeoutMs: Infinity }],
-    ["send, timeout null", { ...sendOf(), timeoutMs: null }],
-    ["send, expectResponse 0", { ...sendOf(), expectResponse: 0 }],
-    ["drain, timeout NaN", { type: "drain", timeoutMs: NaN }],
+    ["send with id NaN", { ...validSend(), id: NaN }],
+    ["send with body as an array", { ...validSend(), body: [1] }],
+    ["send with body as a DataView", { ...validSend(), body: new DataView(new ArrayBuffer(1)) }],
+    ["send with body of 16 bits", { ...validSend(), body: new Uint16Array(1) }],
+    ["send with flexible missing", { ...validSend(), flexible: undefined }],
+    ["send with timeout Infinity", { ...validSend(), timeoutMs: Infinity }],
+    ["send with timeout null", { ...validSend(), timeoutMs: null }],
+    ["send with expectResponse 0", { ...validSend(), expectResponse: 0 }],
+    ["drain with timeout NaN", { type: "drain", timeoutMs: NaN }],
     ["reset without reason", { type: "reset" }],
     ["fail without detail", { type: "fail", id: 1 }],
-    ["fail with a mismatch that is no flag", { type: "fail", id: 1, detail: "", mismatch: 1 }],
-    ["throttle, a text", { type: "throttle", throttleMs: "5" }],
-    ["throttle, Infinity", { type: "throttle", throttleMs: Infinity }],
+    ["fail with a mismatch that is not a boolean", {
+      type: "fail",
+      id: 1,
+      detail: "",
+      mismatch: 1,
+    }],
+    ["throttle with a string", { type: "throttle", throttleMs: "5" }],
+    ["throttle with Infinity", { type: "throttle", throttleMs: Infinity }],
+    ["retarget with port 0", { type: "retarget", host: "b2", port: 0 }],
+    ["retarget with port 65536", { type: "retarget", host: "b2", port: 65_536 }],
     ["retarget without port", { type: "retarget", host: "b2" }],
-    ["retarget, rack a number", { type: "retarget", host: "b2", port: 1, rack: 7 }],
+    ["retarget with rack as a number", { type: "retarget", host: "b2", port: 1, rack: 7 }],
     ["received without attempt", { type: "received", bytes: new Uint8Array(1) }],
-    ["received, attempt a text", { type: "received", attempt: "1", bytes: new Uint8Array(1) }],
-    ["received, bytes a text", { type: "received", attempt: 1, bytes: "x" }],
-    ["received, bytes of 16 bits", { type: "received", attempt: 1, bytes: new Uint16Array(1) }],
-    ["received, an ArrayBuffer", { type: "received", attempt: 1, bytes: new ArrayBuffer(1) }],
-    ["resolved, addresses a text", { type: "resolved", attempt: 1, addresses: "10.0.0.1" }],
-    ["resolved, an address null", { type: "resolved", attempt: 1, addresses: [null] }],
+    ["received with attempt as a string", {
+      type: "received",
+      attempt: "1",
+      bytes: new Uint8Array(1),
+    }],
+    ["received with bytes as a string", { type: "received", attempt: 1, bytes: "x" }],
+    ["received with bytes of 16 bits", { type: "received", attempt: 1, bytes: new Uint16Array(1) }],
+    ["received with an ArrayBuffer", { type: "received", attempt: 1, bytes: new ArrayBuffer(1) }],
+    ["resolved with addresses as a string", {
+      type: "resolved",
+      attempt: 1,
+      addresses: "10.0.0.1",
+    }],
+    ["resolved with an address null", { type: "resolved", attempt: 1, addresses: [null] }],
     ["resolveFailed without code", { type: "resolveFailed", attempt: 1 }],
     ["opened without remote", { type: "opened", attempt: 1 }],
     ["openFailed without code", { type: "openFailed", attempt: 1 }],
-    ["secureFailed, code a number", { type: "secureFailed", attempt: 1, code: 5 }],
+    ["secureFailed with code as a number", { type: "secureFailed", attempt: 1, code: 5 }],
     ["saslToken without token", { type: "saslToken", attempt: 1, round: 0 }],
     ["saslFailed without message", { type: "saslFailed", attempt: 1, round: 0 }],
     ["flushed without number", { type: "flushed", attempt: 1 }],
-    ["writable without flag", { type: "writable", attempt: 1 }],
-    ["peerClosed, code a number", { type: "peerClosed", attempt: 1, code: 5 }],
+    ["peerClosed with code as a number", { type: "peerClosed", attempt: 1, code: 5 }],
     ["redirectFailed without message", { type: "redirectFailed", attempt: 1 }],
   ];
-  for (const [what, input] of WRONG) {
-    it(`connection M8: ${what} throws, and nothing changes`, () => {
-      const lane = readyLane();
-      const before = lane.machine.snapshot();
-      expect(() => lane.machine.handle(input as ConnectionInput, 99)).toThrow(TypeError);
-      expect(lane.machine.snapshot()).toEqual(before);
-      expect(lane.take()).toEqual([]);
+  for (const [what, input] of INVALID_INPUTS) {
+    it(`throws a TypeError and leaves the state unchanged for: ${what}`, () => {
+      const conn = readyConnection();
+      const before = stateKey(conn.machine);
+      expect(() => conn.machine.handle(input as ConnectionInput, 99)).toThrow(TypeError);
+      expect(stateKey(conn.machine)).toEqual(before);
+      expect(conn.pollAll()).toEqual([]);
     });
   }
   const NUMBERS: readonly object[] = [
@@ -384,60 +343,60 @@ describe("connection M8, faults of the caller", () => {
     { apiKey: -1 },
   ];
   for (const numbers of NUMBERS) {
-    it(`connection M8: send with ${JSON.stringify(numbers)} changes nothing, refused or thrown`, () => {
-      const lane = readyLane({ stallForgiveness: true });
-      lane.at(99);
-      const before = lane.machine.snapshot();
+    it(`does not accept a send with ${JSON.stringify(numbers)}`, () => {
+      const conn = readyConnection();
+      conn.tickAt(99);
+      const before = stateKey(conn.machine);
       let ok = false;
       try {
-        ({ ok } = lane.machine.handle({ ...sendOf(), ...numbers } as ConnectionInput, 99));
+        ({ ok } = conn.machine.handle({ ...validSend(), ...numbers } as ConnectionInput, 99));
       } catch (error) {
         expect(error).toBeInstanceOf(TypeError);
       }
       expect(ok).toBe(false);
-      expect(lane.machine.snapshot()).toEqual(before);
+      expect(stateKey(conn.machine)).toEqual(before);
     });
   }
-  it("connection M8: after the end, too", () => {
-    const lane = laneIn("closed");
-    expect(() => lane.machine.handle({ type: "explode" } as never, 0)).toThrow(TypeError);
+  it("throws for an unknown input even after closing", () => {
+    const conn = connectionIn("closed");
+    expect(() => conn.machine.handle({ type: "explode" } as never, 0)).toThrow(TypeError);
   });
-  it("connection M8: a report or a tick is always ok", () => {
+  it("never rejects a report or a tick", () => {
     for (const state of ["idle", "tcp", "ready", "closed"] as const) {
-      const lane = laneIn(state);
-      const attempt = state === "idle" || state === "closed" ? 1 : lane.attempt;
-      expect(lane.answer({ type: "secured", attempt })).toEqual({ ok: true });
-      expect(lane.answer({ type: "tick" })).toEqual({ ok: true });
+      const conn = connectionIn(state);
+      const attempt = state === "idle" || state === "closed" ? 1 : conn.attempt;
+      expect(conn.handle({ type: "secured", attempt })).toEqual({ ok: true });
+      expect(conn.handle({ type: "tick" })).toEqual({ ok: true });
     }
   });
-  it("connection M8: bytes of a peer never make it throw", () => {
+  it("never throws for arbitrary bytes from the broker", () => {
     fc.assert(
       fc.property(
         fc.constantFrom("sasl", "negotiating", "ready", "draining" as const),
         fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 4 }),
         fc.boolean(),
         (state, chunks, framed) => {
-          const lane = laneIn(state as "ready");
+          const conn = connectionIn(state as "ready");
           for (const chunk of chunks) {
-            lane.receive(framed ? joined(sizePrefix(chunk.length), chunk) : chunk);
+            conn.receive(framed ? concat(sizePrefix(chunk.length), chunk) : chunk);
           }
-          expect(lane.machine.deadlineMs ?? Infinity).toBeGreaterThan(lane.now);
+          expect(conn.machine.deadlineMs ?? Infinity).toBeGreaterThan(conn.now);
         },
       ),
       { numRuns: 100 },
     );
   });
-  it("connection M8: nor do answers to its own requests", () => {
+  it("never throws for arbitrary responses to ApiVersions and SASL requests", () => {
     fc.assert(
       fc.property(
-        fc.constantFrom("versions", "handshake", "authenticate", "raw", "again"),
+        fc.constantFrom("versions", "handshake", "authenticate", "raw", "reauthentication"),
         fc.uint8Array({ maxLength: 60 }),
         (step, body) => {
-          const lane = answering(step);
-          const id = new DataView(lane.last("write").bytes.buffer).getInt32(8);
-          lane.receive(responseFrame(id, [...body]));
-          while (lane.machine.deadlineMs !== undefined) lane.wake();
-          expect(["idle", "closed"]).toContain(lane.state);
+          const conn = waitingFor(step);
+          const id = new DataView(conn.lastAction("write").bytes.buffer).getInt32(8);
+          conn.receive(responseFrame(id, [...body]));
+          while (conn.machine.deadlineMs !== undefined) conn.tickAtDeadline();
+          expect(["idle", "closed"]).toContain(conn.state);
         },
       ),
       { numRuns: 200 },
@@ -445,7 +404,7 @@ describe("connection M8, faults of the caller", () => {
   });
 });
 
-function sendOf(): object {
+function validSend(): object {
   return {
     type: "send",
     id: 1,
@@ -456,61 +415,60 @@ function sendOf(): object {
   };
 }
 
-/** A connection that waits for the answer to one of its own requests. */
-function answering(step: string): Lane {
-  if (step === "versions") return laneIn("negotiating");
-  if (step === "again") {
-    const lane = plainLane({ ...STEADY, connectionsMaxIdleMs: 50_000 }, 10_000n);
-    lane.at(9_500);
-    return lane;
+/** Returns a connection that is waiting for the response to one of its own requests. */
+function waitingFor(step: string): Harness {
+  if (step === "versions") return connectionIn("negotiating");
+  if (step === "reauthentication") {
+    const conn = plainConnection({ ...NO_JITTER, connectionsMaxIdleMs: 50_000 }, 10_000n);
+    conn.tickAt(9_500);
+    return conn;
   }
-  if (step === "authenticate") return saslLane({ ...STEADY, ...PLAIN });
-  const lane = laneIn("tcp", SCRAM);
-  lane.opened();
-  lane.replyVersions({ 17: { min: 0, max: step === "raw" ? 0 : 1 }, 36: { min: 0, max: 2 } });
+  if (step === "authenticate") return saslConnection({ ...NO_JITTER, ...PLAIN });
+  const conn = connectionIn("tcp", SCRAM);
+  conn.opened();
+  conn.replyVersions({ 17: { min: 0, max: step === "raw" ? 0 : 1 }, 36: { min: 0, max: 2 } });
   if (step === "raw") {
-    lane.replyHandshake(0, ["SCRAM-SHA-256"]);
-    lane.report("saslToken", { round: 0, token: new Uint8Array(9) });
+    conn.replyHandshake(0, ["SCRAM-SHA-256"]);
+    conn.report("saslToken", { round: 0, token: new Uint8Array(9) });
   }
-  return lane;
+  return conn;
 }
 
-describe("connection M9, draws", () => {
-  it("connection F20: the same seed and calls, the same effects and snapshot", () => {
-    const { options, calls } = MODEL;
-    expect(run(new Connection(options), calls)).toEqual(run(new Connection(options), calls));
+describe("Connection randomness", () => {
+  it("produces the same effects and state for the same seed and inputs", () => {
+    expect(replay()).toEqual(replay());
   });
-  it("connection M9: another seed, other draws", () => {
+  it("produces different backoffs for different seeds", () => {
     const waits = new Set(Array.from({ length: 20 }, (_, seed) => {
-      const lane = laneIn("resolving", {
+      const conn = connectionIn("resolving", {
         seed,
         reconnectBackoffMaxMs: 100_000,
         reconnectBackoffMs: 10_000,
       });
-      lane.report("resolveFailed", { code: "ENOTFOUND" });
-      return lane.told("disconnected").backoffUntilMs;
+      conn.report("resolveFailed", { code: "ENOTFOUND" });
+      return conn.lastEvent("disconnected").backoffUntilMs;
     }));
     expect(waits.size).toBeGreaterThan(15);
   });
-  it("connection M9: one draw for each thing that is put off", () => {
+  it("draws no random number if the backoff and timeouts are fixed", () => {
     const draws = (options: Partial<ConnectionOptions>) => {
-      const lane = new Lane(options);
-      const before = generatorOf(lane);
-      lane.do({ type: "connect" });
-      lane.report("resolveFailed", { code: "ENOTFOUND" });
-      return generatorOf(lane) !== before;
+      const conn = new Harness(options);
+      const before = randomState(conn);
+      conn.step({ type: "connect" });
+      conn.report("resolveFailed", { code: "ENOTFOUND" });
+      return randomState(conn) !== before;
     };
-    expect(draws(STEADY)).toBe(false);
+    expect(draws(NO_JITTER)).toBe(false);
     expect(draws({})).toBe(true);
   });
 });
 
-function generatorOf(lane: Lane): number {
-  return (lane.machine.snapshot() as { engine: { random: number } }).engine.random;
+function randomState(conn: Harness): number {
+  return conn.machine["engine"].random.state;
 }
 
-describe("connection M10, the end", () => {
-  it("connection F7: nothing follows closed", () => {
+describe("Connection after closing", () => {
+  it("emits no effects and sets no timers", () => {
     for (
       const state of [
         "idle",
@@ -523,15 +481,15 @@ describe("connection M10, the end", () => {
         "draining",
       ] as const
     ) {
-      const lane = laneIn(state);
-      const attempt = state === "idle" ? 1 : lane.attempt;
-      lane.do({ type: "close" });
+      const conn = connectionIn(state);
+      const attempt = state === "idle" ? 1 : conn.attempt;
+      conn.step({ type: "close" });
       for (const input of AFTERWARDS) {
-        lane.answer("attempt" in input ? { ...input, attempt } : input, lane.now + 1_000);
-        expect(lane.machine.deadlineMs).toBeUndefined();
+        conn.handle("attempt" in input ? { ...input, attempt } : input, conn.now + 1_000);
+        expect(conn.machine.deadlineMs).toBeUndefined();
       }
-      expect(lane.take()).toEqual([]);
-      expect(lane.state).toBe("closed");
+      expect(conn.pollAll()).toEqual([]);
+      expect(conn.state).toBe("closed");
     }
   });
   const AFTERWARDS: readonly ConnectionInput[] = [
@@ -549,123 +507,36 @@ describe("connection M10, the end", () => {
   ];
 });
 
-describe("connection M11, snapshots", () => {
-  const restored = (options: ConnectionOptions) => (machine: Connection) =>
-    restoreConnection(options, JSON.parse(JSON.stringify(machine.snapshot())));
-  it("connection F19: a snapshot is JSON", () => {
-    const { machine } = new Lane(MODEL.options);
-    for (const { input, nowMs } of MODEL.calls) {
-      machine.handle(input, nowMs);
-      const snapshot = machine.snapshot();
-      expect(JSON.parse(JSON.stringify(snapshot))).toEqual(snapshot);
-    }
+describe("Connection copied with cloneMachine", () => {
+  it("continues identically if it is cloned after every input", () => {
+    expect(replay(cloneMachine)).toEqual(replay());
   });
-  it("connection M11: restored after every call, it continues identically", () => {
-    const { options, calls } = MODEL;
-    const whole = run(new Connection(options), calls);
-    expect(run(new Connection(options), calls, restored(options))).toEqual(whole);
-  });
-  it("connection F19: restored once, at any call", () => {
-    const { options, calls } = MODEL;
-    const whole = run(new Connection(options), calls);
-    for (let at = 0; at < calls.length; at++) {
-      const once = (machine: Connection, i: number) =>
-        i === at ? restored(options)(machine) : machine;
-      expect(run(new Connection(options), calls, once)).toEqual(whole);
-    }
-  });
-  it("connection F19: a new one, and one that is closed", () => {
-    const fresh = new Lane(STEADY);
-    fresh.restore();
-    expect(typesOf(fresh.do({ type: "connect" }))).toEqual(["resolve", "idle>resolving"]);
-    const closed = laneIn("closed");
-    closed.restore();
-    expect(closed.answer({ type: "connect" })).toEqual({ ok: false, reason: "CLOSED" });
-  });
-  it("connection F19: in a race", () => {
-    const lane = new Lane({ ...STEADY, addressPolicy: "race" });
-    lane.do({ type: "connect" });
-    lane.report("resolved", { addresses: ["10.0.0.1", "10.0.0.2"] });
-    lane.at(250);
-    lane.restore();
-    const effects = lane.do({ type: "opened", attempt: 1, remote: "10.0.0.1:9092" });
-    expect(bare(effects).slice(0, 1)).toEqual([{ type: "abort", attempt: 2 }]);
-  });
-  it("connection F19: during the grace after a stall", () => {
-    const lane = readyLane({ ...STEADY, stallForgiveness: true });
-    lane.send(1);
-    lane.take();
-    lane.at(31_000);
-    lane.restore();
-    expect(lane.machine.deadlineMs).toBe(31_050);
-    expect(typesOf(lane.respond(1))).toEqual(["response"]);
-  });
-  it("connection F19: a snapshot does not change with its machine", () => {
-    const lane = readyLane({ writeGate: "buffered" });
-    const snapshot = lane.machine.snapshot();
-    const before = JSON.stringify(snapshot);
-    lane.send(1);
-    lane.take();
-    lane.do({ type: "close" });
-    expect(JSON.stringify(snapshot)).toBe(before);
-  });
-  it("connection F19: with a part of a frame, and bytes in its effects", () => {
-    const lane = readyLane({ writeGate: "buffered" });
-    lane.send(1, { body: new Uint8Array([1, 2, 255]) });
-    lane.answer({ type: "received", attempt: 1, bytes: joined(sizePrefix(9), [0, 0]) });
-    lane.restore();
-    const [write] = lane.take();
+  it("keeps pending writes and a partly received frame", () => {
+    const conn = readyConnection();
+    conn.send(1, { body: new Uint8Array([1, 2, 255]) });
+    conn.handle({ type: "received", attempt: 1, bytes: concat(sizePrefix(9), [0, 0]) });
+    conn.machine = cloneMachine(conn.machine);
+    const [write] = conn.pollAll();
     expect(write).toMatchObject({ type: "write" });
     expect([...(write as { bytes: Uint8Array }).bytes.slice(-3)]).toEqual([1, 2, 255]);
-    expect(typesOf(lane.receive(new Uint8Array([0, 1, 1, 2, 3, 4, 5])))).toEqual(["response"]);
+    expect(effectTypes(conn.receive(new Uint8Array([0, 1, 1, 2, 3, 4, 5])))).toEqual(["response"]);
   });
 });
 
-describe("connection M12, delays", () => {
-  it("connection M12: 1 to 2³¹ − 1", () => {
-    expect([
-      timerDelayMs(1_500, 1_000),
-      timerDelayMs(1_000, 1_000),
-      timerDelayMs(0, 1_000),
-      timerDelayMs(2 ** 31 + 1_000, 1_000),
-      timerDelayMs(2 ** 53, 0),
-      timerDelayMs(Infinity, 0),
-    ]).toEqual([500, 1, 1, 2_147_483_647, 2_147_483_647, 2_147_483_647]);
+describe("Connection after a stall", () => {
+  const stalled = (options: Partial<ConnectionOptions> = {}) => inFlight(1, options);
+  it("postpones a request timeout by 50 ms if the tick is a second late", () => {
+    const conn = stalled();
+    expect(withoutSeq(conn.tickAt(31_000))).toEqual([{ type: "stalled", gapMs: 1_000 }]);
+    expect(conn.machine.deadlineMs).toBe(31_050);
+    expect(conn.tickAt(31_049)).toEqual([]);
+    expect(effectTypes(conn.respond(1))).toEqual(["response"]);
+    expect(conn.state).toBe("ready");
   });
-});
-
-describe("connection M13, stalls", () => {
-  const stalled = (options: Partial<ConnectionOptions> = {}) => {
-    const lane = readyLane({
-      ...STEADY,
-      stallForgiveness: true,
-      writeGate: "buffered",
-      ...options,
-    });
-    lane.send(1);
-    lane.take();
-    return lane;
-  };
-  it("connection M13: off in the bare machine", () => {
-    const lane = readyLane(STEADY);
-    lane.send(1);
-    lane.take();
-    lane.at(99_999);
-    expect(lane.allOf("stalled")).toEqual([]);
-    expect(lane.state).toBe("backoff");
-  });
-  it("connection M13: a tick that is very late holds the timeouts for a moment", () => {
-    const lane = stalled();
-    expect(bare(lane.at(31_000))).toEqual([{ type: "stalled", gapMs: 1_000 }]);
-    expect(lane.machine.deadlineMs).toBe(31_050);
-    expect(lane.at(31_049)).toEqual([]);
-    expect(typesOf(lane.respond(1))).toEqual(["response"]);
-    expect(lane.state).toBe("ready");
-  });
-  it("connection M13: at the end of the grace everything that is due fires", () => {
-    const lane = stalled();
-    lane.at(31_000);
-    expect(typesOf(lane.at(31_050))).toEqual([
+  it("fires the postponed timeouts when the grace period ends", () => {
+    const conn = stalled();
+    conn.tickAt(31_000);
+    expect(effectTypes(conn.tickAt(31_050))).toEqual([
       "abort",
       "ready>backoff",
       "requestFailed",
@@ -673,52 +544,38 @@ describe("connection M13, stalls", () => {
       "hint",
     ]);
   });
-  it("connection M13: stall.ms and stall.grace.ms are exact", () => {
-    const lane = stalled({ stallMs: 10, stallGraceMs: 7 });
-    expect(typesOf(lane.at(30_009))).not.toContain("stalled");
-    const late = stalled({ stallMs: 10, stallGraceMs: 7 });
-    expect(bare(late.at(30_010))).toEqual([{ type: "stalled", gapMs: 10 }]);
-    expect(late.machine.deadlineMs).toBe(30_017);
+  it("grants no grace period if the tick is less than a second late", () => {
+    expect(effectTypes(stalled().tickAt(30_999))).not.toContain("stalled");
   });
-  it("connection M13: the input that is late is applied first", () => {
-    const lane = stalled();
-    lane.now = 50_000;
-    expect(typesOf(lane.respond(1))).toEqual(["stalled", "response"]);
+  it("delivers a response that arrives with the late input", () => {
+    const conn = stalled();
+    conn.now = 50_000;
+    expect(effectTypes(conn.respond(1))).toEqual(["stalled", "response"]);
   });
-  it("connection F31: another grace needs a wake-up that is on time", () => {
-    const lane = stalled({ onRequestTimeout: "abandon", requestTimeoutMs: 10_000 });
-    lane.at(11_000);
-    expect(lane.at(12_050 + 1_000).map(({ type }) => type)).toEqual(["requestFailed"]);
-    // The tombstone waits until 20 s. Late again, but nothing was on time since.
-    expect(typesOf(lane.at(25_000))).toContain("disconnected");
-    expect(lane.allOf("stalled").length).toBe(1);
+  it("grants no second grace period until a tick has been on time", () => {
+    const conn = stalled({ requestTimeoutMs: 10_000 });
+    conn.tickAt(11_000);
+    expect(effectTypes(conn.tickAt(12_050))).toContain("disconnected");
+    expect(conn.allOf("stalled").length).toBe(1);
   });
-  it("connection F31: and after one there is another", () => {
-    const lane = stalled({ requestTimeoutMs: 10_000 });
-    lane.at(11_000);
-    lane.respond(1);
-    lane.at(11_050); // on time
-    lane.send(2);
-    lane.take();
-    expect(typesOf(lane.at(30_000))).toEqual(["stalled"]);
-    expect(lane.allOf("stalled").length).toBe(2);
+  it("grants another grace period after a tick that was on time", () => {
+    const conn = stalled({ requestTimeoutMs: 10_000 });
+    conn.tickAt(11_000);
+    conn.respond(1);
+    conn.tickAt(11_050); // on time
+    conn.send(2);
+    conn.pollAll();
+    expect(effectTypes(conn.tickAt(30_000))).toEqual(["stalled"]);
+    expect(conn.allOf("stalled").length).toBe(2);
   });
-  it("connection M13: no grace begins while one runs", () => {
-    const lane = stalled({ requestTimeoutMs: 1_000, stallMs: 10, stallGraceMs: 100 });
-    expect(typesOf(lane.at(1_020))).toEqual(["stalled"]);
-    lane.do({ type: "throttle", throttleMs: 5 }, 1_021);
-    lane.at(1_026); // on time
-    lane.do({ type: "throttle", throttleMs: 5 }, 1_027);
-    expect(typesOf(lane.at(1_060))).toEqual([]);
-  });
-  it("connection M13: idle and drain are held, too", () => {
-    const idle = readyLane({ ...STEADY, stallForgiveness: true, connectionsMaxIdleMs: 100 });
-    expect(typesOf(idle.at(1_100))).toEqual(["stalled"]);
-    expect(typesOf(idle.at(1_150))).toEqual(["close", "ready>idle", "disconnected"]);
+  it("postpones the idle and drain timeouts", () => {
+    const idle = readyConnection({ ...NO_JITTER, connectionsMaxIdleMs: 100 });
+    expect(effectTypes(idle.tickAt(1_100))).toEqual(["stalled"]);
+    expect(effectTypes(idle.tickAt(1_150))).toEqual(["close", "ready>idle", "disconnected"]);
     const drain = stalled();
-    drain.do({ type: "drain", timeoutMs: 100 });
-    expect(typesOf(drain.at(1_100))).toEqual(["stalled"]);
-    expect(typesOf(drain.respond(1))).toEqual([
+    drain.step({ type: "drain", timeoutMs: 100 });
+    expect(effectTypes(drain.tickAt(1_100))).toEqual(["stalled"]);
+    expect(effectTypes(drain.respond(1))).toEqual([
       "response",
       "close",
       "draining>closed",
@@ -726,49 +583,19 @@ describe("connection M13, stalls", () => {
       "closed",
     ]);
   });
-  it("connection M13: connect, setup and backoff get no grace", () => {
+  it("does not postpone the connect timeout, the setup timeout or the backoff", () => {
     for (const state of ["resolving", "tcp", "backoff"] as const) {
-      const lane = laneIn(state, { stallForgiveness: true });
-      const types = typesOf(lane.at(100_000));
+      const conn = connectionIn(state, {});
+      const types = effectTypes(conn.tickAt(100_000));
       expect(types[0]).toBe("stalled");
       expect(types.length).toBeGreaterThan(1);
     }
   });
-  it("connection F28: a request completes by its limit, its throttles and one grace", () => {
-    const lane = stalled();
-    lane.do({ type: "throttle", throttleMs: 500 });
-    lane.at(31_500);
-    lane.at(31_550);
-    expect(lane.told("requestFailed")).toMatchObject({ id: 1, timedOut: true });
-  });
-});
-
-describe("explainWait", () => {
-  it("connection G16: which timer, why, until when", () => {
-    const names = {
-      tcp: "connectTimeout",
-      resolving: "setupTimeout",
-      draining: "drainTimeout",
-      negotiating: "requestTimeout",
-      ready: "idleExpiry",
-      backoff: "backoffEnd",
-    } as const;
-    for (const [state, timer] of Object.entries(names)) {
-      const { machine } = laneIn(state as keyof typeof names);
-      expect(explainWait(machine)).toEqual({
-        timer,
-        reason: expect.stringMatching(/./),
-        deadlineMs: machine.deadlineMs,
-      });
-    }
-    const race = new Lane({ ...OPTIONS, addressPolicy: "race" });
-    race.do({ type: "connect" });
-    race.report("resolved", { addresses: ["10.0.0.1", "10.0.0.2"] });
-    expect(explainWait(race.machine)).toMatchObject({ timer: "raceStep", deadlineMs: 250 });
-    const grace = readyLane({ stallForgiveness: true, connectionsMaxIdleMs: 10 });
-    grace.send(1, { timeoutMs: 5 });
-    grace.take();
-    grace.at(2_000);
-    expect(explainWait(grace.machine)?.deadlineMs).toBe(2_050);
+  it("fails a request after its timeout plus the throttle time and one grace period", () => {
+    const conn = stalled();
+    conn.step({ type: "throttle", throttleMs: 500 });
+    conn.tickAt(31_500);
+    conn.tickAt(31_550);
+    expect(conn.lastEvent("requestFailed")).toMatchObject({ id: 1, timedOut: true });
   });
 });

@@ -4,111 +4,120 @@ import type {
   ConnectionPhase,
   FailureReason,
 } from "../../../codec/client/connection/mod.ts";
+import { isRetriable } from "../../../codec/client/connection/mod.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import {
-  bare,
+  connectionIn,
+  effectTypes,
   type Event,
-  Lane,
-  laneIn,
+  Harness,
+  NO_JITTER,
   PLAIN,
-  readyLane,
+  readyConnection,
+  reconnect,
   SCRAM,
-  STEADY,
-  typesOf,
+  withoutSeq,
 } from "../../support/connection_harness.ts";
 
 const ADDRESSES = ["10.0.0.1", "10.0.0.2", "10.0.0.3"];
 
-/** A connection to a name with three addresses that is opening the second, after one failure. */
-function second(options: Partial<ConnectionOptions> = {}): Lane {
-  const lane = new Lane({ ...STEADY, ...options });
-  lane.do({ type: "connect" });
-  lane.report("resolved", { addresses: ADDRESSES });
-  lane.report("openFailed", { code: "EHOSTUNREACH" });
-  lane.wake();
-  if (lane.state === "idle") lane.do({ type: "connect" });
-  return lane;
+/** Returns a connection that is opening the second of three addresses, after one failure. */
+function secondAttempt(options: Partial<ConnectionOptions> = {}): Harness {
+  const conn = new Harness({ ...NO_JITTER, ...options });
+  conn.step({ type: "connect" });
+  conn.report("resolved", { addresses: ADDRESSES });
+  conn.report("openFailed", { code: "EHOSTUNREACH" });
+  conn.tickAtDeadline();
+  if (conn.state === "idle") conn.step({ type: "connect" });
+  return conn;
 }
 
-/** The same, but further. */
-function secondIn(state: "tls" | "sasl" | "negotiating" | "ready", options = {}): Lane {
+/** Continues that second attempt up to `state`. */
+function secondAttemptIn(state: "tls" | "sasl" | "negotiating" | "ready", options = {}): Harness {
   const more = {
     tls: { securityProtocol: "SSL" },
     sasl: SCRAM,
     negotiating: {},
     ready: {},
   }[state] as Partial<ConnectionOptions>;
-  const lane = second({ ...more, ...options });
-  lane.opened();
+  const conn = secondAttempt({ ...more, ...options });
+  conn.opened();
   if (state === "sasl") {
-    lane.replyVersions();
-    lane.replyHandshake(0, ["SCRAM-SHA-256"]);
+    conn.replyVersions();
+    conn.replyHandshake(0, ["SCRAM-SHA-256"]);
   }
-  if (state === "ready") lane.replyVersions();
-  return lane;
+  if (state === "ready") conn.replyVersions();
+  return conn;
 }
 
-function busy(options = {}): Lane {
-  const lane = secondIn("ready", options);
-  lane.send(1);
-  lane.take();
-  return lane;
+function busy(options = {}): Harness {
+  const conn = secondAttemptIn("ready", options);
+  conn.send(1);
+  conn.pollAll();
+  return conn;
 }
 
-const THREW = () => {
+const throwingRedirector = () => {
   throw new Error("threw");
 };
 
-/** One failure of each class with its columns of A.17: `again` R, `counts` F, `setup` S, `moves` X, `hint` M. */
+/**
+ * A way to fail. `traits` lists what follows from it: `retriable`, `counts` as a failed attempt, counts as a
+ * `setup` failure, `moves` to the next address, and emits a metadata `hint`.
+ */
 interface Row {
   readonly what: string;
   readonly reason: FailureReason;
   readonly phase: ConnectionPhase;
-  readonly columns: string;
-  readonly fails: (options: Partial<ConnectionOptions>) => Lane;
+  readonly traits: string;
+  readonly fails: (options: Partial<ConnectionOptions>) => Harness;
   readonly code?: string;
 }
 
 const opening = (code: string) => (options: Partial<ConnectionOptions>) => {
-  const lane = second(options);
-  lane.report("openFailed", { code });
-  return lane;
+  const conn = secondAttempt(options);
+  conn.report("openFailed", { code });
+  return conn;
 };
 
 const ROWS: readonly Row[] = [
   {
-    what: "a rule rejects",
+    what: "a rejecting rule",
     reason: "REDIRECT_REJECTED",
     phase: "redirect",
-    columns: "again counts setup hint",
+    traits: "retriable counts setup hint",
     fails: (options) => {
-      const lane = new Lane({ ...STEADY, ...options, redirector: parseRedirector("* => reject") });
-      lane.do({ type: "connect" });
-      return lane;
+      const conn = new Harness({
+        ...NO_JITTER,
+        ...options,
+        redirector: parseRedirector("* => reject"),
+      });
+      conn.step({ type: "connect" });
+      return conn;
     },
   },
   {
-    what: "a function throws",
+    what: "a redirector that throws",
     reason: "REDIRECT_INVALID",
     phase: "redirect",
-    columns: "counts setup",
+    traits: "counts setup",
     code: "THREW",
     fails: (options) => {
-      const lane = new Lane({ ...STEADY, ...options, redirector: THREW });
-      lane.do({ type: "connect" });
-      return lane;
+      const conn = new Harness({ ...NO_JITTER, ...options, redirector: throwingRedirector });
+      conn.step({ type: "connect" });
+      return conn;
     },
   },
   ...["ENOTFOUND", "EAI_AGAIN"].map((code): Row => ({
     what: `resolveFailed ${code}`,
     reason: "DNS_FAILED",
     phase: "resolve",
-    columns: "again counts setup hint",
+    traits: "retriable counts setup hint",
     code,
     fails: (options) => {
-      const lane = laneIn("resolving", options);
-      lane.report("resolveFailed", { code, temporary: code === "EAI_AGAIN" });
-      return lane;
+      const conn = connectionIn("resolving", options);
+      conn.report("resolveFailed", { code, temporary: code === "EAI_AGAIN" });
+      return conn;
     },
   })),
   ...(
@@ -126,7 +135,7 @@ const ROWS: readonly Row[] = [
     what: `openFailed ${code}`,
     reason,
     phase: "tcp",
-    columns: "again counts setup moves hint",
+    traits: "retriable counts setup moves hint",
     code,
     fails: opening(code),
   })),
@@ -140,234 +149,221 @@ const ROWS: readonly Row[] = [
     ] as const
   ).flatMap(([code, reason]): Row[] => [
     {
-      what: `peerClosed ${code} while opening`,
+      what: `peerClosed (${code ?? "no code"}) while opening`,
       reason,
       phase: "tcp",
-      columns: "again counts setup moves hint",
+      traits: "retriable counts setup moves hint",
       ...(code !== undefined && { code }),
       fails: (options) => {
-        const lane = second(options);
-        lane.report("peerClosed", code === undefined ? {} : { code });
-        return lane;
+        const conn = secondAttempt(options);
+        conn.report("peerClosed", code === undefined ? {} : { code });
+        return conn;
       },
     },
     {
-      what: `peerClosed ${code} in sasl`,
+      what: `peerClosed (${code ?? "no code"}) in sasl`,
       reason,
       phase: "sasl",
-      columns: "again counts setup moves hint",
+      traits: "retriable counts setup moves hint",
       ...(code !== undefined && { code }),
       fails: (options) => {
-        const lane = secondIn("sasl", options);
-        lane.report("peerClosed", code === undefined ? {} : { code });
-        return lane;
+        const conn = secondAttemptIn("sasl", options);
+        conn.report("peerClosed", code === undefined ? {} : { code });
+        return conn;
       },
     },
     {
-      what: `peerClosed ${code} in negotiating`,
+      what: `peerClosed (${code ?? "no code"}) in negotiating`,
       reason,
       phase: "negotiating",
-      columns: "again counts hint",
+      traits: "retriable counts hint",
       ...(code !== undefined && { code }),
       fails: (options) => {
-        const lane = secondIn("negotiating", options);
-        lane.report("peerClosed", code === undefined ? {} : { code });
-        return lane;
+        const conn = secondAttemptIn("negotiating", options);
+        conn.report("peerClosed", code === undefined ? {} : { code });
+        return conn;
       },
     },
     {
-      what: `peerClosed ${code} in ready`,
+      what: `peerClosed (${code ?? "no code"}) in ready`,
       reason,
       phase: "ready",
-      columns: "again counts hint",
+      traits: "retriable counts hint",
       ...(code !== undefined && { code }),
       fails: (options) => {
-        const lane = busy(options);
-        lane.report("peerClosed", code === undefined ? {} : { code });
-        return lane;
+        const conn = busy(options);
+        conn.report("peerClosed", code === undefined ? {} : { code });
+        return conn;
       },
     },
   ]),
   {
-    what: "the connect timer",
+    what: "a connect timeout",
     reason: "CONNECT_TIMEOUT",
     phase: "tcp",
-    columns: "again counts setup moves hint",
+    traits: "retriable counts setup moves hint",
     fails: (options) => {
-      const lane = second(options);
-      lane.wake();
-      return lane;
+      const conn = secondAttempt(options);
+      conn.tickAtDeadline();
+      return conn;
     },
   },
   {
-    what: "the setup timer in tcp",
+    what: "a setup timeout in tcp",
     reason: "SETUP_TIMEOUT",
     phase: "tcp",
-    columns: "again counts setup moves hint",
+    traits: "retriable counts setup moves hint",
     fails: (options) => {
-      const lane = second({ ...options, connectTimeoutMs: null });
-      lane.wake();
-      return lane;
+      const conn = secondAttempt({ ...options, connectTimeoutMs: null });
+      conn.tickAtDeadline();
+      return conn;
     },
   },
   {
-    what: "the setup timer in tls",
+    what: "a setup timeout in tls",
     reason: "SETUP_TIMEOUT",
     phase: "tls",
-    columns: "again counts setup moves hint",
+    traits: "retriable counts setup moves hint",
     fails: (options) => {
-      const lane = secondIn("tls", options);
-      lane.wake();
-      return lane;
+      const conn = secondAttemptIn("tls", options);
+      conn.tickAtDeadline();
+      return conn;
     },
   },
   {
     what: "secureFailed",
     reason: "TLS_HANDSHAKE",
     phase: "tls",
-    columns: "again counts setup moves hint",
+    traits: "retriable counts setup moves hint",
     code: "EPROTO",
     fails: (options) => {
-      const lane = secondIn("tls", options);
-      lane.report("secureFailed", { code: "EPROTO" });
-      return lane;
+      const conn = secondAttemptIn("tls", options);
+      conn.report("secureFailed", { code: "EPROTO" });
+      return conn;
     },
   },
   {
-    what: "secureFailed for the identity",
+    what: "a rejected certificate",
     reason: "TLS_IDENTITY",
     phase: "tls",
-    columns: "counts setup",
+    traits: "counts setup",
     code: "CERT",
     fails: (options) => {
-      const lane = secondIn("tls", options);
-      lane.report("secureFailed", { code: "CERT", authentication: true });
-      return lane;
+      const conn = secondAttemptIn("tls", options);
+      conn.report("secureFailed", { code: "CERT", authentication: true });
+      return conn;
     },
   },
   {
-    what: "error 33",
+    what: "an unsupported SASL mechanism",
     reason: "SASL_UNSUPPORTED",
     phase: "sasl",
-    columns: "counts setup",
+    traits: "counts setup",
     code: "ERROR_33",
     fails: (options) => {
-      const lane = second({ ...options, ...PLAIN });
-      lane.opened();
-      lane.replyVersions();
-      lane.replyHandshake(33, []);
-      return lane;
+      const conn = secondAttempt({ ...options, ...PLAIN });
+      conn.opened();
+      conn.replyVersions();
+      conn.replyHandshake(33, []);
+      return conn;
     },
   },
   {
-    what: "error 58",
+    what: "wrong credentials",
     reason: "AUTH_FAILED",
     phase: "sasl",
-    columns: "counts setup",
+    traits: "counts setup",
     code: "ERROR_58",
     fails: (options) => {
-      const lane = second({ ...options, ...PLAIN });
-      lane.opened();
-      lane.replyVersions();
-      lane.replyHandshake();
-      lane.replyToken({ errorCode: 58 });
-      return lane;
+      const conn = secondAttempt({ ...options, ...PLAIN });
+      conn.opened();
+      conn.replyVersions();
+      conn.replyHandshake();
+      conn.replyToken({ errorCode: 58 });
+      return conn;
     },
   },
   {
-    what: "error 42 to ApiVersions",
+    what: "an ApiVersions error",
     reason: "NEGOTIATION_FAILED",
     phase: "negotiating",
-    columns: "again counts hint",
+    traits: "retriable counts hint",
     code: "ERROR_42",
     fails: (options) => {
-      const lane = secondIn("negotiating", options);
-      lane.replyVersions({}, 42);
-      return lane;
+      const conn = secondAttemptIn("negotiating", options);
+      conn.replyVersions({}, 42);
+      return conn;
     },
   },
   {
-    what: "error 42 to ApiVersions, covered by setup",
-    reason: "NEGOTIATION_FAILED",
-    phase: "negotiating",
-    columns: "again counts setup hint",
-    code: "ERROR_42",
-    fails: (options) => {
-      const lane = secondIn("negotiating", { ...options, setupCoversApiVersions: true });
-      lane.replyVersions({}, 42);
-      return lane;
-    },
-  },
-  {
-    what: "a request that is not answered",
+    what: "a request timeout",
     reason: "REQUEST_TIMEOUT",
     phase: "ready",
-    columns: "again counts hint",
+    traits: "retriable counts hint",
     fails: (options) => {
-      const lane = busy(options);
-      lane.wake();
-      return lane;
+      const conn = busy(options);
+      conn.tickAtDeadline();
+      return conn;
     },
   },
   {
-    what: "ApiVersions that is not answered",
+    what: "an ApiVersions timeout",
     reason: "REQUEST_TIMEOUT",
     phase: "negotiating",
-    columns: "again counts hint",
+    traits: "retriable counts hint",
     fails: (options) => {
-      const lane = secondIn("negotiating", options);
-      lane.wake();
-      return lane;
+      const conn = secondAttemptIn("negotiating", options);
+      conn.tickAtDeadline();
+      return conn;
     },
   },
   {
-    what: "a quiet peer that closes",
+    what: "the broker closing an idle connection",
     reason: "PEER_IDLE_CLOSE",
     phase: "ready",
-    columns: "again",
+    traits: "retriable",
     fails: (options) => {
-      const lane = secondIn("ready", options);
-      lane.report("peerClosed", {});
-      return lane;
+      const conn = secondAttemptIn("ready", options);
+      conn.report("peerClosed", {});
+      return conn;
     },
   },
   {
     what: "an unsolicited response",
     reason: "PROTOCOL_ERROR",
     phase: "ready",
-    columns: "again counts hint",
+    traits: "retriable counts hint",
     code: "UNSOLICITED",
     fails: (options) => {
-      const lane = secondIn("ready", options);
-      lane.respond(77);
-      return lane;
+      const conn = secondAttemptIn("ready", options);
+      conn.respond(77);
+      return conn;
     },
   },
   {
-    what: "bytes of another protocol in sasl",
+    what: "an unsolicited response during SASL",
     reason: "PROTOCOL_ERROR",
     phase: "sasl",
-    columns: "again counts setup hint",
+    traits: "retriable counts setup hint",
     code: "UNSOLICITED",
     fails: (options) => {
-      const lane = secondIn("sasl", options);
-      lane.respond(77);
-      return lane;
+      const conn = secondAttemptIn("sasl", options);
+      conn.respond(77);
+      return conn;
     },
   },
 ];
 
-const has = (row: Row, column: string) => row.columns.split(" ").includes(column);
-/** Failures before the one of the row, in `second`. */
-const before = (lane: Lane) => lane.allOf("disconnected").length - 1;
+const has = (row: Row, trait: string) => row.traits.split(" ").includes(trait);
+const earlierFailures = (conn: Harness) => conn.allOf("disconnected").length - 1;
 
-describe("connection A.17, classes", () => {
+describe("Connection failure handling", () => {
   for (const row of ROWS) {
     const { what, reason, phase, code, fails } = row;
-    it(`connection A.17: ${reason}, ${what}`, () => {
-      const lane = fails({});
-      const lost = lane.told("disconnected");
-      const earlier = phase === "ready" ? 0 : before(lane);
+    it(`reports ${reason} for ${what}`, () => {
+      const conn = fails({});
+      const lost = conn.lastEvent("disconnected");
+      const earlier = phase === "ready" ? 0 : earlierFailures(conn);
       const failedAttempts = earlier + (has(row, "counts") ? 1 : 0);
       const setupFailures = has(row, "setup") ? earlier + 1 : 0;
       expect(lost).toMatchObject({
@@ -375,102 +371,82 @@ describe("connection A.17, classes", () => {
         phase,
         failedAttempts,
         setupFailures,
-        backoffUntilMs: lane.now + 50,
-        jitterDraw: null,
+        backoffUntilMs: conn.now + 50,
         detail: { advertised: { host: "b1.internal", port: 9092 } },
       });
       expect(lost.detail.code).toBe(code);
       expect(lost.detail.message).toMatch(
         /^advertised b1\.internal:9092(, dialled 10\.0\.0\.[12]:9092)?: ./,
       );
-      expect(lane.state).toBe("backoff");
+      expect(conn.state).toBe("backoff");
     });
-    it(`connection A.17: ${what}: metadata hint ${has(row, "hint") ? "yes" : "no"}`, () => {
-      const lane = fails({});
-      const after = lane.all.slice(lane.all.lastIndexOf(lane.told("disconnected")) + 1);
+    it(`${has(row, "hint") ? "suggests" : "does not suggest"} a metadata refresh after ${what}`, () => {
+      const conn = fails({});
+      const after = conn.effects.slice(
+        conn.effects.lastIndexOf(conn.lastEvent("disconnected")) + 1,
+      );
       const hint = { type: "hint", kind: "requestMetadata", urgent: phase === "ready" };
-      expect(bare(after)).toEqual(has(row, "hint") ? [hint] : []);
+      expect(withoutSeq(after)).toEqual(has(row, "hint") ? [hint] : []);
     });
-    it(`connection A.17: ${what}: another try by itself ${has(row, "again") ? "yes" : "no"}`, () => {
-      const lane = fails({ reconnect: "eager" });
-      const begun = lane.all.length;
-      lane.wake();
-      const types = typesOf(lane.all.slice(begun));
-      expect(types.slice(0, 2)).toEqual(["backoff>idle", "available"]);
-      expect(types.length > 2).toBe(has(row, "again"));
+    it(`${has(row, "retriable") ? "can" : "cannot"} be retried after ${what}`, () => {
+      expect(isRetriable(reason)).toBe(has(row, "retriable"));
     });
     if (phase !== "redirect" && phase !== "resolve") {
-      it(`connection A.17: ${what}: the next address ${has(row, "moves") ? "yes" : "no"}`, () => {
-        const lane = fails({});
-        lane.wake();
-        lane.do({ type: "connect" });
-        const past = phase === "ready" ||
-          phase === "negotiating" && !has(row, "setup");
+      it(`${has(row, "moves") ? "moves" : "does not move"} to the next address after ${what}`, () => {
+        const conn = fails({});
+        conn.tickAtDeadline();
+        conn.step({ type: "connect" });
+        const past = phase === "ready" || phase === "negotiating";
         if (past) {
-          // The list was dropped.
-          expect(lane.state).toBe("resolving");
+          // After setup, a failure discards the resolved addresses.
+          expect(conn.state).toBe("resolving");
         } else {
           const address = has(row, "moves") ? "10.0.0.3" : "10.0.0.2";
-          expect(lane.last("open").address).toBe(address);
+          expect(conn.lastAction("open").address).toBe(address);
         }
       });
     }
   }
-  it("connection A.17: CLUSTER_MISMATCH", () => {
-    const lane = secondIn("negotiating");
-    lane.replyVersions({}, 129);
-    expect(lane.told("disconnected")).toMatchObject({
+  it("reports CLUSTER_MISMATCH with both hints for REBOOTSTRAP_REQUIRED", () => {
+    const conn = secondAttemptIn("negotiating");
+    conn.replyVersions({}, 129);
+    expect(conn.lastEvent("disconnected")).toMatchObject({
       reason: "CLUSTER_MISMATCH",
       phase: "negotiating",
       failedAttempts: 2,
       setupFailures: 0,
     });
-    expect(lane.allOf("hint").slice(-2).map(({ kind, urgent }) => [kind, urgent])).toEqual([
+    expect(conn.allOf("hint").slice(-2).map(({ kind, urgent }) => [kind, urgent])).toEqual([
       ["requestMetadata", false],
       ["misrouted", true],
     ]);
   });
-  it("connection A.17: CLUSTER_MISMATCH may come later, from a probe", () => {
-    const lane = readyLane({ expectClusterId: "c", nodeId: 1, idleProbeAfterMs: 100 });
-    lane.now = 101;
-    lane.send(1);
-    lane.take();
-    lane.replyVersions({}, 129);
-    expect(lane.told("disconnected")).toMatchObject({ reason: "CLUSTER_MISMATCH", phase: "ready" });
-    expect(lane.told("requestFailed")).toMatchObject({ id: 1, sent: "no" });
-  });
-  it("connection A.17: INVALIDATED and IDLE_EXPIRED count for nothing and have no backoff", () => {
-    const reset = secondIn("negotiating");
-    reset.do({ type: "reset", reason: "moved" });
-    expect(reset.told("disconnected")).toMatchObject({
+  it("neither counts a reset or an idle expiry as a failure nor backs off", () => {
+    const reset = secondAttemptIn("negotiating");
+    reset.step({ type: "reset", reason: "moved" });
+    expect(reset.lastEvent("disconnected")).toMatchObject({
       reason: "INVALIDATED",
       failedAttempts: 1,
       setupFailures: 1,
       backoffUntilMs: null,
     });
-    const idle = secondIn("ready");
-    idle.wake();
-    expect(idle.told("disconnected")).toMatchObject({
+    const idle = secondAttemptIn("ready");
+    idle.tickAtDeadline();
+    expect(idle.lastEvent("disconnected")).toMatchObject({
       reason: "IDLE_EXPIRED",
       failedAttempts: 0,
       setupFailures: 0,
       backoffUntilMs: null,
     });
   });
-  it("connection A.17: a quiet close leaves the counters alone", () => {
-    const lane = secondIn("ready");
-    lane.report("peerClosed", {});
-    expect(lane.told("disconnected")).toMatchObject({ failedAttempts: 0, setupFailures: 0 });
-  });
 });
 
-describe("connection A.4, order within one failure", () => {
-  it("connection A.4: action, state, requests in order, disconnected, hint", () => {
-    const lane = readyLane({ ...STEADY, writeGate: "buffered" });
-    for (const id of [5, 3, 4]) lane.send(id);
-    lane.take();
-    const effects = lane.wake();
-    expect(typesOf(effects)).toEqual([
+describe("Connection effects of a failure", () => {
+  it("are ordered as action, state change, failed requests, disconnected and hint", () => {
+    const conn = readyConnection({ ...NO_JITTER });
+    for (const id of [5, 3, 4]) conn.sendAndFlush(id);
+    const effects = conn.tickAtDeadline();
+    expect(effectTypes(effects)).toEqual([
       "abort",
       "ready>backoff",
       "requestFailed",
@@ -479,139 +455,134 @@ describe("connection A.4, order within one failure", () => {
       "disconnected",
       "hint",
     ]);
-    expect(lane.allOf("requestFailed").map(({ id }) => id)).toEqual([5, 3, 4]);
+    expect(conn.allOf("requestFailed").map(({ id }) => id)).toEqual([5, 3, 4]);
     const numbers = effects.map(({ seq }) => seq);
     expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
   });
   for (const state of ["tls", "sasl", "negotiating", "ready"] as const) {
-    it(`connection A.4: the transport of ${state} is dropped before anything is told`, () => {
-      const lane = laneIn(state);
-      const [first] = lane.report("opened", { remote: "10.0.0.1:9092" });
-      expect(bare([first!])).toEqual([{ type: "abort", attempt: 1 }]);
+    it(`begin with aborting the socket in state ${state}`, () => {
+      const conn = connectionIn(state);
+      const [first] = conn.report("opened", { remote: "10.0.0.1:9092" });
+      expect(withoutSeq([first!])).toEqual([{ type: "abort", attempt: 1 }]);
     });
   }
-  it("connection A.18: failures in setup and negotiation concern no request of the owner's", () => {
+  it("include no requestFailed for the connection's own requests", () => {
     for (const state of ["tcp", "tls", "sasl", "negotiating"] as const) {
-      const lane = laneIn(state);
-      lane.report("peerClosed", {});
-      expect(lane.allOf("requestFailed")).toEqual([]);
-      expect(lane.allOf("disconnected").length).toBe(1);
+      const conn = connectionIn(state);
+      conn.report("peerClosed", {});
+      expect(conn.allOf("requestFailed")).toEqual([]);
+      expect(conn.allOf("disconnected").length).toBe(1);
     }
   });
 });
 
-describe("connection A.18, requests in flight", () => {
+describe("Connection requests in flight", () => {
   const ENDS:
-    readonly (readonly [string, (lane: Lane) => void, Partial<Event<"requestFailed">>])[] = [
-      ["peerClosed", (lane) => lane.report("peerClosed", {}), { reason: "PEER_CLOSED" }],
-      ["reset", (lane) => lane.report("peerClosed", { code: "EPIPE" }), { reason: "PEER_RESET" }],
-      ["halfClosed", (lane) => lane.report("halfClosed", {}), { reason: "PEER_CLOSED" }],
+    readonly (readonly [string, (conn: Harness) => void, Partial<Event<"requestFailed">>])[] = [
+      ["peerClosed", (conn) => conn.report("peerClosed", {}), { reason: "PEER_CLOSED" }],
+      ["EPIPE", (conn) => conn.report("peerClosed", { code: "EPIPE" }), { reason: "PEER_RESET" }],
+      ["halfClosed", (conn) => conn.report("halfClosed", {}), { reason: "PEER_CLOSED" }],
       [
-        "mismatch",
-        (lane) => lane.respond(77),
+        "a wrong correlation ID",
+        (conn) => conn.respond(77),
         { reason: "CONNECTION_LOST", cause: "PROTOCOL_ERROR" },
       ],
       [
         "fail",
-        (lane) => lane.do({ type: "fail", id: 0, detail: "x" }),
+        (conn) => conn.step({ type: "fail", id: 0, detail: "x" }),
         { reason: "CONNECTION_LOST", cause: "PROTOCOL_ERROR" },
       ],
       [
-        "a fault of the driver",
-        (lane) => lane.report("secured", {}),
+        "a driver error",
+        (conn) => conn.report("secured", {}),
         { reason: "CONNECTION_LOST", cause: "PROTOCOL_ERROR" },
       ],
-      ["close", (lane) => lane.do({ type: "close" }), { reason: "LOCAL_CLOSE" }],
-      ["reset", (lane) => lane.do({ type: "reset", reason: "x" }), { reason: "INVALIDATED" }],
-      ["drain", (lane) => lane.do({ type: "drain", timeoutMs: 0 }), { reason: "DRAIN_TIMEOUT" }],
+      ["close", (conn) => conn.step({ type: "close" }), { reason: "LOCAL_CLOSE" }],
+      ["reset", (conn) => conn.step({ type: "reset", reason: "x" }), { reason: "INVALIDATED" }],
+      ["drain", (conn) => conn.step({ type: "drain", timeoutMs: 0 }), { reason: "DRAIN_TIMEOUT" }],
     ];
   for (const [what, ends, outcome] of ENDS) {
-    it(`connection A.18: ${what}, ${outcome.reason}, in order`, () => {
-      const lane = readyLane({ ...STEADY, writeGate: "buffered" });
-      for (const id of [3, 1, 2]) lane.send(id);
-      lane.take();
-      ends(lane);
-      expect(bare(lane.allOf("requestFailed"))).toEqual([3, 1, 2].map((id) => ({
+    it(`fail in order with ${outcome.reason} after ${what}`, () => {
+      const conn = readyConnection({ ...NO_JITTER });
+      for (const id of [3, 1, 2]) conn.sendAndFlush(id);
+      ends(conn);
+      expect(withoutSeq(conn.allOf("requestFailed"))).toEqual([3, 1, 2].map((id) => ({
         type: "requestFailed",
         id,
         sent: "maybe",
-        flushed: false,
+        flushed: true,
         timedOut: false,
         ...outcome,
       })));
     });
   }
-  it("connection F1: each accepted request has exactly one outcome", () => {
+  it("have exactly one outcome each, however the connection ends", () => {
     for (const [, ends] of ENDS) {
-      const lane = readyLane({ ...STEADY, writeGate: "buffered" });
-      for (const id of [1, 2, 3]) lane.send(id);
-      lane.take();
-      lane.respond(1);
-      ends(lane);
-      while (lane.machine.deadlineMs !== undefined) lane.wake();
-      const settled = [...lane.allOf("response"), ...lane.allOf("requestFailed")];
+      const conn = readyConnection({ ...NO_JITTER });
+      for (const id of [1, 2, 3]) conn.sendAndFlush(id);
+      conn.respond(1);
+      ends(conn);
+      while (conn.machine.deadlineMs !== undefined) conn.tickAtDeadline();
+      const settled = [...conn.allOf("response"), ...conn.allOf("requestFailed")];
       expect(settled.map(({ id }) => id)).toEqual([1, 2, 3]);
     }
   });
 });
 
-describe("connection F4, F30, ends and beginnings", () => {
-  it("connection F4: in idle, backoff and closed nothing is in flight, and no transport lives", () => {
-    const ends: readonly ((lane: Lane) => void)[] = [
-      (lane) => lane.do({ type: "reset", reason: "x" }),
-      (lane) => lane.report("peerClosed", {}),
-      (lane) => lane.do({ type: "close" }),
+describe("Connection recovery", () => {
+  it("ignores bytes that arrive after a reset, a disconnect or a close", () => {
+    const ends: readonly ((conn: Harness) => void)[] = [
+      (conn) => conn.step({ type: "reset", reason: "x" }),
+      (conn) => conn.report("peerClosed", {}),
+      (conn) => conn.step({ type: "close" }),
     ];
     const states = ends.map((end) => {
-      const lane = readyLane(STEADY);
-      lane.send(1);
-      lane.take();
-      end(lane);
-      const before = lane.all.length;
-      lane.report("received", { bytes: new Uint8Array(9) });
-      expect(lane.all.length).toBe(before);
-      expect(lane.allOf("requestFailed").length).toBe(1);
-      return lane.state;
+      const conn = readyConnection(NO_JITTER);
+      conn.send(1);
+      conn.pollAll();
+      end(conn);
+      const before = conn.effects.length;
+      conn.report("received", { bytes: new Uint8Array(9) });
+      expect(conn.effects.length).toBe(before);
+      expect(conn.allOf("requestFailed").length).toBe(1);
+      return conn.state;
     });
     expect(states).toEqual(["idle", "backoff", "closed"]);
   });
-  it("connection F30: with connect asap and a peer that recovers, ready is reached", () => {
-    const lane = new Lane({});
-    lane.do({ type: "connect", asap: true });
+  it("becomes ready when the broker returns after twelve refused attempts", () => {
+    const conn = new Harness({});
+    conn.step({ type: "connect", asap: true });
     for (let n = 0; n < 12; n++) {
-      if (lane.state === "resolving") lane.report("resolved", { addresses: ADDRESSES });
-      lane.report("openFailed", { code: "ECONNREFUSED" });
-      expect(lane.answer({ type: "connect", asap: true })).toEqual({ ok: true });
-      lane.wake();
+      if (conn.state === "resolving") conn.report("resolved", { addresses: ADDRESSES });
+      conn.report("openFailed", { code: "ECONNREFUSED" });
+      expect(conn.handle({ type: "connect", asap: true })).toEqual({ ok: true });
+      conn.tickAtDeadline();
     }
-    if (lane.state === "resolving") lane.report("resolved", { addresses: ADDRESSES });
-    lane.opened();
-    lane.replyVersions();
-    expect(lane.state).toBe("ready");
+    if (conn.state === "resolving") conn.report("resolved", { addresses: ADDRESSES });
+    conn.opened();
+    conn.replyVersions();
+    expect(conn.state).toBe("ready");
   });
 });
 
-describe("connection A.19, what is kept", () => {
-  it("connection A.19: the versions of the last peer are no more than a hint", () => {
-    const lane = readyLane(STEADY);
-    lane.report("peerClosed", {});
-    expect(lane.send(1)).toEqual({ ok: false, reason: "NOT_READY" });
+describe("Connection after a disconnect", () => {
+  it("rejects requests although it still knows the broker's versions", () => {
+    const conn = readyConnection(NO_JITTER);
+    conn.report("peerClosed", {});
+    expect(conn.send(1)).toEqual({ ok: false, reason: "NOT_READY" });
   });
-  it("connection A.19: the idle timer goes with its transport", () => {
-    const lane = readyLane({ ...STEADY, connectionsMaxIdleMs: 20 });
-    lane.report("peerClosed", {});
-    expect(lane.machine.deadlineMs).toBe(50);
-    expect(typesOf(lane.at(100))).toEqual(["backoff>idle", "available"]);
-    expect(lane.machine.deadlineMs).toBeUndefined();
+  it("stops the idle timer", () => {
+    const conn = readyConnection({ ...NO_JITTER, connectionsMaxIdleMs: 20 });
+    conn.report("peerClosed", {});
+    expect(conn.machine.deadlineMs).toBe(50);
+    expect(effectTypes(conn.tickAt(100))).toEqual(["backoff>idle", "available"]);
+    expect(conn.machine.deadlineMs).toBeUndefined();
   });
-  it("connection A.19: effects and writes are numbered on", () => {
-    const lane = readyLane(STEADY);
-    lane.report("peerClosed", {});
-    lane.wake();
-    lane.do({ type: "connect" });
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    lane.opened();
-    expect(lane.all.map(({ seq }) => seq)).toEqual(lane.all.map((_, i) => i));
-    expect(lane.last("write").writeSeq).toBe(1);
+  it("continues the numbering of effects and writes", () => {
+    const conn = readyConnection(NO_JITTER);
+    conn.report("peerClosed", {});
+    reconnect(conn);
+    expect(conn.effects.map(({ seq }) => seq)).toEqual(conn.effects.map((_, i) => i));
+    expect(conn.lastAction("write").writeSeq).toBe(1);
   });
 });

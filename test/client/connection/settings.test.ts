@@ -2,20 +2,18 @@ import { describe, expect, it } from "vitest";
 import {
   Connection,
   type ConnectionOptions,
-  type OptionIssue,
-  OptionsError,
   parseConnectionProperties,
 } from "../../../codec/client/connection/mod.ts";
-import { settingsOf } from "../../../codec/client/connection/settings.ts";
+import { CONNECTION_SETTINGS, resolveOptions } from "../../../codec/client/connection/settings.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
-import { Lane, OPTIONS, readyLane, SCRAM } from "../../support/connection_harness.ts";
+import { type OptionIssue, OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { Harness, OPTIONS, SCRAM } from "../../support/connection_harness.ts";
 
-const MOST = 2_147_483_647;
+const MAX_INT32 = 2_147_483_647;
 
-/** What is wrong with these options: setting by setting. */
-function issues(options: object): readonly OptionIssue[] {
+function catchIssues(run: () => unknown): readonly OptionIssue[] {
   try {
-    new Connection({ ...OPTIONS, ...options } as ConnectionOptions);
+    run();
   } catch (error) {
     if (error instanceof OptionsError) return error.issues;
     throw error;
@@ -23,429 +21,213 @@ function issues(options: object): readonly OptionIssue[] {
   return [];
 }
 
-function wrongOnes(options: object): string[] {
-  return issues(options).map(({ setting }) => setting);
+const findIssues = (options: object) =>
+  catchIssues(() => new Connection({ ...OPTIONS, ...options }));
+const invalidOptions = (options: object) => findIssues(options).map(({ setting }) => setting);
+const resolve = (options: Partial<ConnectionOptions>) => resolveOptions({ ...OPTIONS, ...options });
+
+const NOT_INT32 = [1.5, NaN, Infinity, "1", true, {}, MAX_INT32 + 1];
+const NOT_POSITIVE = [-1, 0, ...NOT_INT32];
+
+/** The Kafka property, its default, valid values and invalid values. */
+const SETTINGS: readonly (readonly [string, unknown, readonly unknown[], readonly unknown[]])[] = [
+  ["connect.timeout.ms", 5_000, [null, 1, 5_000], NOT_POSITIVE],
+  ["connect.timeout.max.ms", 5_000, [5_000, MAX_INT32], [4_999, 1.5, "1", MAX_INT32 + 1]],
+  ["socket.connection.setup.timeout.ms", 10_000, [1, MAX_INT32], [null, ...NOT_POSITIVE]],
+  ["socket.connection.setup.timeout.max.ms", 30_000, [1, MAX_INT32], [null, ...NOT_POSITIVE]],
+  ["request.timeout.ms", 30_000, [1, MAX_INT32], [null, ...NOT_POSITIVE]],
+  ["connections.max.idle.ms", 540_000, [-1, 1, MAX_INT32], [null, -2, 0, ...NOT_INT32]],
+  ["reconnect.backoff.ms", 50, [0, MAX_INT32], [null, -1, ...NOT_INT32]],
+  ["reconnect.backoff.max.ms", 1_000, [0, MAX_INT32], [null, -1, ...NOT_INT32]],
+  ["max.in.flight.requests.per.connection", 5, [1, MAX_INT32], [null, ...NOT_POSITIVE]],
+  ["receive.max.frame.bytes", 104_857_600, [4, MAX_INT32], [null, 3, ...NOT_POSITIVE]],
+  ["negotiation", "required", ["required", "skip"], ["never", null]],
+  ["address.family", "any", ["first", 4, 6], [5, "4", null]],
+  ["throttle.max.ms", null, [null, 1, MAX_INT32], NOT_POSITIVE],
+  ["drain.timeout.ms", 30_000, [1, MAX_INT32], [null, ...NOT_POSITIVE]],
+  ["expect.cluster.id", null, [null, "c", "", "123"], [1, true]],
+  ["expect.node.id", null, [null, 0, MAX_INT32], [-1, "1", 1.5]],
+  ["security.protocol", "PLAINTEXT", ["SSL", "SASL_PLAINTEXT", "SASL_SSL"], ["ssl", "TLS", null]],
+];
+
+function toCamelCase(property: string): string {
+  return property.replace(/\.(\w)/g, (_, letter: string) => letter.toUpperCase());
 }
 
-/** A setting, its option, its default, and its bounds: good ones and bad ones. */
-type Row = readonly [
-  setting: string,
-  option: string,
-  byDefault: unknown,
-  good: readonly unknown[],
-  bad: readonly unknown[],
-];
-
-const NUMBERLESS: readonly unknown[] = [1.5, NaN, Infinity, "1", true, {}];
-const FROM_1: readonly unknown[] = [-1, 0, ...NUMBERLESS, MOST + 1];
-
-const SETTINGS: readonly Row[] = [
-  ["profile", "profile", "default", ["kafka", "librdkafka"], ["java", 1]],
-  ["connect.timeout.ms", "connectTimeoutMs", 5_000, [null, 1, 2, 5_000], FROM_1],
-  ["connect.timeout.max.ms", "connectTimeoutMaxMs", 5_000, [5_000, 5_001, MOST], [
-    4_999,
-    1.5,
-    "1",
-    MOST + 1,
-  ]],
-  [
-    "socket.connection.setup.timeout.ms",
-    "socketConnectionSetupTimeoutMs",
-    10_000,
-    [1, 2, MOST],
-    [null, ...FROM_1],
-  ],
-  [
-    "socket.connection.setup.timeout.max.ms",
-    "socketConnectionSetupTimeoutMaxMs",
-    30_000,
-    [1, 2, 9_999, MOST],
-    [null, ...FROM_1],
-  ],
-  ["setup.covers.api.versions", "setupCoversApiVersions", false, [true], [null, 0, "true"]],
-  ["request.timeout.ms", "requestTimeoutMs", 30_000, [1, 2, MOST], [null, ...FROM_1]],
-  [
-    "connections.max.idle.ms",
-    "connectionsMaxIdleMs",
-    540_000,
-    [-1, 1, MOST],
-    [null, -2, 0, ...NUMBERLESS, MOST + 1],
-  ],
-  ["reconnect.backoff.ms", "reconnectBackoffMs", 50, [0, 1, MOST], [
-    null,
-    -1,
-    ...NUMBERLESS,
-    MOST + 1,
-  ]],
-  [
-    "reconnect.backoff.max.ms",
-    "reconnectBackoffMaxMs",
-    1_000,
-    [0, 1, MOST],
-    [null, -1, ...NUMBERLESS, MOST + 1],
-  ],
-  [
-    "max.in.flight.requests.per.connection",
-    "maxInFlightRequestsPerConnection",
-    5,
-    [1, 2, MOST],
-    [null, ...FROM_1],
-  ],
-  [
-    "receive.max.frame.bytes",
-    "receiveMaxFrameBytes",
-    104_857_600,
-    [4, 5, MOST],
-    [null, 3, 0, -1, ...NUMBERLESS, MOST + 1],
-  ],
-  ["on.request.timeout", "onRequestTimeout", "disconnect", ["abandon"], ["ABANDON", null, true]],
-  ["write.gate", "writeGate", "flushed", ["buffered"], ["none", null]],
-  ["negotiation", "negotiation", "required", ["required"], ["never", null]],
-  ["reconnect", "reconnect", "lazy", ["eager"], ["always", null]],
-  [
-    "address.policy",
-    "addressPolicy",
-    "one-per-attempt",
-    ["all-in-attempt", "race"],
-    ["happy-eyeballs", null],
-  ],
-  ["address.family", "addressFamily", "any", ["first", 4, 6], [5, "4", null]],
-  ["throttle.max.ms", "throttleMaxMs", null, [null, 1, MOST], FROM_1],
-  ["drain.timeout.ms", "drainTimeoutMs", 30_000, [1, 2, MOST], [null, ...FROM_1]],
-  ["idle.probe.after.ms", "idleProbeAfterMs", null, [null, 1, MOST], FROM_1],
-  ["stall.forgiveness", "stallForgiveness", false, [true], [null, 1]],
-  ["stall.ms", "stallMs", 1_000, [1, 2, MOST], [null, ...FROM_1]],
-  ["stall.grace.ms", "stallGraceMs", 50, [1, 2, MOST], [null, ...FROM_1]],
-  ["expect.cluster.id", "expectClusterId", null, [null, "c", ""], [1, true]],
-  ["expect.node.id", "expectNodeId", null, [null, 0, 1, MOST], [-1, "1", 1.5]],
-  [
-    "security.protocol",
-    "securityProtocol",
-    "PLAINTEXT",
-    ["SSL", "SASL_PLAINTEXT", "SASL_SSL"],
-    ["ssl", "TLS", null],
-  ],
-];
-
-describe("connection A.2, settings", () => {
-  it("connection A.2: every setting has a row here", () => {
-    const { sasl } = SCRAM;
-    const known = Object.keys(settingsOf({ ...OPTIONS, sasl: sasl! }));
-    expect(known.toSorted()).toEqual(SETTINGS.map(([, option]) => option).toSorted());
+describe("Connection settings", () => {
+  it("are all covered by the table in this file", () => {
+    expect(Object.keys(CONNECTION_SETTINGS)).toEqual(SETTINGS.map(([name]) => toCamelCase(name)));
   });
-  for (const [setting, option, byDefault, good, bad] of SETTINGS) {
-    it(`connection A.2: ${setting} is ${byDefault} by default`, () => {
-      expect((settingsOf(OPTIONS) as { [option: string]: unknown })[option]).toBe(byDefault);
+  for (const [property, defaultValue, valid, invalid] of SETTINGS) {
+    const option = toCamelCase(property);
+    it(`default ${option} to ${defaultValue}`, () => {
+      expect(resolve({})).toHaveProperty(option, defaultValue);
+      expect(resolve({ [option]: undefined })).toHaveProperty(option, defaultValue);
     });
-    it(`connection A.2: ${setting}, what is good`, () => {
-      for (const value of good) {
-        expect(issues({ ...SCRAM, securityProtocol: "PLAINTEXT", [option]: value })).toEqual([]);
+    it(`accept the valid values of ${option} and reject the others`, () => {
+      for (const value of valid) {
+        expect(findIssues({ sasl: SCRAM.sasl, staticVersions: {}, [option]: value })).toEqual([]);
+      }
+      for (const value of invalid) {
+        expect([value, ...new Set(invalidOptions({ [option]: value }))]).toEqual([value, option]);
       }
     });
-    it(`connection A.2: ${setting}, what is not`, () => {
-      for (const value of bad) {
-        const found = issues({ [option]: value });
-        const settings = new Set(found.map((finding) => finding.setting));
-        expect([value, ...settings]).toEqual([value, setting]);
-        expect(found[0]!.level).toBe("error");
-        expect(found[0]!.message).toMatch(/expected .*, found /);
+    it(`read ${option} from the property ${property}`, () => {
+      for (const value of valid) {
+        expect(parseConnectionProperties({ [property]: ` ${value} ` })).toEqual({
+          [option]: value,
+        });
       }
     });
   }
-  it("connection A.2: undefined is as if it were not given", () => {
-    const options = Object.fromEntries(SETTINGS.map(([, option]) => [option, undefined]));
-    expect(settingsOf({ ...OPTIONS, ...options })).toEqual(settingsOf(OPTIONS));
+  it("default connectTimeoutMaxMs to connectTimeoutMs, and reject a lower value", () => {
+    expect(resolve({ connectTimeoutMs: 7_000 }).connectTimeoutMaxMs).toBe(7_000);
+    expect(findIssues({ connectTimeoutMs: 2, connectTimeoutMaxMs: 1 })).toMatchObject([
+      {
+        setting: "connectTimeoutMaxMs",
+        message: "expected at least connectTimeoutMs (2), found 1",
+      },
+    ]);
+    expect(findIssues({ connectTimeoutMs: null, connectTimeoutMaxMs: 10 })).toEqual([]);
+  });
+  it("default drainTimeoutMs to requestTimeoutMs", () => {
+    expect(resolve({ requestTimeoutMs: 7_000 }).drainTimeoutMs).toBe(7_000);
+    expect(resolve({ requestTimeoutMs: 7, drainTimeoutMs: 9 }).drainTimeoutMs).toBe(9);
+  });
+  it("default reconnectBackoffMaxMs to reconnectBackoffMs if only that is set", () => {
+    expect(resolve({ reconnectBackoffMs: 2_000 }).reconnectBackoffMaxMs).toBe(2_000);
+    expect(resolve({ reconnectBackoffMs: 0 }).reconnectBackoffMaxMs).toBe(0);
+    expect(resolve({ reconnectBackoffMs: 2_000, reconnectBackoffMaxMs: 500 }).reconnectBackoffMaxMs)
+      .toBe(500);
   });
 });
 
-describe("connection A.2, couplings", () => {
-  it("connection A.2: connect.timeout.max.ms is connect.timeout.ms by default", () => {
-    expect(settingsOf({ ...OPTIONS, connectTimeoutMs: 7_000 }).connectTimeoutMaxMs).toBe(7_000);
-    expect(wrongOnes({ connectTimeoutMs: 7_000, connectTimeoutMaxMs: 6_999 })).toEqual([
-      "connect.timeout.max.ms",
-    ]);
-    expect(wrongOnes({ connectTimeoutMs: null, connectTimeoutMaxMs: 10 })).toEqual([]);
+describe("Connection option validation", () => {
+  it("suggests the nearest name for an unknown option", () => {
+    expect(() => new Harness({ conectTimeoutMs: 1 } as object))
+      .toThrow('Unknown option "conectTimeoutMs". Did you mean "connectTimeoutMs"?');
   });
-  it("connection A.2: drain.timeout.ms is request.timeout.ms by default", () => {
-    expect(settingsOf({ ...OPTIONS, requestTimeoutMs: 7_000 }).drainTimeoutMs).toBe(7_000);
-    expect(settingsOf({ ...OPTIONS, requestTimeoutMs: 7, drainTimeoutMs: 9 }).drainTimeoutMs).toBe(
-      9,
-    );
+  it("throws an OptionsError if the options are missing", () => {
+    expect(() => new Connection(undefined as never)).toThrow(OptionsError);
   });
-  it("connection A.2: reconnect.backoff.max.ms follows if only the base is set", () => {
-    const max = (options: object) => settingsOf({ ...OPTIONS, ...options }).reconnectBackoffMaxMs;
-    expect(max({ reconnectBackoffMs: 2_000 })).toBe(2_000);
-    expect(max({ reconnectBackoffMs: 0 })).toBe(0);
-    expect(max({ reconnectBackoffMaxMs: 500 })).toBe(500);
-    expect(max({ reconnectBackoffMs: 2_000, reconnectBackoffMaxMs: 500 })).toBe(500);
+  it("requires valid staticVersions if negotiation is skipped", () => {
+    const withMax = (max: number) =>
+      invalidOptions({ negotiation: "skip", staticVersions: { 3: { min: 9, max } } });
+    expect(invalidOptions({ negotiation: "skip" })).toEqual(["negotiation"]);
+    expect([withMax(8), withMax(9)]).toEqual([["staticVersions"], []]);
   });
-  it("connection A.2: negotiation skip needs staticVersions", () => {
-    expect(wrongOnes({ negotiation: "skip" })).toEqual(["negotiation"]);
-    expect(wrongOnes({ negotiation: "skip", staticVersions: {} })).toEqual([]);
-  });
-  it("connection A.2: a static range has one version at least", () => {
-    const upTo = (max: number) =>
-      wrongOnes({ negotiation: "skip", staticVersions: { 3: { min: 9, max } } });
-    expect([upTo(8), upTo(9)]).toEqual([["staticVersions"], []]);
-  });
-  it("connection A.2: SASL needs a mechanism, and PLAIN its credentials", () => {
-    for (const securityProtocol of ["SASL_PLAINTEXT", "SASL_SSL"]) {
-      expect(wrongOnes({ securityProtocol })).toEqual(["sasl.mechanism"]);
-      expect(wrongOnes({ securityProtocol, sasl: { mechanism: "" } })).toEqual(["sasl.mechanism"]);
-      expect(wrongOnes({ securityProtocol, sasl: { mechanism: "X" } })).toEqual([]);
-    }
+  it("requires a mechanism for SASL, and the PLAIN mechanism for PLAIN credentials", () => {
     const plain = { username: "u", password: "p" };
-    const options = { securityProtocol: "SASL_SSL", sasl: { mechanism: "SCRAM-SHA-256", plain } };
-    expect(wrongOnes(options)).toEqual(["sasl.mechanism"]);
-  });
-  it("connection A.2: an address that is none", () => {
-    expect(wrongOnes({ host: "" })).toEqual(["host"]);
-    expect(wrongOnes({ host: 7 })).toEqual(["host"]);
-    for (const port of [0, -1, 65_536, 1.5, "9092"]) expect(wrongOnes({ port })).toEqual(["port"]);
-    for (const port of [1, 65_535]) expect(wrongOnes({ port })).toEqual([]);
-    for (const seed of [0.5, NaN, undefined, "1"]) expect(wrongOnes({ seed })).toEqual(["seed"]);
-  });
-  it("connection A.2: what is expected, and what was found", () => {
-    const message = (options: object) => issues(options).map((finding) => finding.message);
-    expect(message({ connectTimeoutMs: 0 })).toEqual(["expected 1 to 2147483647, found 0"]);
-    expect(message({ connectTimeoutMs: "5" })).toEqual([
-      'expected 1 to 2147483647, found the text "5"',
-    ]);
-    expect(message({ requestTimeoutMs: {} })).toEqual([
-      "expected 1 to 2147483647, found an object",
-    ]);
-    expect(message({ connectionsMaxIdleMs: 0 })).toEqual([
-      "expected -1 or 1 to 2147483647, found 0",
-    ]);
-    expect(message({ stallForgiveness: null })).toEqual(["expected true or false, found null"]);
-    expect(message({ addressFamily: "x".repeat(500) })).toEqual([
-      `expected any, first, 4, 6, found ${"x".repeat(99)}`,
-    ]);
-    expect(message({ port: 65_536 })).toEqual(["expected 1 to 65535, found 65536"]);
-  });
-  it("connection A.2: a client id must fit into its header", () => {
-    expect(wrongOnes({ clientId: "x".repeat(32_767) })).toEqual([]);
-    expect(wrongOnes({ clientId: "x".repeat(32_768) })).toEqual(["client.id"]);
-    expect(wrongOnes({ clientId: "é".repeat(16_383) })).toEqual([]);
-    expect(wrongOnes({ clientId: "é".repeat(16_384) })).toEqual(["client.id"]);
-    expect(wrongOnes({ clientId: "\ud800" })).toEqual(["client.id"]);
-    expect(wrongOnes({ clientId: 7 })).toEqual(["client.id"]);
-  });
-  it("connection M8: nor may any other text be what a message cannot carry", () => {
-    for (const text of ["\ud800", "x".repeat(32_768), "é".repeat(16_384)]) {
-      expect(wrongOnes({ expectClusterId: text })).toEqual(["expect.cluster.id"]);
-      expect(wrongOnes({ securityProtocol: "SASL_SSL", sasl: { mechanism: text } })).toEqual([
-        "sasl.mechanism",
-      ]);
+    for (const securityProtocol of ["SASL_PLAINTEXT", "SASL_SSL"]) {
+      for (const sasl of [undefined, { mechanism: "" }, { mechanism: "SCRAM-SHA-256", plain }]) {
+        expect(invalidOptions({ securityProtocol, sasl })).toEqual(["sasl.mechanism"]);
+      }
+      expect(invalidOptions({ securityProtocol, sasl: { mechanism: "X" } })).toEqual([]);
     }
   });
-  it("connection A.2: broker.redirector is null, rules, a function or ask-driver", () => {
-    for (
-      const redirector of [null, undefined, "ask-driver", () => null, parseRedirector("* => keep")]
-    ) {
-      expect(wrongOnes({ redirector })).toEqual([]);
+  it("rejects an invalid host, port or seed", () => {
+    for (const host of ["", 7]) expect(invalidOptions({ host })).toEqual(["host"]);
+    for (const port of [0, 65_536, 1.5, "9092"]) expect(invalidOptions({ port })).toEqual(["port"]);
+    for (const port of [1, 65_535]) expect(invalidOptions({ port })).toEqual([]);
+    for (const seed of [0.5, NaN, undefined, "1"]) {
+      expect(invalidOptions({ seed })).toEqual(["seed"]);
+    }
+  });
+  it("rejects strings that cannot be encoded in a request", () => {
+    for (const clientId of ["x".repeat(32_767), "é".repeat(16_383)]) {
+      expect(invalidOptions({ clientId })).toEqual([]);
+    }
+    for (const text of ["\ud800", "x".repeat(32_768), "é".repeat(16_384), 7]) {
+      expect(invalidOptions({ expectClusterId: text, clientId: text, sasl: { mechanism: text } }))
+        .toEqual(["expectClusterId", "clientId", "sasl.mechanism"]);
+    }
+  });
+  it("accepts parsed rules, a function, ask-driver or null as the redirector", () => {
+    for (const redirector of [null, "ask-driver", () => null, parseRedirector("* => keep")]) {
+      expect(invalidOptions({ redirector })).toEqual([]);
     }
     for (const redirector of ["* => keep", {}, 7, { evaluate: () => null }]) {
-      expect(wrongOnes({ redirector })).toEqual(["broker.redirector"]);
+      expect(invalidOptions({ redirector })).toEqual(["redirector"]);
     }
   });
-  it("connection 1.2: OptionsError lists every finding at once", () => {
+  it("lists every problem in one error", () => {
     const options = {
       port: 0,
       connectTimeoutMs: 0,
-      requestTimeoutMs: -1,
-      writeGate: "none",
       negotiation: "skip",
       securityProtocol: "SASL_SSL",
     };
-    expect(wrongOnes(options).toSorted()).toEqual([
-      "connect.timeout.ms",
-      "negotiation",
+    expect(invalidOptions(options)).toEqual([
       "port",
-      "request.timeout.ms",
+      "connectTimeoutMs",
       "sasl.mechanism",
-      "write.gate",
+      "negotiation",
     ]);
-    let error: unknown;
-    try {
-      new Connection({ ...OPTIONS, ...options } as never);
-    } catch (thrown) {
-      error = thrown;
+  });
+  it("keeps credentials out of its messages", () => {
+    for (const plain of [{ username: "alice", password: "alice-\0secret" }, "alice:secret"]) {
+      const issues = findIssues({
+        securityProtocol: "SASL_SSL",
+        sasl: { mechanism: "PLAIN", plain },
+      });
+      expect(issues.length).toBe(1);
+      expect(JSON.stringify(issues)).not.toMatch(/alice|secret/);
     }
-    expect(error).toBeInstanceOf(RangeError);
-    const { message, name } = error as OptionsError;
-    expect(name).toBe("OptionsError");
-    for (const setting of wrongOnes(options)) expect(message).toContain(`Invalid ${setting}: `);
-  });
-  it("reliability 4.5: no finding has a secret in it", () => {
-    const plain = { username: "alice", password: "alice-\0secret" };
-    const found = issues({ securityProtocol: "SASL_SSL", sasl: { mechanism: "PLAIN", plain } });
-    expect(found.length).toBe(1);
-    expect(JSON.stringify(found)).not.toMatch(/alice|secret/);
   });
 });
 
-describe("connection A.2, profiles", () => {
-  /** What differs from the defaults. */
-  const changed = (options: object) => {
-    const byDefault = settingsOf(OPTIONS) as { [option: string]: unknown };
-    const settings = settingsOf({ ...OPTIONS, ...options }) as { [option: string]: unknown };
-    const names = Object.keys(settings).filter((name) => settings[name] !== byDefault[name]);
-    return Object.fromEntries(names.map((name) => [name, settings[name]]));
-  };
-  it("connection A.2: default", () => {
-    expect(changed({ profile: "default" })).toEqual({});
-  });
-  it("connection A.2: kafka turns the connect limit off, and keeps the first family", () => {
-    expect(changed({ profile: "kafka" })).toEqual({
-      profile: "kafka",
-      connectTimeoutMs: null,
-      connectTimeoutMaxMs: null,
-      addressFamily: "first",
-    });
-  });
-  it("connection A.2: librdkafka has a flat setup limit that includes ApiVersions", () => {
-    expect(changed({ profile: "librdkafka" })).toEqual({
-      profile: "librdkafka",
-      connectTimeoutMs: null,
-      connectTimeoutMaxMs: null,
-      socketConnectionSetupTimeoutMs: 30_000,
-      setupCoversApiVersions: true,
-    });
-  });
-  it("connection A.2: what is given always wins", () => {
-    expect(settingsOf({
-      ...OPTIONS,
-      profile: "librdkafka",
-      connectTimeoutMs: 7_000,
-      setupCoversApiVersions: false,
-      socketConnectionSetupTimeoutMs: 1_000,
-    })).toMatchObject({
-      connectTimeoutMs: 7_000,
-      connectTimeoutMaxMs: 7_000,
-      setupCoversApiVersions: false,
-      socketConnectionSetupTimeoutMs: 1_000,
-      socketConnectionSetupTimeoutMaxMs: 30_000,
-    });
-    expect(settingsOf({ ...OPTIONS, profile: "kafka", connectTimeoutMs: 1 }).connectTimeoutMs).toBe(
-      1,
-    );
-  });
-});
-
-describe("connection G14, Kafka's property names", () => {
-  const SAMPLES: { readonly [setting: string]: readonly [text: string, value: unknown] } = {
-    profile: ["kafka", "kafka"],
-    "connect.timeout.ms": ["3000", 3_000],
-    "connect.timeout.max.ms": ["9000", 9_000],
-    "socket.connection.setup.timeout.ms": ["11", 11],
-    "socket.connection.setup.timeout.max.ms": ["12", 12],
-    "setup.covers.api.versions": ["true", true],
-    "request.timeout.ms": ["13", 13],
-    "connections.max.idle.ms": ["-1", -1],
-    "reconnect.backoff.ms": ["0", 0],
-    "reconnect.backoff.max.ms": ["14", 14],
-    "max.in.flight.requests.per.connection": ["1", 1],
-    "receive.max.frame.bytes": ["4", 4],
-    "on.request.timeout": ["abandon", "abandon"],
-    "write.gate": ["buffered", "buffered"],
-    negotiation: ["skip", "skip"],
-    reconnect: ["eager", "eager"],
-    "address.policy": ["race", "race"],
-    "address.family": ["4", 4],
-    "throttle.max.ms": ["15", 15],
-    "drain.timeout.ms": ["16", 16],
-    "idle.probe.after.ms": ["17", 17],
-    "stall.forgiveness": ["true", true],
-    "stall.ms": ["18", 18],
-    "stall.grace.ms": ["19", 19],
-    "expect.cluster.id": ["c", "c"],
-    "expect.node.id": ["20", 20],
-    "security.protocol": ["SASL_SSL", "SASL_SSL"],
-  };
-  for (const [setting, option] of SETTINGS) {
-    it(`connection G14: ${setting}`, () => {
-      const [text, value] = SAMPLES[setting]!;
-      expect(parseConnectionProperties({ [setting]: text })).toEqual({ [option]: value });
-      expect(parseConnectionProperties({ [setting]: ` ${text} ` })).toEqual({ [option]: value });
-    });
-  }
-  it("connection G14: nothing given, nothing said", () => {
-    expect(parseConnectionProperties({})).toEqual({});
-  });
-  it("connection G14: other properties are somebody else's", () => {
+describe("parseConnectionProperties", () => {
+  it("ignores unknown and inherited properties", () => {
     expect(parseConnectionProperties({ "group.id": "g", "bootstrap.servers": "b" })).toEqual({});
-    const inherited = Object.create({ "connect.timeout.ms": "3000" });
-    expect(parseConnectionProperties(inherited)).toEqual({});
+    expect(parseConnectionProperties(Object.create({ "connect.timeout.ms": "3000" }))).toEqual({});
   });
-  it("connection G14: client.id, mechanism and the credentials of PLAIN", () => {
-    const plain = { username: "alice", password: 'a"s' };
+  it("reads client.id, the SASL mechanism and PLAIN credentials in both formats", () => {
+    const sasl = { mechanism: "PLAIN", plain: { username: "alice", password: 'a"s' } };
     expect(parseConnectionProperties({
       "client.id": "c1",
       "sasl.mechanism": "PLAIN",
       "sasl.jaas.config":
         'org.apache.kafka.common.security.plain.PlainLoginModule required username="alice" password="a\\"s";',
-    })).toEqual({ clientId: "c1", sasl: { mechanism: "PLAIN", plain } });
-    expect(parseConnectionProperties({
-      "sasl.mechanism": "PLAIN",
-      "sasl.username": "alice",
-      "sasl.password": 'a"s',
-    })).toEqual({ sasl: { mechanism: "PLAIN", plain } });
-    expect(parseConnectionProperties({ "sasl.mechanism": "SCRAM-SHA-512" })).toEqual({
-      sasl: { mechanism: "SCRAM-SHA-512" },
-    });
+    })).toEqual({ clientId: "c1", sasl });
+    expect(
+      parseConnectionProperties({
+        "sasl.mechanisms": "PLAIN",
+        "sasl.username": "alice",
+        "sasl.password": 'a"s',
+      }),
+    )
+      .toEqual({ sasl });
+    expect(parseConnectionProperties({ "sasl.mechanism": "SCRAM-SHA-512" }))
+      .toEqual({ sasl: { mechanism: "SCRAM-SHA-512" } });
   });
-  it("connection G14: the mechanism that Kafka lists where nobody has chosen one counts with SASL only", () => {
+  it("ignores the Java client's default mechanism unless SASL is enabled", () => {
     const dump = { "sasl.mechanism": "GSSAPI", "security.protocol": "PLAINTEXT" };
     expect(parseConnectionProperties(dump)).toEqual({ securityProtocol: "PLAINTEXT" });
-    expect(parseConnectionProperties({ ...dump, "security.protocol": "sasl_ssl" })).toEqual({
-      securityProtocol: "SASL_SSL",
-      sasl: { mechanism: "GSSAPI" },
-    });
+    expect(parseConnectionProperties({ ...dump, "security.protocol": "sasl_ssl" }))
+      .toEqual({ securityProtocol: "SASL_SSL", sasl: { mechanism: "GSSAPI" } });
   });
-  it("connection G14: broker.redirector in text form", () => {
-    const { redirector } = parseConnectionProperties({ "broker.redirector": "* => 127.0.0.1" });
-    const lane = new Lane({ redirector: redirector! });
-    lane.do({ type: "connect" });
-    expect(lane.last("open").address).toBe("127.0.0.1");
+  it("parses the rules in broker.redirector", () => {
+    const conn = new Harness(parseConnectionProperties({ "broker.redirector": "* => 127.0.0.1" }));
+    conn.step({ type: "connect" });
+    expect(conn.lastAction("open").address).toBe("127.0.0.1");
   });
-  it("connection G14: every value that is none, at once", () => {
-    const thrown = () =>
+  it("lists every invalid value under its property name", () => {
+    const issues = catchIssues(() =>
       parseConnectionProperties({
         "connect.timeout.ms": "5s",
-        "request.timeout.ms": "",
-        "write.gate": "none",
-        "stall.forgiveness": "1",
+        "request.timeout.ms": "null",
+        "receive.max.frame.bytes": "3",
         "broker.redirector": "nonsense",
-      });
-    let found: readonly OptionIssue[] = [];
-    try {
-      thrown();
-    } catch (error) {
-      found = (error as OptionsError).issues;
-    }
-    expect(found.map(({ setting, message }) => `${setting}: ${message}`)).toEqual([
-      "connect.timeout.ms: expected 1 to 2147483647, found 5s",
-      "request.timeout.ms: expected 1 to 2147483647, found ",
-      "write.gate: expected flushed, buffered, found none",
-      "stall.forgiveness: expected true or false, found 1",
-      'broker.redirector: expected selectors => target (classes cannot be loaded), found "nonsense"',
+      })
+    );
+    expect(issues).toMatchObject([
+      {
+        setting: "connect.timeout.ms",
+        message: 'expected an integer from 1 to 2147483647, or null, found "5s"',
+      },
+      { setting: "request.timeout.ms" },
+      { setting: "receive.max.frame.bytes" },
+      { setting: "broker.redirector" },
     ]);
-  });
-  it("connection G14: a value out of range is refused, at the latest by the connection", () => {
-    const make = (setting: string, text: string) => () =>
-      new Connection({ ...OPTIONS, ...parseConnectionProperties({ [setting]: text }) });
-    expect(make("connect.timeout.ms", "0")).toThrow(OptionsError);
-    expect(make("request.timeout.ms", "null")).toThrow(OptionsError);
-    expect(make("receive.max.frame.bytes", "3")).toThrow(OptionsError);
-    expect(make("connect.timeout.ms", "null")).not.toThrow();
-  });
-  it("connection A.2: the backoff follows its base through property names, too", () => {
-    const options = parseConnectionProperties({ "reconnect.backoff.ms": "70" });
-    const lane = readyLane(options);
-    lane.send(1);
-    lane.take();
-    lane.report("peerClosed", {});
-    expect(lane.told("disconnected")).toMatchObject({ backoffUntilMs: 70, jitterDraw: null });
   });
 });

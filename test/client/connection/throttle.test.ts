@@ -1,152 +1,131 @@
 import { describe, expect, it } from "vitest";
-import { explainWait } from "../../../codec/client/connection/mod.ts";
 import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import {
-  bare,
-  type Lane,
-  laneIn,
-  openingLane,
+  connectionIn,
+  effectTypes,
+  type Harness,
+  NO_JITTER,
+  openingConnection,
   PLAIN,
-  readyLane,
-  STEADY,
-  typesOf,
+  readyConnection,
+  reconnect,
+  withoutSeq,
 } from "../../support/connection_harness.ts";
 
-/** The peer answers ApiVersions with a throttle time, at a version. */
-function replyThrottled(lane: Lane, throttleTimeMs: number, version = 5): string[] {
+/** Responds to ApiVersions with a throttle time. */
+function replyThrottled(conn: Harness, throttleTimeMs: number, version = 5): string[] {
   const message = { errorCode: 0, apiKeys: [], throttleTimeMs };
-  return typesOf(lane.reply(ApiVersionsServer, message, version));
+  return effectTypes(conn.reply(ApiVersionsServer, message, version));
 }
 
-describe("connection A.13, throttling", () => {
-  it("connection A.13: sends wait until then, and the deadline says when", () => {
-    const lane = readyLane();
-    expect(bare(lane.do({ type: "throttle", throttleMs: 30 }, 10))).toEqual([
+describe("Connection throttling (KIP-219)", () => {
+  it("rejects requests until the throttle ends, and sets a deadline for that time", () => {
+    const conn = readyConnection();
+    expect(withoutSeq(conn.step({ type: "throttle", throttleMs: 30 }, 10))).toEqual([
       { type: "throttled", untilMs: 40 },
     ]);
-    expect(lane.machine.deadlineMs).toBe(40);
-    expect(lane.send(1)).toEqual({ ok: false, reason: "THROTTLED", untilMs: 40 });
-    expect(lane.at(40)).toEqual([]);
-    expect(lane.send(1).ok).toBe(true);
+    expect(conn.machine.deadlineMs).toBe(40);
+    expect(conn.send(1)).toEqual({ ok: false, reason: "THROTTLED", untilMs: 40 });
+    expect(conn.tickAt(40)).toEqual([]);
+    expect(conn.send(1).ok).toBe(true);
   });
-  it("connection F14: it never moves backwards", () => {
-    const lane = readyLane();
-    lane.do({ type: "throttle", throttleMs: 100 }, 0);
-    expect(lane.do({ type: "throttle", throttleMs: 50 }, 10)).toEqual([]);
-    expect(lane.do({ type: "throttle", throttleMs: 90 }, 10)).toEqual([]);
-    expect(bare(lane.do({ type: "throttle", throttleMs: 91 }, 10))).toEqual([
+  it("never shortens a throttle", () => {
+    const conn = readyConnection();
+    conn.step({ type: "throttle", throttleMs: 100 }, 0);
+    expect(conn.step({ type: "throttle", throttleMs: 50 }, 10)).toEqual([]);
+    expect(conn.step({ type: "throttle", throttleMs: 90 }, 10)).toEqual([]);
+    expect(withoutSeq(conn.step({ type: "throttle", throttleMs: 91 }, 10))).toEqual([
       { type: "throttled", untilMs: 101 },
     ]);
   });
-  it("connection A.13: nothing, or less, is no throttle", () => {
-    const lane = readyLane();
+  it("ignores a throttle time of zero or less", () => {
+    const conn = readyConnection();
     for (const throttleMs of [0, -1]) {
-      expect(lane.do({ type: "throttle", throttleMs })).toEqual([]);
+      expect(conn.step({ type: "throttle", throttleMs })).toEqual([]);
     }
-    expect(lane.send(1).ok).toBe(true);
+    expect(conn.send(1).ok).toBe(true);
   });
-  it("connection A.13: it survives a reconnect to the same host", () => {
-    const lane = readyLane(STEADY);
-    lane.do({ type: "throttle", throttleMs: 5_000 });
-    lane.report("peerClosed", {});
-    lane.wake();
-    lane.do({ type: "connect" });
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    lane.opened();
-    lane.replyVersions();
-    expect(lane.send(1)).toEqual({ ok: false, reason: "THROTTLED", untilMs: 5_000 });
+  it("continues after reconnecting to the same host", () => {
+    const conn = readyConnection(NO_JITTER);
+    conn.step({ type: "throttle", throttleMs: 5_000 });
+    conn.report("peerClosed", {});
+    reconnect(conn);
+    conn.replyVersions();
+    expect(conn.send(1)).toEqual({ ok: false, reason: "THROTTLED", untilMs: 5_000 });
   });
-  it("connection A.13: it goes when the host changes", () => {
-    const lane = laneIn("backoff");
-    lane.do({ type: "throttle", throttleMs: 5_000 });
-    lane.do({ type: "retarget", host: "b2.internal", port: 9092 });
-    expect(lane.machine.deadlineMs).toBeUndefined();
-    lane.do({ type: "connect" });
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    lane.opened();
-    lane.replyVersions();
-    expect(lane.send(1).ok).toBe(true);
+  it("ends when the host changes", () => {
+    const conn = connectionIn("backoff");
+    conn.step({ type: "throttle", throttleMs: 5_000 });
+    conn.step({ type: "retarget", host: "b2.internal", port: 9092 });
+    expect(conn.machine.deadlineMs).toBeUndefined();
+    conn.step({ type: "connect" });
+    conn.report("resolved", { addresses: ["10.0.0.1"] });
+    conn.opened();
+    conn.replyVersions();
+    expect(conn.send(1).ok).toBe(true);
   });
-  it("connection A.13: requests in flight get the time added, whether the end moves or not", () => {
-    const lane = readyLane({ writeGate: "buffered" });
-    lane.send(1, { timeoutMs: 100 });
-    lane.send(2, { timeoutMs: 200, expectResponse: false });
-    lane.take();
-    lane.do({ type: "throttle", throttleMs: 50 });
-    lane.do({ type: "throttle", throttleMs: 20 });
-    expect(lane.at(169)).toEqual([]);
-    expect(explainWait(lane.machine)).toMatchObject({ timer: "requestTimeout", deadlineMs: 170 });
-    lane.at(170);
-    expect(lane.allOf("requestFailed").map(({ id, timedOut }) => [id, timedOut])).toEqual([
+  it("extends the timeouts of requests in flight by every throttle time", () => {
+    const conn = readyConnection();
+    conn.sendAndFlush(1, { timeoutMs: 100 });
+    conn.send(2, { timeoutMs: 200, expectResponse: false });
+    conn.pollAll();
+    conn.step({ type: "throttle", throttleMs: 50 });
+    conn.step({ type: "throttle", throttleMs: 20 });
+    expect(conn.tickAt(169)).toEqual([]);
+    expect(conn.nextTimer).toMatchObject({ timer: "requestTimeout", deadlineMs: 170 });
+    conn.tickAt(170);
+    expect(conn.allOf("requestFailed").map(({ id, timedOut }) => [id, timedOut])).toEqual([
       [1, true],
       [2, false],
     ]);
   });
-  it("connection A.13: so does ApiVersions", () => {
-    const lane = laneIn("negotiating", { requestTimeoutMs: 100 });
-    lane.do({ type: "throttle", throttleMs: 50 });
-    expect(lane.at(149)).toEqual([]);
-    lane.at(150);
-    expect(lane.told("disconnected").reason).toBe("REQUEST_TIMEOUT");
+  it("extends the timeout of ApiVersions", () => {
+    const conn = connectionIn("negotiating", { requestTimeoutMs: 100 });
+    conn.step({ type: "throttle", throttleMs: 50 });
+    expect(conn.tickAt(149)).toEqual([]);
+    conn.tickAt(150);
+    expect(conn.lastEvent("disconnected").reason).toBe("REQUEST_TIMEOUT");
   });
-  it("connection A.13: so does a tombstone", () => {
-    const lane = readyLane({ onRequestTimeout: "abandon", requestTimeoutMs: 100 });
-    lane.send(1);
-    lane.take();
-    lane.at(100);
-    lane.do({ type: "throttle", throttleMs: 50 });
-    expect(lane.at(249)).toEqual([]);
-    lane.at(250);
-    expect(lane.state).toBe("backoff");
+  it("does not extend the setup timeout", () => {
+    const conn = connectionIn("tls");
+    conn.step({ type: "throttle", throttleMs: 50_000 });
+    expect(conn.machine.deadlineMs).toBe(10_000);
   });
-  it("connection A.13: the setup limit is not extended", () => {
-    const lane = laneIn("tls");
-    lane.do({ type: "throttle", throttleMs: 50_000 });
-    expect(lane.machine.deadlineMs).toBe(10_000);
+  it("does not prevent the idle timeout", () => {
+    const conn = readyConnection({ connectionsMaxIdleMs: 100 });
+    conn.step({ type: "throttle", throttleMs: 1_000 });
+    expect(effectTypes(conn.tickAt(100))).toEqual(["close", "ready>idle", "disconnected"]);
   });
-  it("connection A.13: idle expiry still applies", () => {
-    const lane = readyLane({ connectionsMaxIdleMs: 100 });
-    lane.do({ type: "throttle", throttleMs: 1_000 });
-    expect(typesOf(lane.at(100))).toEqual(["close", "ready>idle", "disconnected"]);
-  });
-  it("connection A.13: throttle.max.ms caps it, for deadlines too", () => {
-    const lane = readyLane({ throttleMaxMs: 40 });
-    lane.send(1, { timeoutMs: 100 });
-    lane.take();
-    expect(bare(lane.do({ type: "throttle", throttleMs: 1_000_000 }))).toEqual([
+  it("caps the throttle and the extension of timeouts at throttleMaxMs", () => {
+    const conn = readyConnection({ throttleMaxMs: 40 });
+    conn.send(1, { timeoutMs: 100 });
+    conn.pollAll();
+    expect(withoutSeq(conn.step({ type: "throttle", throttleMs: 1_000_000 }))).toEqual([
       { type: "throttled", untilMs: 40 },
     ]);
-    lane.at(40);
-    expect(lane.machine.deadlineMs).toBe(140);
+    conn.tickAt(40);
+    expect(conn.machine.deadlineMs).toBe(140);
   });
-  it("connection A.13: of ApiVersions it counts from version 2 on", () => {
-    const told = [5, 4, 3, 2].map((version) => {
-      const lane = laneIn("negotiating");
-      if (version < 5) lane.replyVersions({ 18: { min: 0, max: version } }, 35, 0);
-      return replyThrottled(lane, 70, version);
+  it("applies the throttle time of an ApiVersions response from version 2", () => {
+    const results = [5, 4, 3, 2].map((version) => {
+      const conn = connectionIn("negotiating");
+      if (version < 5) conn.replyVersions({ 18: { min: 0, max: version } }, 35, 0);
+      return replyThrottled(conn, 70, version);
     });
     const throttled = ["throttled", "negotiating>ready", "ready"];
-    for (const types of told) expect(types.toSorted()).toEqual(throttled.toSorted());
-    const old = laneIn("negotiating");
+    for (const types of results) expect(types.toSorted()).toEqual(throttled.toSorted());
+    const old = connectionIn("negotiating");
     old.replyVersions({ 18: { min: 0, max: 1 } }, 35, 0);
     expect(replyThrottled(old, 70, 1)).toEqual(["negotiating>ready", "ready"]);
   });
-  it("connection A.13: of the ApiVersions before SASL, too", () => {
-    const lane = openingLane({ ...STEADY, ...PLAIN });
-    lane.opened();
-    replyThrottled(lane, 70);
-    expect(lane.told("throttled").untilMs).toBe(70);
-    expect(lane.state).toBe("sasl");
+  it("applies the throttle time of the ApiVersions response before SASL", () => {
+    const conn = openingConnection({ ...NO_JITTER, ...PLAIN });
+    conn.opened();
+    replyThrottled(conn, 70);
+    expect(conn.lastEvent("throttled").untilMs).toBe(70);
+    expect(conn.state).toBe("sasl");
   });
-  it("connection A.13: and of a probe", () => {
-    const lane = readyLane({ idleProbeAfterMs: 100 });
-    lane.now = 101;
-    lane.send(1);
-    lane.take();
-    replyThrottled(lane, 70);
-    expect(lane.told("throttled").untilMs).toBe(171);
-  });
-  it("connection A.13: in every state but closed", () => {
+  it("accepts the throttle command in every state except closed", () => {
     for (
       const state of [
         "idle",
@@ -161,13 +140,13 @@ describe("connection A.13, throttling", () => {
         "draining",
       ] as const
     ) {
-      const lane = laneIn(state);
-      expect(bare(lane.do({ type: "throttle", throttleMs: 1 }))).toEqual([
+      const conn = connectionIn(state);
+      expect(withoutSeq(conn.step({ type: "throttle", throttleMs: 1 }))).toEqual([
         { type: "throttled", untilMs: 1 },
       ]);
-      expect(lane.machine.deadlineMs).toBe(1);
+      expect(conn.machine.deadlineMs).toBe(1);
     }
-    expect(laneIn("closed").answer({ type: "throttle", throttleMs: 1 })).toEqual({
+    expect(connectionIn("closed").handle({ type: "throttle", throttleMs: 1 })).toEqual({
       ok: false,
       reason: "CLOSED",
     });

@@ -2,99 +2,93 @@ import { describe, expect, it } from "vitest";
 import {
   type ConnectionOptions,
   type ConnectionPhase,
-  explainWait,
 } from "../../../codec/client/connection/mod.ts";
 import {
-  backoffLane,
-  bare,
-  Lane,
-  laneIn,
-  openingLane,
-  plainLane,
-  readyLane,
-  STEADY,
-  typesOf,
+  backoffConnection,
+  connectionIn,
+  effectTypes,
+  Harness,
+  NO_JITTER,
+  openingConnection,
+  plainConnection,
+  reconnect,
+  withoutSeq,
 } from "../../support/connection_harness.ts";
 
-/** A connection whose last `n` attempts have failed before they were set up, at no time at all. */
-function failedLane(n: number, options: Partial<ConnectionOptions>): Lane {
-  const lane = new Lane(options);
+/** Returns an idle connection whose last `n` attempts failed in DNS. */
+function afterFailures(n: number, options: Partial<ConnectionOptions>): Harness {
+  const conn = new Harness(options);
   for (let i = 0; i < n; i++) {
-    lane.do({ type: "connect" });
-    lane.report("resolveFailed", { code: "ENOTFOUND" });
-    lane.wake();
+    conn.step({ type: "connect" });
+    conn.report("resolveFailed", { code: "ENOTFOUND" });
+    conn.tickAtDeadline();
   }
-  return lane;
-}
-
-function waitOf(lane: Lane): { timer: string; deadlineMs: number } {
-  const { timer, deadlineMs } = explainWait(lane.machine)!;
-  return { timer, deadlineMs };
+  return conn;
 }
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16];
 
-describe("connection A.5, timers", () => {
-  it("connection A.5: connect, from open", () => {
-    const lane = laneIn("resolving");
-    lane.now = 100;
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    expect(waitOf(lane)).toEqual({ timer: "connectTimeout", deadlineMs: 5_100 });
+describe("Connection timers", () => {
+  it("start the connect timeout when the socket is opened, not before DNS", () => {
+    const conn = connectionIn("resolving");
+    conn.now = 100;
+    conn.report("resolved", { addresses: ["10.0.0.1"] });
+    expect(conn.nextTimer).toEqual({ timer: "connectTimeout", deadlineMs: 5_100 });
   });
-  it("connection A.5: setup, from the start of the attempt", () => {
-    const lane = new Lane(STEADY);
-    lane.do({ type: "connect" }, 7);
-    expect(waitOf(lane)).toEqual({ timer: "setupTimeout", deadlineMs: 10_007 });
+  it("start the setup timeout when the attempt begins", () => {
+    const conn = new Harness(NO_JITTER);
+    conn.step({ type: "connect" }, 7);
+    expect(conn.nextTimer).toEqual({ timer: "setupTimeout", deadlineMs: 10_007 });
   });
-  it("connection A.5: drain", () => {
-    const lane = laneIn("ready", { drainTimeoutMs: 300 });
-    lane.send(1);
-    lane.take();
-    lane.do({ type: "drain" }, 20);
-    expect(waitOf(lane)).toEqual({ timer: "drainTimeout", deadlineMs: 320 });
+  it("start the drain timeout at the drain command", () => {
+    const conn = connectionIn("ready", { drainTimeoutMs: 300 });
+    conn.send(1);
+    conn.pollAll();
+    conn.step({ type: "drain" }, 20);
+    expect(conn.nextTimer).toEqual({ timer: "drainTimeout", deadlineMs: 320 });
   });
-  it("connection A.5: the earliest of the requests in flight", () => {
-    const lane = laneIn("ready", { writeGate: "buffered" });
-    lane.send(1);
-    expect(waitOf(lane)).toEqual({ timer: "requestTimeout", deadlineMs: 30_000 });
-    lane.now = 10;
-    lane.send(2, { timeoutMs: 700 });
-    lane.send(3, { timeoutMs: 900 });
-    expect(waitOf(lane)).toEqual({ timer: "requestTimeout", deadlineMs: 710 });
-    lane.take();
-    lane.respond(1);
-    lane.respond(2);
-    expect(waitOf(lane)).toEqual({ timer: "requestTimeout", deadlineMs: 910 });
+  it("track the earliest deadline of the requests in flight", () => {
+    const conn = connectionIn("ready", {});
+    conn.sendAndFlush(1);
+    expect(conn.nextTimer).toEqual({ timer: "requestTimeout", deadlineMs: 30_000 });
+    conn.now = 10;
+    conn.sendAndFlush(2, { timeoutMs: 700 });
+    conn.sendAndFlush(3, { timeoutMs: 900 });
+    expect(conn.nextTimer).toEqual({ timer: "requestTimeout", deadlineMs: 710 });
+    conn.pollAll();
+    conn.respond(1);
+    conn.respond(2);
+    expect(conn.nextTimer).toEqual({ timer: "requestTimeout", deadlineMs: 910 });
   });
-  it("connection A.5: a SASL exchange has the setup timer only", () => {
-    const lane = laneIn("sasl", { requestTimeoutMs: 10 });
-    expect(waitOf(lane)).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
-    lane.report("saslToken", { round: 0, token: new Uint8Array(1) });
-    expect(waitOf(lane)).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
+  it("run only the setup timeout during SASL", () => {
+    const conn = connectionIn("sasl", { requestTimeoutMs: 10 });
+    expect(conn.nextTimer).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
+    conn.report("saslToken", { round: 0, token: new Uint8Array(1) });
+    expect(conn.nextTimer).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
   });
   for (const seed of SEEDS) {
-    it(`connection A.5: authentication again after 85 to 95 % of the session, seed ${seed}`, () => {
-      const { timer, deadlineMs } = waitOf(plainLane({ seed }, 10_000n));
+    it(`schedule reauthentication at 85 to 95 % of the session lifetime with seed ${seed}`, () => {
+      const { timer, deadlineMs } = plainConnection({ seed }, 10_000n).nextTimer;
       expect(timer).toBe("reauthentication");
       expect(deadlineMs).toBeGreaterThanOrEqual(8_500);
       expect(deadlineMs).toBeLessThan(9_500);
     });
   }
-  it("connection A.5: the end of a throttle, in any state", () => {
+  it("wake the driver when a throttle ends, in any state", () => {
     for (const state of ["idle", "backoff", "resolving", "ready"] as const) {
-      const lane = laneIn(state);
-      lane.do({ type: "throttle", throttleMs: 30 });
-      expect(waitOf(lane)).toEqual({ timer: "throttleEnd", deadlineMs: 30 });
-      expect(lane.at(30)).toEqual([]);
+      const conn = connectionIn(state);
+      conn.step({ type: "throttle", throttleMs: 30 });
+      expect(conn.nextTimer).toEqual({ timer: "throttleEnd", deadlineMs: 30 });
+      expect(conn.tickAt(30)).toEqual([]);
     }
   });
-  it("connection A.5: idle", () => {
-    expect(waitOf(laneIn("ready"))).toEqual({ timer: "idleExpiry", deadlineMs: 540_000 });
+  it("default to an idle timeout of nine minutes", () => {
+    expect(connectionIn("ready").nextTimer).toEqual({ timer: "idleExpiry", deadlineMs: 540_000 });
   });
-  it("connection A.5: backoff", () => {
-    expect(waitOf(laneIn("backoff"))).toEqual({ timer: "backoffEnd", deadlineMs: 50 });
+  it("wake the driver when the backoff ends", () => {
+    expect(connectionIn("backoff").nextTimer).toEqual({ timer: "backoffEnd", deadlineMs: 50 });
   });
-  it("connection M5: each timer fires at its deadline, and not before", () => {
+  it("fire exactly at their deadline", () => {
     for (
       const state of [
         "resolving",
@@ -106,137 +100,126 @@ describe("connection A.5, timers", () => {
         "draining",
       ] as const
     ) {
-      const lane = laneIn(state);
-      const { deadlineMs } = lane.machine;
-      expect(lane.at(deadlineMs! - 1)).toEqual([]);
-      expect(lane.machine.deadlineMs).toBe(deadlineMs);
-      expect(lane.at(deadlineMs!)).not.toEqual([]);
+      const conn = connectionIn(state);
+      const { deadlineMs } = conn.machine;
+      expect(conn.tickAt(deadlineMs! - 1)).toEqual([]);
+      expect(conn.machine.deadlineMs).toBe(deadlineMs);
+      expect(conn.tickAt(deadlineMs!)).not.toEqual([]);
     }
   });
-  it("connection A.5: of equal deadlines connect comes before setup", () => {
-    const lane = openingLane({ ...STEADY, connectTimeoutMs: 10_000 });
-    lane.at(10_000);
-    expect(lane.allOf("disconnected").map(({ reason }) => reason)).toEqual(["CONNECT_TIMEOUT"]);
+  it("prefer the connect timeout to the setup timeout if both are due", () => {
+    const conn = openingConnection({ ...NO_JITTER, connectTimeoutMs: 10_000 });
+    conn.tickAt(10_000);
+    expect(conn.allOf("disconnected").map(({ reason }) => reason)).toEqual(["CONNECT_TIMEOUT"]);
   });
-  it("connection A.5: setup before request", () => {
-    const lane = laneIn("negotiating", { setupCoversApiVersions: true, requestTimeoutMs: 10_000 });
-    lane.at(10_000);
-    expect(lane.told("disconnected")).toMatchObject({
-      reason: "SETUP_TIMEOUT",
-      phase: "negotiating",
-    });
+  it("prefer the drain timeout to a request timeout if both are due", () => {
+    const conn = connectionIn("draining");
+    conn.tickAt(30_000);
+    expect(conn.lastEvent("requestFailed").reason).toBe("DRAIN_TIMEOUT");
   });
-  it("connection A.5: drain before request", () => {
-    const lane = laneIn("draining");
-    lane.at(30_000);
-    expect(lane.told("requestFailed").reason).toBe("DRAIN_TIMEOUT");
+  it("prefer a request timeout to the idle timeout if both are due", () => {
+    const conn = connectionIn("ready", { connectionsMaxIdleMs: 30_000 });
+    conn.send(1);
+    conn.tickAt(30_000);
+    expect(conn.lastEvent("disconnected").reason).toBe("REQUEST_TIMEOUT");
   });
-  it("connection A.5: request before idle", () => {
-    const lane = laneIn("ready", { connectionsMaxIdleMs: 30_000 });
-    lane.send(1);
-    lane.at(30_000);
-    expect(lane.told("disconnected").reason).toBe("REQUEST_TIMEOUT");
+  it("prefer reauthentication to the idle timeout if both are due", () => {
+    const { deadlineMs } = plainConnection({}, 10_000n).nextTimer;
+    const conn = plainConnection({ connectionsMaxIdleMs: deadlineMs }, 10_000n);
+    expect(effectTypes(conn.tickAt(deadlineMs))).toEqual(["write"]);
+    expect(conn.state).toBe("ready");
   });
-  it("connection A.5: authentication again before idle", () => {
-    const { deadlineMs } = waitOf(plainLane({}, 10_000n));
-    const lane = plainLane({ connectionsMaxIdleMs: deadlineMs }, 10_000n);
-    expect(typesOf(lane.at(deadlineMs))).toEqual(["write"]);
-    expect(lane.state).toBe("ready");
-  });
-  it("connection M3: late timers fire in the order of their deadlines", () => {
-    const lane = laneIn("ready", { connectionsMaxIdleMs: 20 });
-    lane.do({ type: "throttle", throttleMs: 10 });
-    expect(typesOf(lane.at(1_000))).toEqual(["close", "ready>idle", "disconnected"]);
-    const first = backoffLane({ reconnect: "eager" });
-    // The backoff ends late, an attempt begins, and has its whole time before it.
-    expect(typesOf(first.at(99_999))).toEqual([
+  it("fire in order after a late tick, and give a new attempt its full timeout", () => {
+    const conn = connectionIn("ready", { connectionsMaxIdleMs: 20 });
+    conn.step({ type: "throttle", throttleMs: 10 });
+    expect(effectTypes(conn.tickAt(999))).toEqual(["close", "ready>idle", "disconnected"]);
+    const first = backoffConnection();
+    first.step({ type: "connect", asap: true });
+    expect(effectTypes(first.tickAt(99_999))).toEqual([
+      "stalled",
       "backoff>idle",
       "available",
       "resolve",
       "idle>resolving",
     ]);
+    first.tickAtDeadline(); // The grace period ends.
     expect(first.machine.deadlineMs).toBe(109_999);
   });
-  it("connection A.5: there is no timer without something to wait for", () => {
-    expect(new Lane().machine.deadlineMs).toBeUndefined();
-    expect(laneIn("closed").machine.deadlineMs).toBeUndefined();
-    expect(explainWait(laneIn("closed").machine)).toBeUndefined();
-    expect(laneIn("ready", { connectionsMaxIdleMs: -1 }).machine.deadlineMs).toBeUndefined();
+  it("set no deadline if there is nothing to wait for", () => {
+    expect(new Harness().machine.deadlineMs).toBeUndefined();
+    expect(connectionIn("closed").machine.deadlineMs).toBeUndefined();
+    expect(connectionIn("ready", { connectionsMaxIdleMs: -1 }).machine.deadlineMs).toBeUndefined();
   });
 });
 
-describe("connection A.7, connect and setup", () => {
-  it("connection A.7.1: the connect limit is flat", () => {
+describe("Connection connect and setup timeouts", () => {
+  it("keep the connect timeout fixed after failures by default", () => {
     for (let n = 0; n < 4; n++) {
-      const lane = failedLane(n, STEADY);
-      const from = lane.now;
-      lane.do({ type: "connect" });
-      lane.report("resolved", { addresses: ["10.0.0.1"] });
-      expect(waitOf(lane)).toEqual({ timer: "connectTimeout", deadlineMs: from + 5_000 });
+      const conn = afterFailures(n, NO_JITTER);
+      const from = conn.now;
+      conn.step({ type: "connect" });
+      conn.report("resolved", { addresses: ["10.0.0.1"] });
+      expect(conn.nextTimer).toEqual({ timer: "connectTimeout", deadlineMs: from + 5_000 });
     }
   });
   const GROWING = [[0, 800, 1_200], [1, 1_600, 2_400], [2, 3_200, 4_000], [3, 3_200, 4_000]];
-  for (const [n, least, most] of GROWING) {
-    it(`connection A.7.1: with connect.timeout.max.ms it grows, after ${n} failures`, () => {
+  for (const [n, min, max] of GROWING) {
+    it(`set the connect timeout to ${min}-${max} ms after ${n} failures with connectTimeoutMaxMs`, () => {
       for (const seed of SEEDS) {
-        const options = { ...STEADY, seed, connectTimeoutMs: 1_000, connectTimeoutMaxMs: 4_000 };
-        const lane = failedLane(n!, options);
-        const from = lane.now;
-        lane.do({ type: "connect" });
-        lane.report("resolved", { addresses: ["10.0.0.1"] });
-        const { timer, deadlineMs } = waitOf(lane);
+        const options = { ...NO_JITTER, seed, connectTimeoutMs: 1_000, connectTimeoutMaxMs: 4_000 };
+        const conn = afterFailures(n!, options);
+        const from = conn.now;
+        conn.step({ type: "connect" });
+        conn.report("resolved", { addresses: ["10.0.0.1"] });
+        const { timer, deadlineMs } = conn.nextTimer;
         expect(timer).toBe("connectTimeout");
-        expect(deadlineMs - from).toBeGreaterThanOrEqual(least!);
-        expect(deadlineMs - from).toBeLessThanOrEqual(most!);
+        expect(deadlineMs - from).toBeGreaterThanOrEqual(min!);
+        expect(deadlineMs - from).toBeLessThanOrEqual(max!);
       }
     });
   }
   const SETUP = [[0, 8_000, 12_000], [1, 16_000, 24_000], [2, 24_000, 30_000], [7, 24_000, 30_000]];
-  for (const [n, least, most] of SETUP) {
-    it(`connection A.7.2: the setup limit after ${n} failures`, () => {
+  for (const [n, min, max] of SETUP) {
+    it(`set the setup timeout to ${min}-${max} ms after ${n} failures`, () => {
       for (const seed of SEEDS) {
-        const lane = failedLane(n!, { seed, reconnectBackoffMs: 50 });
-        const from = lane.now;
-        lane.do({ type: "connect" });
-        const { timer, deadlineMs } = waitOf(lane);
+        const conn = afterFailures(n!, { seed, reconnectBackoffMs: 50 });
+        const from = conn.now;
+        conn.step({ type: "connect" });
+        const { timer, deadlineMs } = conn.nextTimer;
         expect(timer).toBe("setupTimeout");
-        expect(deadlineMs - from).toBeGreaterThanOrEqual(least!);
-        expect(deadlineMs - from).toBeLessThanOrEqual(most!);
+        expect(deadlineMs - from).toBeGreaterThanOrEqual(min!);
+        expect(deadlineMs - from).toBeLessThanOrEqual(max!);
       }
     });
   }
-  it("connection A.7.2: it is drawn once, and runs through the whole setup", () => {
-    const lane = new Lane({ securityProtocol: "SSL", connectTimeoutMs: null });
-    lane.do({ type: "connect" });
-    const { deadlineMs } = lane.machine;
-    lane.now = 100;
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    expect(lane.machine.deadlineMs).toBe(deadlineMs);
-    lane.now = 200;
-    lane.opened();
-    expect(lane.machine.deadlineMs).toBe(deadlineMs);
+  it("keep one setup deadline through DNS, TCP and TLS", () => {
+    const conn = new Harness({ securityProtocol: "SSL", connectTimeoutMs: null });
+    conn.step({ type: "connect" });
+    const { deadlineMs } = conn.machine;
+    conn.now = 100;
+    conn.report("resolved", { addresses: ["10.0.0.1"] });
+    expect(conn.machine.deadlineMs).toBe(deadlineMs);
+    conn.now = 200;
+    conn.opened();
+    expect(conn.machine.deadlineMs).toBe(deadlineMs);
   });
-  it("connection A.7.3: the earlier of the two names the failure", () => {
-    const late = laneIn("resolving");
+  it("report whichever of the two expires first", () => {
+    const late = connectionIn("resolving");
     late.now = 6_000;
     late.report("resolved", { addresses: ["10.0.0.1"] });
-    expect(waitOf(late)).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
-    late.wake();
-    expect(late.told("disconnected")).toMatchObject({ reason: "SETUP_TIMEOUT", phase: "tcp" });
-    const early = laneIn("resolving");
+    expect(late.nextTimer).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
+    late.tickAtDeadline();
+    expect(late.lastEvent("disconnected")).toMatchObject({ reason: "SETUP_TIMEOUT", phase: "tcp" });
+    const early = connectionIn("resolving");
     early.now = 4_999;
     early.report("resolved", { addresses: ["10.0.0.1"] });
-    early.wake();
-    expect(early.told("disconnected")).toMatchObject({ reason: "CONNECT_TIMEOUT", phase: "tcp" });
+    early.tickAtDeadline();
+    expect(early.lastEvent("disconnected")).toMatchObject({
+      reason: "CONNECT_TIMEOUT",
+      phase: "tcp",
+    });
   });
-  it("connection A.7.3: a tie is CONNECT_TIMEOUT", () => {
-    const lane = laneIn("resolving");
-    lane.now = 5_000;
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    lane.at(10_000);
-    expect(lane.told("disconnected").reason).toBe("CONNECT_TIMEOUT");
-  });
-  const PHASES: readonly (readonly [Parameters<typeof laneIn>[0], ConnectionPhase])[] = [
+  const PHASES: readonly (readonly [Parameters<typeof connectionIn>[0], ConnectionPhase])[] = [
     ["redirecting", "redirect"],
     ["resolving", "resolve"],
     ["tcp", "tcp"],
@@ -244,163 +227,107 @@ describe("connection A.7, connect and setup", () => {
     ["sasl", "sasl"],
   ];
   for (const [state, phase] of PHASES) {
-    it(`connection A.7.4: ${state} is left when the setup limit is over`, () => {
-      const lane = laneIn(state, { connectTimeoutMs: null });
-      expect(lane.at(9_999)).toEqual([]);
-      lane.at(10_000);
-      expect(lane.state).toBe("backoff");
-      expect(lane.told("disconnected")).toMatchObject({ reason: "SETUP_TIMEOUT", phase });
+    it(`report SETUP_TIMEOUT in state ${state}`, () => {
+      const conn = connectionIn(state, { connectTimeoutMs: null });
+      expect(conn.tickAt(9_999)).toEqual([]);
+      conn.tickAt(10_000);
+      expect(conn.state).toBe("backoff");
+      expect(conn.lastEvent("disconnected")).toMatchObject({ reason: "SETUP_TIMEOUT", phase });
     });
   }
-  it("connection A.7.4: negotiating has the request limit, or both", () => {
-    const lane = laneIn("negotiating");
-    expect(waitOf(lane)).toEqual({ timer: "requestTimeout", deadlineMs: 30_000 });
-    const covered = laneIn("negotiating", { setupCoversApiVersions: true });
-    expect(waitOf(covered)).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
+  it("give way to the request timeout during ApiVersions", () => {
+    const conn = connectionIn("negotiating");
+    expect(conn.nextTimer).toEqual({ timer: "requestTimeout", deadlineMs: 30_000 });
   });
-  it("connection A.7.5: setup failures are counted by state", () => {
+  it("count a timeout in any setup state as a setup failure", () => {
     const counts = PHASES.map(([state]) => {
-      const lane = laneIn(state);
-      lane.wake();
-      return lane.told("disconnected").setupFailures;
+      const conn = connectionIn(state);
+      conn.tickAtDeadline();
+      return conn.lastEvent("disconnected").setupFailures;
     });
     expect(counts).toEqual([1, 1, 1, 1, 1]);
   });
-  it("connection A.7.5: a failure after setup sets them to 0, and the counter of attempts grows", () => {
-    const lane = backoffLane();
-    expect(lane.told("disconnected")).toMatchObject({ failedAttempts: 1, setupFailures: 1 });
-    lane.wake();
-    lane.do({ type: "connect" });
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    lane.opened();
-    lane.report("peerClosed", {});
-    expect(lane.told("disconnected")).toMatchObject({ failedAttempts: 2, setupFailures: 0 });
+  it("stop growing after a failure that follows setup", () => {
+    const conn = backoffConnection();
+    expect(conn.lastEvent("disconnected")).toMatchObject({ failedAttempts: 1, setupFailures: 1 });
+    reconnect(conn);
+    conn.report("peerClosed", {});
+    expect(conn.lastEvent("disconnected")).toMatchObject({ failedAttempts: 2, setupFailures: 0 });
   });
-  it("connection A.7.5: with setup.covers.api.versions that state counts, too", () => {
-    const lane = laneIn("negotiating", { setupCoversApiVersions: true });
-    lane.report("peerClosed", {});
-    expect(lane.told("disconnected")).toMatchObject({ phase: "negotiating", setupFailures: 1 });
-  });
-  it("connection F9: in every setup state there is a deadline within the limit", () => {
-    for (const [state] of PHASES) {
-      expect(laneIn(state, { connectTimeoutMs: null }).machine.deadlineMs).toBe(10_000);
-    }
-  });
-  it("connection F26: negotiation with one retry ends within twice the request limit", () => {
-    const lane = laneIn("negotiating");
-    lane.now = 29_999;
-    lane.replyVersions({}, 35, 0);
-    expect(waitOf(lane)).toEqual({ timer: "requestTimeout", deadlineMs: 59_999 });
-    lane.wake();
-    expect(lane.told("disconnected").reason).toBe("REQUEST_TIMEOUT");
+  it("allow a retried ApiVersions request a full request timeout", () => {
+    const conn = connectionIn("negotiating");
+    conn.now = 29_999;
+    conn.replyVersions({}, 35, 0);
+    expect(conn.nextTimer).toEqual({ timer: "requestTimeout", deadlineMs: 59_999 });
+    conn.tickAtDeadline();
+    expect(conn.lastEvent("disconnected").reason).toBe("REQUEST_TIMEOUT");
   });
 });
 
-describe("connection A.16, backoff", () => {
+describe("Connection reconnect backoff", () => {
   const RECONNECT = [[40, 60], [80, 120], [160, 240], [320, 480], [640, 960], [800, 1_000]];
-  for (const [n, [least, most]] of [...RECONNECT, [800, 1_000]].entries()) {
-    it(`connection A.16: after failure ${n} of reconnect 50/1000`, () => {
+  for (const [n, [min, max]] of [...RECONNECT, [800, 1_000]].entries()) {
+    it(`lasts ${min}-${max} ms after ${n} earlier failures`, () => {
       for (const seed of SEEDS) {
-        const lane = failedLane(n, { seed });
-        lane.do({ type: "connect" });
-        lane.report("resolveFailed", { code: "ENOTFOUND" });
-        const { backoffUntilMs, jitterDraw, failedAttempts } = lane.told("disconnected");
-        const waitMs = backoffUntilMs! - lane.now;
+        const conn = afterFailures(n, { seed });
+        conn.step({ type: "connect" });
+        conn.report("resolveFailed", { code: "ENOTFOUND" });
+        const { backoffUntilMs, failedAttempts } = conn.lastEvent("disconnected");
+        const waitMs = backoffUntilMs! - conn.now;
         expect(failedAttempts).toBe(n + 1);
-        expect(waitMs).toBeGreaterThanOrEqual(least!);
-        expect(waitMs).toBeLessThanOrEqual(most!);
-        expect(lane.machine.deadlineMs).toBe(backoffUntilMs);
-        const grown = Math.min(50 * 2 ** n, 1_000);
-        expect(waitMs).toBe(Math.min(Math.trunc((0.8 + 0.4 * jitterDraw!) * grown), 1_000));
+        expect(waitMs).toBeGreaterThanOrEqual(min!);
+        expect(waitMs).toBeLessThanOrEqual(max!);
+        expect(conn.machine.deadlineMs).toBe(backoffUntilMs);
       }
     });
   }
-  it("connection A.16: base 0 is 0, and base 5000 with max 1000 is 1000, without a draw", () => {
+  it("equals the maximum, without jitter, if that is not above the base", () => {
     for (const [base, max] of [[0, 0], [5_000, 1_000]] as const) {
-      const lane = laneIn("resolving", { reconnectBackoffMs: base, reconnectBackoffMaxMs: max });
-      lane.report("resolveFailed", { code: "ENOTFOUND" });
-      expect(lane.told("disconnected")).toMatchObject({ backoffUntilMs: max, jitterDraw: null });
+      const conn = connectionIn("resolving", {
+        reconnectBackoffMs: base,
+        reconnectBackoffMaxMs: max,
+      });
+      conn.report("resolveFailed", { code: "ENOTFOUND" });
+      expect(conn.lastEvent("disconnected")).toMatchObject({ backoffUntilMs: max });
     }
   });
-  it("connection A.16: without backoff the connection is idle in the same call", () => {
-    const lane = laneIn("resolving", { reconnectBackoffMs: 0, reconnectBackoffMaxMs: 0 });
-    expect(typesOf(lane.report("resolveFailed", { code: "ENOTFOUND" }))).toEqual([
+  it("ends in the same call if it is zero", () => {
+    const conn = connectionIn("resolving", { reconnectBackoffMs: 0, reconnectBackoffMaxMs: 0 });
+    expect(effectTypes(conn.report("resolveFailed", { code: "ENOTFOUND" }))).toEqual([
       "resolving>backoff",
       "disconnected",
       "hint",
       "backoff>idle",
       "available",
     ]);
-    expect(lane.machine.deadlineMs).toBeUndefined();
+    expect(conn.machine.deadlineMs).toBeUndefined();
   });
-  it("connection F15: the counter is 0 again at ready, not when the transport opens", () => {
-    const lane = backoffLane();
+  it("is reset when the connection is ready, not when the socket opens", () => {
+    const conn = backoffConnection();
     for (let n = 2; n < 5; n++) {
-      lane.wake();
-      lane.do({ type: "connect" });
-      lane.report("resolved", { addresses: ["10.0.0.1"] });
-      lane.opened();
-      lane.report("peerClosed", {});
-      expect(lane.told("disconnected").failedAttempts).toBe(n);
+      reconnect(conn);
+      conn.report("peerClosed", {});
+      expect(conn.lastEvent("disconnected").failedAttempts).toBe(n);
     }
-    lane.wake();
-    lane.do({ type: "connect" });
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    lane.opened();
-    lane.replyVersions();
-    lane.send(1);
-    lane.take();
-    lane.report("peerClosed", {});
-    expect(lane.told("disconnected")).toMatchObject({ failedAttempts: 1, setupFailures: 0 });
-  });
-  it("connection A.16: eager opens again by itself", () => {
-    const lane = backoffLane({ reconnect: "eager" });
-    expect(typesOf(lane.at(50))).toEqual([
-      "backoff>idle",
-      "available",
-      "resolve",
-      "idle>resolving",
-    ]);
-  });
-  it("connection A.16: a failure that no retry cures suspends eager, until connect is called", () => {
-    const lane = laneIn("sasl", { reconnect: "eager" });
-    lane.report("saslFailed", { round: 0, message: "no" });
-    expect(typesOf(lane.wake())).toEqual(["backoff>idle", "available"]);
-    expect(lane.machine.deadlineMs).toBeUndefined();
-    lane.do({ type: "connect" });
-    lane.report("openFailed", { code: "ECONNREFUSED" });
-    expect(typesOf(lane.wake())).toContain("idle>resolving");
-  });
-  it("connection M4: without backoff there is one attempt a millisecond, not a loop", () => {
-    let asked = 0;
-    const lane = new Lane({
-      reconnect: "eager",
-      reconnectBackoffMs: 0,
-      reconnectBackoffMaxMs: 0,
-      redirector: () => {
-        if (++asked > 1_000) throw new Error("asked for ever");
-        return { type: "reject", message: "no" };
-      },
-    });
-    lane.do({ type: "connect" });
-    expect([asked, lane.machine.deadlineMs]).toEqual([1, 1]);
-    lane.at(1);
-    expect([asked, lane.machine.deadlineMs]).toEqual([2, 2]);
-    lane.at(10_000);
-    expect([asked, lane.machine.deadlineMs]).toEqual([3, 10_001]);
+    reconnect(conn);
+    conn.replyVersions();
+    conn.send(1);
+    conn.pollAll();
+    conn.report("peerClosed", {});
+    expect(conn.lastEvent("disconnected")).toMatchObject({ failedAttempts: 1, setupFailures: 0 });
   });
 });
 
-describe("connection A.7, the whole failure", () => {
-  it("connection C.10: the message names both addresses and the limit", () => {
-    const lane = new Lane({
-      ...STEADY,
+describe("Connection connect timeout event", () => {
+  it("names the advertised address, the dialled address and the timeout", () => {
+    const conn = new Harness({
+      ...NO_JITTER,
       nodeId: 3,
       host: "b3.internal",
       redirector: () => ({ type: "to", host: "127.0.0.1", port: 19_093 }),
     });
-    lane.do({ type: "connect" });
-    expect(bare(lane.at(5_000))).toEqual([
+    conn.step({ type: "connect" });
+    expect(withoutSeq(conn.tickAt(5_000))).toEqual([
       { type: "abort", attempt: 1 },
       { type: "stateChanged", from: "tcp", to: "backoff", cause: expect.any(String) },
       {
@@ -416,20 +343,8 @@ describe("connection A.7, the whole failure", () => {
         failedAttempts: 1,
         setupFailures: 1,
         backoffUntilMs: 5_050,
-        jitterDraw: null,
       },
       { type: "hint", kind: "requestMetadata", urgent: false },
     ]);
-  });
-  it("connection A.7: profiles have the limits of Kafka and librdkafka", () => {
-    const kafka = openingLane({ profile: "kafka", socketConnectionSetupTimeoutMaxMs: 10_000 });
-    expect(waitOf(kafka)).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
-    const librdkafka = laneIn("negotiating", {
-      profile: "librdkafka",
-      socketConnectionSetupTimeoutMaxMs: 30_000,
-      requestTimeoutMs: 60_000,
-    });
-    expect(waitOf(librdkafka)).toEqual({ timer: "setupTimeout", deadlineMs: 30_000 });
-    expect(waitOf(readyLane({ profile: "librdkafka" })).timer).toBe("idleExpiry");
   });
 });

@@ -1,42 +1,40 @@
 import { describe, expect, it } from "vitest";
 import type { ConnectionOptions } from "../../../codec/client/connection/mod.ts";
+import { parseRedirector, type TlsPolicy } from "../../../codec/client/redirect/mod.ts";
+import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import {
-  OptionsError,
-  parseRedirector,
-  type TlsPolicy,
-} from "../../../codec/client/redirect/mod.ts";
-import {
-  bare,
-  Lane,
-  laneIn,
-  openingLane,
+  connectionIn,
+  effectTypes,
+  Harness,
+  NO_JITTER,
+  openingConnection,
   PLAIN,
+  reconnect,
   SCRAM,
-  STEADY,
-  typesOf,
+  withoutSeq,
 } from "../../support/connection_harness.ts";
 
-const TLS: Partial<ConnectionOptions> = { ...STEADY, securityProtocol: "SSL" };
+const TLS: Partial<ConnectionOptions> = { ...NO_JITTER, securityProtocol: "SSL" };
 
-/** The names of the handshake of a connection that is redirected to another host. */
+/** Returns the TLS names of a connection that is redirected to another host. */
 function namesFor(host: string, tls?: TlsPolicy): object {
-  const lane = new Lane({
+  const conn = new Harness({
     ...TLS,
     host,
     redirector: () => ({ type: "to", host: "gw.example.com", ...(tls !== undefined && { tls }) }),
   });
-  lane.do({ type: "connect" });
-  lane.report("resolved", { addresses: ["10.0.0.1"] });
-  lane.opened();
-  const { serverName, verifyName } = lane.last("secure");
+  conn.step({ type: "connect" });
+  conn.report("resolved", { addresses: ["10.0.0.1"] });
+  conn.opened();
+  const { serverName, verifyName } = conn.lastAction("secure");
   return { serverName, verifyName };
 }
 
-describe("connection A.12, TLS", () => {
-  it("connection A.12: TLS is started on the open transport", () => {
-    const lane = openingLane(TLS);
-    expect("tls" in lane.last("open")).toBe(false);
-    expect(bare(lane.opened())).toEqual([
+describe("Connection TLS", () => {
+  it("emits a secure action once the socket is open", () => {
+    const conn = openingConnection(TLS);
+    expect("tls" in conn.lastAction("open")).toBe(false);
+    expect(withoutSeq(conn.opened())).toEqual([
       {
         type: "secure",
         attempt: 1,
@@ -46,44 +44,47 @@ describe("connection A.12, TLS", () => {
       },
       { type: "stateChanged", from: "tcp", to: "tls", cause: expect.any(String) },
     ]);
-    expect(typesOf(lane.report("secured", { alpn: "kafka" }))).toEqual([
+    expect(effectTypes(conn.report("secured", { alpn: "kafka" }))).toEqual([
       "write",
       "tls>negotiating",
     ]);
   });
-  it("connection A.3: a transport that opens and encrypts in one step gets the names with open", () => {
-    const lane = openingLane({ ...TLS, transport: { tls: "with-open" } });
-    expect(lane.last("open")).toMatchObject({
+  it("passes the TLS names with the open action to a with-open transport", () => {
+    const conn = openingConnection({ ...TLS, transport: { tls: "with-open" } });
+    expect(conn.lastAction("open")).toMatchObject({
       tls: { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] },
     });
-    expect(lane.machine.deadlineMs).toBe(5_000);
-    expect(typesOf(lane.opened({ secured: true }))).toEqual(["write", "tcp>negotiating"]);
+    expect(conn.machine.deadlineMs).toBe(5_000);
+    expect(effectTypes(conn.opened({ secured: true }))).toEqual(["write", "tcp>negotiating"]);
   });
-  it("connection A.3: without encryption that is a fault of the driver", () => {
-    const lane = openingLane({ ...TLS, transport: { tls: "with-open" } });
-    lane.opened();
-    expect(lane.told("disconnected").detail.code).toBe("DRIVER");
+  it("reports a driver error if a with-open transport opens without TLS", () => {
+    const conn = openingConnection({ ...TLS, transport: { tls: "with-open" } });
+    conn.opened();
+    expect(conn.lastEvent("disconnected").detail.code).toBe("DRIVER");
   });
-  it("connection A.3: without TLS there are no names", () => {
-    const lane = openingLane({ ...STEADY, transport: { tls: "with-open" } });
-    expect("tls" in lane.last("open")).toBe(false);
-    expect(typesOf(lane.opened())).toEqual(["write", "tcp>negotiating"]);
+  it("passes no TLS names for PLAINTEXT", () => {
+    const conn = openingConnection({ ...NO_JITTER, transport: { tls: "with-open" } });
+    expect("tls" in conn.lastAction("open")).toBe(false);
+    expect(effectTypes(conn.opened())).toEqual(["write", "tcp>negotiating"]);
   });
-  it("connection A.3: more than was wanted is taken", () => {
-    expect(typesOf(laneIn("tcp").opened({ secured: true }))).toEqual(["write", "tcp>negotiating"]);
+  it("accepts a secured socket for PLAINTEXT", () => {
+    expect(effectTypes(connectionIn("tcp").opened({ secured: true }))).toEqual([
+      "write",
+      "tcp>negotiating",
+    ]);
   });
-  it("connection A.12: SASL_SSL has TLS first", () => {
-    const lane = openingLane({ ...STEADY, ...SCRAM, securityProtocol: "SASL_SSL" });
-    expect(typesOf(lane.opened())).toEqual(["secure", "tcp>tls"]);
-    expect(typesOf(lane.report("secured", {}))).toEqual(["write", "tls>sasl"]);
+  it("comes before SASL with SASL_SSL", () => {
+    const conn = openingConnection({ ...NO_JITTER, ...SCRAM, securityProtocol: "SASL_SSL" });
+    expect(effectTypes(conn.opened())).toEqual(["secure", "tcp>tls"]);
+    expect(effectTypes(conn.report("secured", {}))).toEqual(["write", "tls>sasl"]);
   });
-  it("connection A.12: secureFailed for the identity is TLS_IDENTITY, names the name, and is not repeated", () => {
-    const lane = laneIn("tls", { reconnect: "eager" });
-    const effects = lane.report("secureFailed", {
+  it("reports TLS_IDENTITY with the expected name if the certificate is rejected", () => {
+    const conn = connectionIn("tls", {});
+    const effects = conn.report("secureFailed", {
       code: "ERR_TLS_CERT_ALTNAME_INVALID",
       authentication: true,
     });
-    expect(bare(effects).slice(2)).toEqual([{
+    expect(withoutSeq(effects).slice(2)).toEqual([{
       type: "disconnected",
       reason: "TLS_IDENTITY",
       phase: "tls",
@@ -96,59 +97,58 @@ describe("connection A.12, TLS", () => {
       failedAttempts: 1,
       setupFailures: 1,
       backoffUntilMs: 50,
-      jitterDraw: null,
     }]);
-    expect(typesOf(lane.wake())).toEqual(["backoff>idle", "available"]);
+    expect(effectTypes(conn.tickAtDeadline())).toEqual(["backoff>idle", "available"]);
   });
-  it("connection A.12: any other secureFailed is TLS_HANDSHAKE", () => {
-    const lane = laneIn("tls");
-    lane.report("secureFailed", { code: "EPROTO" });
-    expect(lane.told("disconnected")).toMatchObject({
+  it("reports TLS_HANDSHAKE for any other error", () => {
+    const conn = connectionIn("tls");
+    conn.report("secureFailed", { code: "EPROTO" });
+    expect(conn.lastEvent("disconnected")).toMatchObject({
       reason: "TLS_HANDSHAKE",
       detail: { code: "EPROTO" },
     });
   });
-  it("connection A.12: TLS to a plaintext port is PEER_NOT_TLS", () => {
+  it("reports PEER_NOT_TLS for a plaintext listener", () => {
     for (const code of ["ERR_SSL_WRONG_VERSION_NUMBER", "InvalidContentType"]) { // Node, Deno
-      const failed = laneIn("tls");
+      const failed = connectionIn("tls");
       failed.report("secureFailed", { code });
-      expect(failed.told("disconnected")).toMatchObject({
+      expect(failed.lastEvent("disconnected")).toMatchObject({
         reason: "TLS_HANDSHAKE",
         detail: { code: "PEER_NOT_TLS" },
       });
     }
-    const closed = laneIn("tls");
+    const closed = connectionIn("tls");
     closed.report("peerClosed", {});
-    expect(closed.told("disconnected")).toMatchObject({
+    expect(closed.lastEvent("disconnected")).toMatchObject({
       reason: "PEER_CLOSED",
       phase: "tls",
       detail: {
         code: "PEER_NOT_TLS",
         message: expect.stringMatching(
-          /the peer closed the connection: perhaps it does not speak TLS$/,
+          /the broker closed the connection during the TLS handshake; check that the listener uses TLS$/,
         ),
       },
     });
   });
-  it("connection A.12: plaintext to a TLS port is PEER_SPEAKS_TLS, in sasl too", () => {
-    for (const options of [STEADY, { ...STEADY, ...PLAIN }]) {
-      const lane = openingLane(options);
-      lane.opened();
-      // The alert of a broker's TLS listener.
-      lane.receive(new Uint8Array([0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x50]));
-      expect(lane.told("disconnected").detail.code).toBe("PEER_SPEAKS_TLS");
+  it("reports PEER_SPEAKS_TLS if a plaintext client reaches a TLS listener", () => {
+    for (const options of [NO_JITTER, { ...NO_JITTER, ...PLAIN }]) {
+      const conn = openingConnection(options);
+      conn.opened();
+      // A TLS alert, as a broker sends it.
+      conn.receive(new Uint8Array([0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x50]));
+      expect(conn.lastEvent("disconnected").detail.code).toBe("PEER_SPEAKS_TLS");
     }
   });
 });
 
-describe("connection C.7, names", () => {
-  it("connection C14: SNI and the name to verify are the advertised host, in canonical form", () => {
+describe("Connection TLS names", () => {
+  it("default to the advertised host in canonical form", () => {
     expect(namesFor("B1.Internal.")).toEqual({
       serverName: "b1.internal",
       verifyName: "b1.internal",
     });
   });
-  it("connection C14: original, target, or names of one's own", () => {
+  it("follow the tls policy of a redirect", () => {
     const advertised = { serverName: "b1.internal", verifyName: "b1.internal" };
     expect(namesFor("b1.internal", "original")).toEqual(advertised);
     expect(namesFor("b1.internal", "target")).toEqual({
@@ -164,7 +164,7 @@ describe("connection C.7, names", () => {
       verifyName: "cert.example.com",
     });
   });
-  it("connection C13: SNI is no IP address; the certificate is checked for it", () => {
+  it("omit SNI for an IP address but verify the certificate against it", () => {
     expect(namesFor("10.9.8.7")).toEqual({ serverName: null, verifyName: "10.9.8.7" });
     expect(namesFor("[FD00::0:1]")).toEqual({ serverName: null, verifyName: "fd00::1" });
     expect(namesFor("b1.internal", { serverName: "b2.internal.", verifyName: "10.0.0.9" })).toEqual(
@@ -174,8 +174,8 @@ describe("connection C.7, names", () => {
       },
     );
   });
-  it("connection C12: the names of a candidate are its own", () => {
-    const lane = new Lane({
+  it("are chosen separately for each candidate", () => {
+    const conn = new Harness({
       ...TLS,
       redirector: () => ({
         type: "candidates",
@@ -185,22 +185,19 @@ describe("connection C.7, names", () => {
         }],
       }),
     });
-    lane.do({ type: "connect" });
-    lane.report("openFailed", { code: "ECONNREFUSED" });
-    lane.wake();
-    lane.do({ type: "connect" });
-    lane.report("resolved", { addresses: ["10.0.0.1"] });
-    lane.opened();
-    expect(lane.last("secure")).toMatchObject({ serverName: "gw.example.com" });
-    expect(lane.told("redirectDecided")).toMatchObject({
+    conn.step({ type: "connect" });
+    conn.report("openFailed", { code: "ECONNREFUSED" });
+    reconnect(conn);
+    expect(conn.lastAction("secure")).toMatchObject({ serverName: "gw.example.com" });
+    expect(conn.lastEvent("redirectDecided")).toMatchObject({
       candidate: 1,
       serverName: "gw.example.com",
       verifyName: "gw.example.com",
     });
   });
-  it("connection C15: a transport that cannot set names, and a rule that needs another", () => {
+  it("cause an OptionsError if a rule needs them and the transport cannot set them", () => {
     const make = (rules: string, tlsNames: boolean) =>
-      new Lane({ ...TLS, redirector: parseRedirector(rules), transport: { tlsNames } });
+      new Harness({ ...TLS, redirector: parseRedirector(rules), transport: { tlsNames } });
     const needs = "b1.internal => gw.example.com tls=original";
     expect(() => make(needs, true)).not.toThrow();
     expect(() => make("b1.internal => gw.example.com tls=target", false)).not.toThrow();

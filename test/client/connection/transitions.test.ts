@@ -7,17 +7,18 @@ import type {
 import type { CommandResult } from "../../../codec/client/connection/mod.ts";
 import type { RedirectDecision } from "../../../codec/client/redirect/mod.ts";
 import {
-  bare,
-  type Lane,
-  laneIn,
+  connectionIn,
+  effectTypes,
+  type Harness,
+  NO_JITTER,
   PLAIN,
   responseFrame,
-  STEADY,
-  typesOf,
+  withoutSeq,
 } from "../../support/connection_harness.ts";
+import { stateKey } from "../../support/machine_state.ts";
 
-/** What an input does in a state: the types of the effects in order, states as `from>to`. */
-type Row = readonly [what: string, does: (lane: Lane) => unknown, effects: string];
+/** An input and the types of the effects that it causes. A state change is written `from>to`. */
+type Row = readonly [what: string, does: (conn: Harness) => unknown, effects: string];
 
 const SEND: ConnectionInput = {
   type: "send",
@@ -30,26 +31,25 @@ const SEND: ConnectionInput = {
 const MOVED: ConnectionInput = { type: "retarget", host: "b2.internal", port: 9092 };
 const STAYED: ConnectionInput = { type: "retarget", host: "b1.internal", port: 9092, rack: "r2" };
 
-/** A report before it has its attempt. */
-type Said<R> = R extends unknown ? Omit<R, "attempt"> : never;
+type WithoutAttempt<R> = R extends unknown ? Omit<R, "attempt"> : never;
 
-const command = (input: ConnectionInput) => (lane: Lane): CommandResult => lane.answer(input);
-const report = (said: Said<ConnectionReport>) => (lane: Lane): CommandResult =>
-  lane.answer({ attempt: lane.attempt, ...said } as ConnectionReport);
-const timer = (name: string) => (lane: Lane): void => {
+const command = (input: ConnectionInput) => (conn: Harness): CommandResult => conn.handle(input);
+const report = (fields: WithoutAttempt<ConnectionReport>) => (conn: Harness): CommandResult =>
+  conn.handle({ attempt: conn.attempt, ...fields } as ConnectionReport);
+const timer = (name: string) => (conn: Harness): void => {
   for (let i = 0; i < 9; i++) {
-    if (lane.wake().length > 0) return;
+    if (conn.tickAtDeadline().length > 0) return;
   }
-  throw new Error(`Cannot see ${name}: expected an effect`);
+  throw new Error(`The ${name} timer emitted no effect`);
 };
-const reply = (bytes: (lane: Lane) => Uint8Array) => (lane: Lane) =>
-  lane.answer({ type: "received", attempt: lane.attempt, bytes: bytes(lane) });
+const reply = (bytes: (conn: Harness) => Uint8Array) => (conn: Harness) =>
+  conn.handle({ type: "received", attempt: conn.attempt, bytes: bytes(conn) });
 
-/** Listed rows whose effects are the same in several states. */
+/** Returns the rows that apply in every state. */
 function common(state: ConnectionState): Row[] {
   const rows: Row[] = [
     ["throttle", command({ type: "throttle", throttleMs: 10 }), "throttled"],
-    ["throttle of nothing", command({ type: "throttle", throttleMs: 0 }), ""],
+    ["a throttle of 0 ms", command({ type: "throttle", throttleMs: 0 }), ""],
     ["tick", command({ type: "tick" }), ""],
   ];
   const hasTransport = !["idle", "backoff", "redirecting", "resolving"].includes(state);
@@ -92,7 +92,7 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
     ...common("backoff"),
     ...drainsAsClose("backoff"),
     ["connect asap", command({ type: "connect", asap: true }), ""],
-    ["the timer", timer("backoff"), "backoff>idle available"],
+    ["the backoff timer", timer("backoff"), "backoff>idle available"],
     ["reset", command({ type: "reset", reason: "moved" }), ""],
     ["retarget", command(MOVED), "backoff>idle"],
     ["retarget to the same host", command(STAYED), ""],
@@ -128,7 +128,7 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
       "redirectDecided redirectRejected redirecting>backoff disconnected hint",
     ],
     [
-      "redirected to nothing",
+      "an invalid redirect",
       REDIRECTED({ type: "to", port: 0 }),
       "redirectInvalid redirecting>backoff disconnected",
     ],
@@ -149,7 +149,7 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
       "open resolving>tcp",
     ],
     [
-      "resolved to nothing",
+      "an empty DNS result",
       report({ type: "resolved", addresses: [] }),
       "resolving>backoff disconnected hint",
     ],
@@ -164,7 +164,7 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
     ...common("tcp"),
     ...drainsAsClose("tcp"),
     ...resets("tcp"),
-    ["opened", (lane) => lane.opened(), "write tcp>negotiating"],
+    ["opened", (conn) => conn.opened(), "write tcp>negotiating"],
     [
       "openFailed",
       report({ type: "openFailed", code: "ECONNREFUSED" }),
@@ -185,7 +185,7 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
       "abort tls>backoff disconnected hint",
     ],
     [
-      "secureFailed for the identity",
+      "a rejected certificate",
       report({ type: "secureFailed", code: "X", authentication: true }),
       "abort tls>backoff disconnected",
     ],
@@ -196,16 +196,15 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
     ...drainsAsClose("sasl"),
     ...resets("sasl"),
     ...live("sasl"),
-    ["saslToken", answered({}), "write"],
-    ["saslToken, done", answered({ done: true }), "write sasl>negotiating"],
+    ["saslToken", saslToken({}), "write"],
+    ["saslToken with done", saslToken({ done: true }), "write sasl>negotiating"],
     [
       "saslFailed",
       report({ type: "saslFailed", round: 0, message: "no password" }),
       "abort sasl>backoff disconnected",
     ],
-    ["flushed", (lane) => lane.flush(), ""],
-    ["writable", report({ type: "writable", writable: false }), ""],
-    ["received, a part", reply(() => new Uint8Array(3)), ""],
+    ["flushed", (conn) => conn.flush(), ""],
+    ["a partial frame", reply(() => new Uint8Array(3)), ""],
     ["the setup timer", timer("setup"), "abort sasl>backoff disconnected hint"],
   ],
   negotiating: [
@@ -213,44 +212,55 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
     ...drainsAsClose("negotiating"),
     ...resets("negotiating"),
     ...live("negotiating"),
-    ["versions", (lane) => lane.replyVersions(), "negotiating>ready ready"],
-    ["error 35", (lane) => lane.replyVersions({}, 35, 0), "write"],
+    ["the ApiVersions response", (conn) => conn.replyVersions(), "negotiating>ready ready"],
+    ["UNSUPPORTED_VERSION", (conn) => conn.replyVersions({}, 35, 0), "write"],
     [
-      "error 35 twice",
-      (lane) => (lane.replyVersions({}, 35, 0), lane.replyVersions({}, 35, 0)),
+      "UNSUPPORTED_VERSION twice",
+      (conn) => (conn.replyVersions({}, 35, 0), conn.replyVersions({}, 35, 0)),
       "write abort negotiating>backoff disconnected hint",
     ],
     [
-      "another error",
-      (lane) => lane.replyVersions({}, 42),
+      "another ApiVersions error",
+      (conn) => conn.replyVersions({}, 42),
       "abort negotiating>backoff disconnected hint",
     ],
-    ["flushed", (lane) => lane.flush(), ""],
-    ["writable", report({ type: "writable", writable: true }), ""],
+    ["flushed", (conn) => conn.flush(), ""],
     ["the request timer", timer("request"), "abort negotiating>backoff disconnected hint"],
   ],
   ready: [
     ...common("ready"),
     ...resets("ready"),
     ["send", command(SEND), "write"],
-    ["a response", (lane) => (lane.send(1), lane.take(), lane.respond(1)), "write response"],
-    ["the idle timer, quiet", timer("idle"), "close ready>idle disconnected"],
-    ["drain, quiet", command({ type: "drain" }), "close ready>closed drained closed"],
+    ["a response", (conn) => (conn.send(1), conn.pollAll(), conn.respond(1)), "write response"],
+    ["the idle timer with no request in flight", timer("idle"), "close ready>idle disconnected"],
     [
-      "drain, not quiet",
-      (lane) => (lane.send(1), lane.take(), lane.answer({ type: "drain" })),
+      "drain with no request in flight",
+      command({ type: "drain" }),
+      "close ready>closed drained closed",
+    ],
+    [
+      "drain with a request in flight",
+      (conn) => (conn.send(1), conn.pollAll(), conn.handle({ type: "drain" })),
       "write ready>draining",
     ],
-    ["peerClosed, quiet", report({ type: "peerClosed" }), "ready>backoff disconnected"],
-    ["halfClosed, quiet", report({ type: "halfClosed" }), "close ready>backoff disconnected"],
     [
-      "peerClosed, not quiet",
-      (lane) => (lane.send(1), lane.take(), lane.report("peerClosed", {})),
+      "peerClosed with no request in flight",
+      report({ type: "peerClosed" }),
+      "ready>backoff disconnected",
+    ],
+    [
+      "halfClosed with no request in flight",
+      report({ type: "halfClosed" }),
+      "close ready>backoff disconnected",
+    ],
+    [
+      "peerClosed with a request in flight",
+      (conn) => (conn.send(1), conn.pollAll(), conn.report("peerClosed", {})),
       "write ready>backoff requestFailed disconnected hint",
     ],
     [
-      "halfClosed, not quiet",
-      (lane) => (lane.send(1), lane.take(), lane.report("halfClosed", {})),
+      "halfClosed with a request in flight",
+      (conn) => (conn.send(1), conn.pollAll(), conn.report("halfClosed", {})),
       "write close ready>backoff requestFailed disconnected hint",
     ],
     [
@@ -260,17 +270,16 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
     ],
     [
       "the request timer",
-      (lane) => (lane.send(1), lane.take(), timer("request")(lane)),
+      (conn) => (conn.send(1), conn.pollAll(), timer("request")(conn)),
       "write abort ready>backoff requestFailed disconnected hint",
     ],
-    ["flushed", (lane) => lane.flush(), ""],
-    ["writable", report({ type: "writable", writable: false }), ""],
+    ["flushed", (conn) => conn.flush(), ""],
   ],
   draining: [
     ...common("draining"),
     [
-      "the last completion",
-      (lane) => lane.respond(1),
+      "the last response",
+      (conn) => conn.respond(1),
       "response close draining>closed drained closed",
     ],
     ["the drain timer", timer("drain"), "abort draining>closed requestFailed closed"],
@@ -295,26 +304,25 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
       command({ type: "reset", reason: "moved" }),
       "abort draining>closed requestFailed disconnected closed",
     ],
-    ["flushed", (lane) => lane.flush(), ""],
-    ["writable", report({ type: "writable", writable: false }), ""],
+    ["flushed", (conn) => conn.flush(), ""],
   ],
 };
 
-function answered(more: { done?: boolean }): (lane: Lane) => CommandResult {
+function saslToken(more: { done?: boolean }): (conn: Harness) => CommandResult {
   return report({ type: "saslToken", round: 0, token: new Uint8Array(3), ...more });
 }
 
-describe("connection A.6, what is listed", () => {
+describe("Connection transitions", () => {
   for (const [state, rows] of Object.entries(TABLE)) {
     for (const [what, does, effects] of rows) {
-      it(`connection A.6: ${state}, ${what}`, () => {
-        const lane = laneIn(state as ConnectionState);
-        expect(lane.state).toBe(state);
-        const before = lane.all.length;
-        const answer = does(lane);
-        lane.take();
-        expect(typesOf(lane.all.slice(before)).join(" ")).toBe(effects);
-        if (answer && typeof answer === "object" && "ok" in answer) expect(answer.ok).toBe(true);
+      it(`in state ${state}, ${what} emits: ${effects || "nothing"}`, () => {
+        const conn = connectionIn(state as ConnectionState);
+        expect(conn.state).toBe(state);
+        const before = conn.effects.length;
+        const result = does(conn);
+        conn.pollAll();
+        expect(effectTypes(conn.effects.slice(before)).join(" ")).toBe(effects);
+        if (result && typeof result === "object" && "ok" in result) expect(result.ok).toBe(true);
       });
     }
   }
@@ -345,21 +353,20 @@ const REPORTS: readonly ConnectionReport[] = [
   { type: "saslFailed", attempt: 0, round: 7, message: "no" },
   { type: "received", attempt: 0, bytes: new Uint8Array(1) },
   { type: "flushed", attempt: 0, writeSeq: 99 },
-  { type: "writable", attempt: 0, writable: true },
   { type: "halfClosed", attempt: 0 },
   { type: "peerClosed", attempt: 0 },
 ];
 
-/** The reports that a state knows. Of `saslToken` and `flushed` those above are never known. */
-const KNOWN: { readonly [state in ConnectionState]?: readonly string[] } = {
+/** The reports above that are valid in each state. Their SASL round and write number never are. */
+const EXPECTED: { readonly [state in ConnectionState]?: readonly string[] } = {
   redirecting: ["redirected", "redirectFailed"],
   resolving: ["resolved", "resolveFailed"],
   tcp: ["opened", "openFailed", "peerClosed"],
   tls: ["secured", "secureFailed", "halfClosed", "peerClosed"],
-  sasl: ["received", "writable", "halfClosed", "peerClosed"],
-  negotiating: ["received", "writable", "halfClosed", "peerClosed"],
-  ready: ["received", "writable", "halfClosed", "peerClosed"],
-  draining: ["received", "writable", "halfClosed", "peerClosed"],
+  sasl: ["received", "halfClosed", "peerClosed"],
+  negotiating: ["received", "halfClosed", "peerClosed"],
+  ready: ["received", "halfClosed", "peerClosed"],
+  draining: ["received", "halfClosed", "peerClosed"],
 };
 
 const STATES: readonly ConnectionState[] = [
@@ -376,8 +383,8 @@ const STATES: readonly ConnectionState[] = [
   "closed",
 ];
 
-describe("connection A.6, what is not listed", () => {
-  const refusals: { readonly [type: string]: readonly ConnectionState[] } = {
+describe("Connection commands in the wrong state", () => {
+  const wrongStates: { readonly [type: string]: readonly ConnectionState[] } = {
     connect: ["redirecting", "resolving", "tcp", "tls", "sasl", "negotiating", "ready", "draining"],
     fail: ["idle", "backoff", "redirecting", "resolving", "tcp", "tls", "sasl", "negotiating"],
     retarget: [
@@ -391,169 +398,160 @@ describe("connection A.6, what is not listed", () => {
       "draining",
     ],
   };
-  for (const [type, states] of Object.entries(refusals)) {
+  for (const [type, states] of Object.entries(wrongStates)) {
     for (const state of states) {
-      it(`connection A.6: ${type} in ${state} is refused`, () => {
-        const lane = laneIn(state);
-        lane.at(0);
-        const before = lane.machine.snapshot();
-        expect(lane.answer(INPUTS[type]!)).toEqual({ ok: false, reason: "WRONG_STATE" });
-        expect(lane.take()).toEqual([]);
-        expect(lane.machine.snapshot()).toEqual(before);
+      it(`rejects ${type} in state ${state} with WRONG_STATE`, () => {
+        const conn = connectionIn(state);
+        conn.tickAt(0);
+        const before = stateKey(conn.machine);
+        expect(conn.handle(INPUTS[type]!)).toEqual({ ok: false, reason: "WRONG_STATE" });
+        expect(conn.pollAll()).toEqual([]);
+        expect(stateKey(conn.machine)).toEqual(before);
       });
     }
   }
   for (const state of STATES.filter((name) => !["ready", "draining", "closed"].includes(name))) {
-    it(`connection A.9: send in ${state} is refused`, () => {
-      const lane = laneIn(state);
-      lane.at(0);
-      const before = lane.machine.snapshot();
-      expect(lane.answer(SEND)).toEqual({ ok: false, reason: "NOT_READY" });
-      expect(lane.machine.snapshot()).toEqual(before);
+    it(`rejects send in state ${state} with NOT_READY`, () => {
+      const conn = connectionIn(state);
+      conn.tickAt(0);
+      const before = stateKey(conn.machine);
+      expect(conn.handle(SEND)).toEqual({ ok: false, reason: "NOT_READY" });
+      expect(stateKey(conn.machine)).toEqual(before);
     });
   }
-  it("connection A.6: connect in backoff is refused until its end", () => {
-    const lane = laneIn("backoff");
-    expect(lane.answer(INPUTS["connect"]!, 49)).toEqual({
+  it("rejects connect during the backoff and returns when it ends", () => {
+    const conn = connectionIn("backoff");
+    expect(conn.handle(INPUTS["connect"]!, 49)).toEqual({
       ok: false,
       reason: "BACKOFF",
       untilMs: 50,
     });
-    expect(lane.take()).toEqual([]);
+    expect(conn.pollAll()).toEqual([]);
   });
-  it("connection A.6: send in draining is refused", () => {
-    expect(laneIn("draining").answer(SEND)).toEqual({ ok: false, reason: "DRAINING" });
+  it("rejects send while draining", () => {
+    expect(connectionIn("draining").handle(SEND)).toEqual({ ok: false, reason: "DRAINING" });
   });
   for (const type of Object.keys(INPUTS)) {
-    it(`connection M10: ${type} in closed is refused`, () => {
-      const lane = laneIn("closed");
-      const before = lane.machine.snapshot();
-      expect(lane.answer(INPUTS[type]!)).toEqual({ ok: false, reason: "CLOSED" });
-      expect(lane.take()).toEqual([]);
-      expect(lane.machine.snapshot()).toEqual(before);
+    it(`rejects ${type} after closing`, () => {
+      const conn = connectionIn("closed");
+      const before = stateKey(conn.machine);
+      expect(conn.handle(INPUTS[type]!)).toEqual({ ok: false, reason: "CLOSED" });
+      expect(conn.pollAll()).toEqual([]);
+      expect(stateKey(conn.machine)).toEqual(before);
     });
   }
 });
 
-describe("connection A.6, faults of the driver", () => {
-  for (const [state, known] of Object.entries(KNOWN)) {
-    for (const input of REPORTS.filter(({ type }) => !known.includes(type))) {
-      it(`connection A.6: ${input.type} in ${state}`, () => {
-        const lane = laneIn(state as ConnectionState);
-        const effects = lane.do({ ...input, attempt: lane.attempt });
+describe("Connection unexpected reports", () => {
+  for (const [state, expected] of Object.entries(EXPECTED)) {
+    for (const input of REPORTS.filter(({ type }) => !expected.includes(type))) {
+      it(`treats ${input.type} in state ${state} as a driver error`, () => {
+        const conn = connectionIn(state as ConnectionState);
+        const effects = conn.step({ ...input, attempt: conn.attempt });
         const abort = ["redirecting", "resolving"].includes(state) ? [] : ["abort"];
         const end = state === "draining"
           ? ["draining>closed", "requestFailed", "disconnected", "hint", "closed"]
           : [`${state}>backoff`, "disconnected", "hint"];
-        expect(typesOf(effects)).toEqual([...abort, ...end]);
-        expect(lane.told("disconnected")).toMatchObject({
+        expect(effectTypes(effects)).toEqual([...abort, ...end]);
+        expect(conn.lastEvent("disconnected")).toMatchObject({
           reason: "PROTOCOL_ERROR",
           detail: { code: "DRIVER" },
         });
       });
     }
   }
-  it("connection A.6: a write that was never made cannot be flushed", () => {
-    const lane = laneIn("ready");
-    lane.report("flushed", { writeSeq: lane.last("write").writeSeq + 1 });
-    expect(lane.told("disconnected").detail.code).toBe("DRIVER");
+  it("treats the flush of an unknown write as a driver error", () => {
+    const conn = connectionIn("ready");
+    conn.report("flushed", { writeSeq: conn.lastAction("write").writeSeq + 1 });
+    expect(conn.lastEvent("disconnected").detail.code).toBe("DRIVER");
   });
-  it("connection A.6: a token that was not asked for", () => {
-    const lane = laneIn("sasl");
-    lane.report("saslToken", { round: 1, token: new Uint8Array(0) });
-    expect(lane.told("disconnected").detail.code).toBe("DRIVER");
+  it("treats an unrequested SASL token as a driver error", () => {
+    const conn = connectionIn("sasl");
+    conn.report("saslToken", { round: 1, token: new Uint8Array(0) });
+    expect(conn.lastEvent("disconnected").detail.code).toBe("DRIVER");
   });
 });
 
-describe("connection M7, stale reports", () => {
+describe("Connection stale reports", () => {
   for (const state of ["idle", "backoff", "closed"] as const) {
     for (const input of REPORTS.filter(({ type }) => type !== "opened")) {
-      it(`connection F18: ${input.type} in ${state} counts, nothing else`, () => {
-        const lane = laneIn(state);
-        const attempt = state === "backoff" ? lane.attempt : 1;
-        expectStale(lane, { ...input, attempt });
-        expect(lane.take()).toEqual([]);
+      it(`ignores ${input.type} in state ${state}`, () => {
+        const conn = connectionIn(state);
+        const attempt = state === "backoff" ? conn.attempt : 1;
+        expectStale(conn, { ...input, attempt });
+        expect(conn.pollAll()).toEqual([]);
       });
     }
   }
   for (const state of STATES.filter((name) => name !== "closed")) {
     for (const input of REPORTS) {
-      it(`connection F18: ${input.type} of another attempt in ${state}`, () => {
-        const lane = laneIn(state);
-        expectStale(lane, { ...input, attempt: 77 });
+      it(`keeps state ${state} after ${input.type} from another attempt`, () => {
+        const conn = connectionIn(state);
+        expectStale(conn, { ...input, attempt: 77 });
         const abort = input.type === "opened" ? [{ type: "abort", attempt: 77 }] : [];
-        expect(bare(lane.take())).toEqual(abort);
+        expect(withoutSeq(conn.pollAll())).toEqual(abort);
       });
     }
   }
-  it("connection M7: a stale opened after closed draws nothing", () => {
-    const lane = laneIn("tcp");
-    const { attempt } = lane;
-    lane.do({ type: "close" });
-    expect(lane.do({ type: "opened", attempt, remote: "10.0.0.1:9092" })).toEqual([]);
+  it("emits nothing for a socket that opens after closing", () => {
+    const conn = connectionIn("tcp");
+    const { attempt } = conn;
+    conn.step({ type: "close" });
+    expect(conn.step({ type: "opened", attempt, remote: "10.0.0.1:9092" })).toEqual([]);
   });
-  it("connection F6: a transport that opens after its time is aborted", () => {
-    const lane = laneIn("tcp");
-    const { attempt } = lane;
-    lane.wake();
-    expect(bare(lane.do({ type: "opened", attempt, remote: "10.0.0.1:9092" }))).toEqual([
+  it("aborts a socket that opens after its connect timeout", () => {
+    const conn = connectionIn("tcp");
+    const { attempt } = conn;
+    conn.tickAtDeadline();
+    expect(withoutSeq(conn.step({ type: "opened", attempt, remote: "10.0.0.1:9092" }))).toEqual([
       { type: "abort", attempt },
     ]);
-    expect(lane.state).toBe("backoff");
+    expect(conn.state).toBe("backoff");
   });
 });
 
-function expectStale(lane: Lane, input: ConnectionReport): void {
-  const before = stateOf(lane);
-  const { deadlineMs } = lane.machine;
-  expect(lane.answer(input)).toEqual({ ok: true });
-  const { staleInputs, ...after } = stateOf(lane);
-  expect(staleInputs).toBe(before.staleInputs + 1);
-  expect(after).toEqual({ ...before, staleInputs: undefined });
-  expect(lane.machine.deadlineMs).toBe(deadlineMs);
+function expectStale(conn: Harness, input: ConnectionReport): void {
+  const before = conn.stateWithoutClock;
+  expect(conn.handle(input)).toEqual({ ok: true });
+  expect(conn.stateWithoutClock).toBe(before);
 }
 
-/** The part of the snapshot that is not about effects and the clock. */
-function stateOf(lane: Lane): { staleInputs: number } {
-  return (lane.machine.snapshot() as unknown as { data: { staleInputs: number } }).data;
-}
-
-describe("connection A.6, single steps", () => {
-  it("connection A.6: connect again with asap while the backoff runs, and it goes on by itself", () => {
-    const lane = laneIn("backoff");
-    expect(lane.do({ type: "connect", asap: true }, 10)).toEqual([]);
-    expect(bare(lane.at(50))).toEqual([
+describe("Connection state changes", () => {
+  it("starts an attempt when the backoff ends after connect with asap", () => {
+    const conn = connectionIn("backoff");
+    expect(conn.step({ type: "connect", asap: true }, 10)).toEqual([]);
+    expect(withoutSeq(conn.tickAt(50))).toEqual([
       { type: "stateChanged", from: "backoff", to: "idle", cause: expect.any(String) },
       { type: "available" },
       { type: "resolve", attempt: 2, host: "b1.internal", family: "any" },
       { type: "stateChanged", from: "idle", to: "resolving", cause: expect.any(String) },
     ]);
   });
-  it("connection A.6: each attempt has the next number", () => {
-    const lane = laneIn("backoff");
-    lane.wake();
-    lane.do({ type: "connect" });
-    expect(lane.attempt).toBe(2);
+  it("gives each attempt the next number", () => {
+    const conn = connectionIn("backoff");
+    conn.tickAtDeadline();
+    conn.step({ type: "connect" });
+    expect(conn.attempt).toBe(2);
   });
-  it("connection A.6: reset drops a backoff without a word, and keeps the counters", () => {
-    const lane = laneIn("backoff");
-    expect(lane.do({ type: "reset", reason: "moved" })).toEqual([]);
-    expect(lane.machine.deadlineMs).toBeUndefined();
-    expect(typesOf(lane.do({ type: "connect" }))).toEqual(["resolve", "idle>resolving"]);
-    lane.report("resolveFailed", { code: "ENOTFOUND" });
-    expect(lane.told("disconnected")).toMatchObject({ failedAttempts: 2, setupFailures: 2 });
+  it("cancels the backoff silently on reset and keeps the failure counts", () => {
+    const conn = connectionIn("backoff");
+    expect(conn.step({ type: "reset", reason: "moved" })).toEqual([]);
+    expect(conn.machine.deadlineMs).toBeUndefined();
+    expect(effectTypes(conn.step({ type: "connect" }))).toEqual(["resolve", "idle>resolving"]);
+    conn.report("resolveFailed", { code: "ENOTFOUND" });
+    expect(conn.lastEvent("disconnected")).toMatchObject({ failedAttempts: 2, setupFailures: 2 });
   });
-  it("connection A.6: reset drops what asap has remembered", () => {
-    const lane = laneIn("backoff");
-    lane.do({ type: "connect", asap: true });
-    lane.do({ type: "reset", reason: "moved" });
-    expect(lane.at(1000)).toEqual([]);
+  it("cancels a queued connect on reset", () => {
+    const conn = connectionIn("backoff");
+    conn.step({ type: "connect", asap: true });
+    conn.step({ type: "reset", reason: "moved" });
+    expect(conn.tickAt(1000)).toEqual([]);
   });
-  it("connection A.6: reset of a live connection", () => {
-    const lane = laneIn("ready");
-    lane.send(1);
-    lane.take();
-    expect(bare(lane.do({ type: "reset", reason: "moved" }))).toEqual([
+  it("fails the requests and returns to idle on reset", () => {
+    const conn = connectionIn("ready");
+    conn.send(1);
+    conn.pollAll();
+    expect(withoutSeq(conn.step({ type: "reset", reason: "moved" }))).toEqual([
       { type: "abort", attempt: 1 },
       { type: "stateChanged", from: "ready", to: "idle", cause: expect.any(String) },
       {
@@ -576,43 +574,36 @@ describe("connection A.6, single steps", () => {
         failedAttempts: 0,
         setupFailures: 0,
         backoffUntilMs: null,
-        jitterDraw: null,
       },
     ]);
-    expect(lane.machine.deadlineMs).toBeUndefined();
+    expect(conn.machine.deadlineMs).toBeUndefined();
   });
-  it("connection A.6: the idle timer begins anew with requests in flight", () => {
-    const lane = laneIn("ready", { connectionsMaxIdleMs: 100, requestTimeoutMs: 250 });
-    lane.send(1);
-    lane.take();
-    expect(lane.machine.deadlineMs).toBe(100);
-    expect(lane.at(100)).toEqual([]);
-    expect(lane.machine.deadlineMs).toBe(200);
-    expect(lane.at(200)).toEqual([]);
-    expect(lane.machine.deadlineMs).toBe(250);
+  it("restarts the idle timer while requests are in flight", () => {
+    const conn = connectionIn("ready", { connectionsMaxIdleMs: 100, requestTimeoutMs: 250 });
+    conn.send(1);
+    conn.pollAll();
+    expect(conn.machine.deadlineMs).toBe(100);
+    expect(conn.tickAt(100)).toEqual([]);
+    expect(conn.machine.deadlineMs).toBe(200);
+    expect(conn.tickAt(200)).toEqual([]);
+    expect(conn.machine.deadlineMs).toBe(250);
   });
-  it("connection A.6: opened with secured goes on as after secured", () => {
-    const lane = laneIn("tcp", { securityProtocol: "SSL" });
-    expect(typesOf(lane.opened({ secured: true }))).toEqual(["write", "tcp>negotiating"]);
+  it("skips the tls state if the socket opens already secured", () => {
+    const conn = connectionIn("tcp", { securityProtocol: "SSL" });
+    expect(effectTypes(conn.opened({ secured: true }))).toEqual(["write", "tcp>negotiating"]);
   });
-  it("connection A.6: opened goes to sasl", () => {
-    const lane = laneIn("tcp", { ...STEADY, ...PLAIN });
-    expect(typesOf(lane.opened())).toEqual(["write", "tcp>sasl"]);
+  it("enters sasl when the socket opens with SASL_PLAINTEXT", () => {
+    const conn = connectionIn("tcp", { ...NO_JITTER, ...PLAIN });
+    expect(effectTypes(conn.opened())).toEqual(["write", "tcp>sasl"]);
   });
-  it("connection A.6: with negotiation skip opened goes to ready", () => {
-    const staticVersions = { 3: { min: 0, max: 9 } };
-    const lane = laneIn("tcp", { negotiation: "skip", staticVersions });
-    expect(typesOf(lane.opened())).toEqual(["tcp>ready", "ready"]);
-    expect(lane.told("ready").versions).toEqual(staticVersions);
-  });
-  it("connection A.6: a response in the bytes before halfClosed is delivered", () => {
-    const lane = laneIn("ready");
-    lane.send(1);
-    lane.take();
+  it("delivers a response that arrives just before the broker closes", () => {
+    const conn = connectionIn("ready");
+    conn.send(1);
+    conn.pollAll();
     const whole = responseFrame(1, [5]);
     const part = new Uint8Array([...whole, 0, 0]);
-    expect(typesOf(lane.receive(part))).toEqual(["response"]);
-    expect(typesOf(lane.report("halfClosed", {}))).toEqual([
+    expect(effectTypes(conn.receive(part))).toEqual(["response"]);
+    expect(effectTypes(conn.report("halfClosed", {}))).toEqual([
       "close",
       "ready>backoff",
       "disconnected",

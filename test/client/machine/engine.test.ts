@@ -3,37 +3,39 @@ import { Engine } from "../../../codec/client/machine/engine.ts";
 
 type Effect = { readonly type: string; readonly seq: number };
 
-function told(...types: readonly string[]): Engine<Effect, never> {
+function createEngine(...types: readonly string[]): Engine<Effect, never> {
   const engine = new Engine<Effect, never>([], 1);
   for (const type of types) engine.emit({ type });
   return engine;
 }
 
-const typesOf = (effects: readonly Effect[]) => effects.map(({ type, seq }) => `${type} ${seq}`);
+const format = (effects: readonly Effect[]) => effects.map(({ type, seq }) => `${type} ${seq}`);
 
 describe("Engine", () => {
-  it("connection M6: what nobody has taken waits, numbered in order", () => {
-    const engine = told("a", "b", "c");
-    expect(typesOf(engine.waiting)).toEqual(["a 0", "b 1", "c 2"]);
+  it("numbers effects and keeps them in order until they are polled", () => {
+    const engine = createEngine("a", "b", "c");
+    expect(format(engine.peekAfter(-1))).toEqual(["a 0", "b 1", "c 2"]);
     expect(engine.poll()).toEqual({ type: "a", seq: 0 });
-    expect(typesOf(engine.waiting)).toEqual(["b 1", "c 2"]);
+    expect(format(engine.peekAfter(-1))).toEqual(["b 1", "c 2"]);
     engine.emit({ type: "d" });
-    expect(typesOf(engine.waiting)).toEqual(["b 1", "c 2", "d 3"]);
+    expect(format(engine.peekAfter(-1))).toEqual(["b 1", "c 2", "d 3"]);
+    expect(format(engine.peekAfter(2))).toEqual(["d 3"]);
     while (engine.poll());
-    expect(engine.waiting).toEqual([]);
+    expect(engine.peekAfter(-1)).toEqual([]);
   });
-  it("takes back what is unwanted, and leaves the rest in order", () => {
-    const engine = told("a", "b", "a", "c");
+  it("withdraws matching effects and keeps the others in order", () => {
+    const engine = createEngine("a", "b", "a", "c");
     engine.poll();
-    expect(typesOf(engine.withdraw(({ type }) => type === "a"))).toEqual(["a 2"]);
-    expect(typesOf(engine.waiting)).toEqual(["b 1", "c 3"]);
+    expect(format(engine.withdraw(({ type }) => type === "a"))).toEqual(["a 2"]);
+    expect(format(engine.peekAfter(-1))).toEqual(["b 1", "c 3"]);
   });
-  it("connection M11: its snapshot has what waits, and no more", () => {
-    const engine = told("a", "b");
-    engine.poll();
-    const again = told();
-    again.restore(JSON.parse(JSON.stringify(engine.snapshot())));
-    again.emit({ type: "c" });
-    expect(typesOf(again.waiting)).toEqual(["b 1", "c 2"]);
+  it("starts no grace period while another is running", () => {
+    const engine = new Engine<Effect, "timeout" | "graceEnd">(["timeout", "graceEnd"], 1);
+    engine.advance(2_000, "tick");
+    expect(engine.detectStall(0, ["timeout"], "graceEnd")).toBe(2_000);
+    engine.detectStall(2_000, ["timeout"], "graceEnd"); // This wake-up is on time.
+    expect(engine.detectStall(0, ["timeout"], "graceEnd")).toBeUndefined();
+    engine.advance(2_050, "tick");
+    expect(engine.detectStall(0, ["timeout"], "graceEnd")).toBe(2_050);
   });
 });

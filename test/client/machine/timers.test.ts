@@ -4,7 +4,7 @@ import { Timers } from "../../../codec/client/machine/timers.ts";
 const names = ["first", "second", "third"] as const;
 
 describe("Timers", () => {
-  it("connection M3: fire by deadline, then by rank", () => {
+  it("fire by deadline, and in the order of their names if the deadlines are equal", () => {
     const timers = new Timers(names);
     timers.set("third", 5);
     timers.set("second", 7);
@@ -13,22 +13,22 @@ describe("Timers", () => {
       ["third", undefined, "first", "second", undefined],
     );
   });
-  it("connection M5: fire at their deadline, not after it", () => {
+  it("fire exactly at their deadline", () => {
     const timers = new Timers(names);
     timers.set("first", 5);
     expect([timers.due(4), timers.due(5)]).toEqual([undefined, "first"]);
   });
-  it("say which is next", () => {
+  it("report the earliest deadline", () => {
     const timers = new Timers(names);
-    expect([timers.next, timers.deadlineMs]).toEqual([undefined, Infinity]);
+    expect(timers.deadlineMs).toBe(Infinity);
     timers.set("second", 5);
-    expect([timers.next, timers.deadlineMs, timers.at("second")]).toEqual(
-      [{ name: "second", deadlineMs: 5 }, 5, 5],
+    expect([timers.deadlineMs, timers.at("second")]).toEqual(
+      [5, 5],
     );
     timers.clear("second", "first");
-    expect(timers.next).toBeUndefined();
+    expect(timers.deadlineMs).toBe(Infinity);
   });
-  it("connection M13: a timer that is held fires at the end of the hold, in the old order", () => {
+  it("fire in their original order when a hold ends", () => {
     const timers = new Timers(names);
     timers.set("third", 5);
     timers.set("second", 6);
@@ -38,16 +38,5 @@ describe("Timers", () => {
     expect([timers.due(49), timers.due(49), timers.due(50), timers.due(50)]).toEqual(
       ["first", undefined, "third", "second"],
     );
-  });
-  it("keep their deadlines in a snapshot", () => {
-    const timers = new Timers(names);
-    timers.set("second", 5);
-    const restored = new Timers(names);
-    restored.restore(JSON.parse(JSON.stringify(timers.snapshot())));
-    expect(restored.snapshot()).toEqual({ deadlines: { second: 5 } });
-    expect(restored.next).toEqual({ name: "second", deadlineMs: 5 });
-    timers.hold(["second"], 9);
-    restored.restore(JSON.parse(JSON.stringify(timers.snapshot())));
-    expect(restored.next).toEqual({ name: "second", deadlineMs: 9 });
   });
 });

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import ts from "typescript";
 import { describe, expect, it } from "vitest";
 
-/** What a machine must not know (connection M1): time, chance, waiting, the platform. */
+/** Clocks, randomness, asynchrony and platform APIs, which would make a machine nondeterministic. */
 const FORBIDDEN = new Set([
   "Date",
   "performance",
@@ -33,17 +33,25 @@ const FORBIDDEN = new Set([
   "require",
 ]);
 
-const ROOMS = ["machine", "redirect", "connection", "cluster", "dynamic_config", "pods"];
+const FOLDERS = [
+  "client/machine",
+  "client/redirect",
+  "client/connection",
+  "client/cluster",
+  "proposals",
+];
+/** Runs the DynamicConfig machine on a promise client. */
+const DRIVER_FILE = /\bfollow/;
 
-/** Every word of a program outside of comments and texts that stands for something forbidden. */
-function forbiddenIn(name: string, text: string): string[] {
+/** Returns the location of every forbidden name outside comments and strings. */
+function findForbidden(name: string, text: string): string[] {
   const found: string[] = [];
   const file = ts.createSourceFile(name, text, ts.ScriptTarget.ES2022, true);
   const visit = (node: ts.Node): void => {
-    const word = wordOf(node);
-    if (word !== undefined) {
+    const forbidden = forbiddenName(node);
+    if (forbidden !== undefined) {
       const { line } = file.getLineAndCharacterOfPosition(node.getStart(file));
-      found.push(`${name}:${line + 1}: ${word}`);
+      found.push(`${name}:${line + 1}: ${forbidden}`);
     }
     ts.forEachChild(node, visit);
   };
@@ -51,7 +59,7 @@ function forbiddenIn(name: string, text: string): string[] {
   return found;
 }
 
-function wordOf(node: ts.Node): string | undefined {
+function forbiddenName(node: ts.Node): string | undefined {
   if (ts.isAwaitExpression(node)) return "await";
   if (node.kind === ts.SyntaxKind.AsyncKeyword) return "async";
   if (ts.isPropertyAccessExpression(node) && node.getText() === "Math.random") return "Math.random";
@@ -67,7 +75,7 @@ function isSpecifier({ parent }: ts.Node): boolean {
     ts.isCallExpression(parent) && parent.expression.kind === ts.SyntaxKind.ImportKeyword;
 }
 
-/** `x.process`, `{ process: 1 }` and the like are names of one's own. */
+/** Returns whether an identifier is a property name, as in `x.process`, rather than a global. */
 function isMemberName(node: ts.Identifier): boolean {
   const { parent } = node;
   return ts.isPropertyAccessExpression(parent) && parent.name === node ||
@@ -75,23 +83,21 @@ function isMemberName(node: ts.Identifier): boolean {
         ts.isMethodDeclaration(parent) || ts.isPropertyDeclaration(parent)) && parent.name === node;
 }
 
-const files = ROOMS.flatMap((room) =>
-  readdirSync(`codec/${room}`, { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".ts")).map((name) => `codec/${room}/${name}`)
-);
-
-describe("connection M1: no ambient anything", () => {
-  it("connection M1: the rooms are there", () => {
-    for (const room of ROOMS) {
-      expect(files.filter((name) => name.startsWith(`codec/${room}/`)).length).toBeGreaterThan(5);
-    }
-  });
-  for (const name of files) {
-    it(`connection M1: ${name}`, () => {
-      expect(forbiddenIn(name, readFileSync(name, "utf8"))).toEqual([]);
+describe("State machines", () => {
+  for (const folder of FOLDERS) {
+    it(`in codec/${folder} use no clock, randomness, promise or platform API`, () => {
+      const files = readdirSync(`codec/${folder}`, { recursive: true, encoding: "utf8" })
+        .filter((name) => name.endsWith(".ts") && !DRIVER_FILE.test(name)).map((name) =>
+          `codec/${folder}/${name}`
+        );
+      expect(files.length).toBeGreaterThan(3);
+      expect(files.flatMap((name) => findForbidden(name, readFileSync(name, "utf8")))).toEqual([]);
     });
   }
-  it("connection M1: what is forbidden is found, comments and texts aside", () => {
+});
+
+describe("The check for forbidden names", () => {
+  it("finds them in code but not in comments, strings or property names", () => {
     const text = [
       "// Date.now() is not called",
       'import { x } from "node:fs";',
@@ -102,7 +108,7 @@ describe("connection M1: no ambient anything", () => {
       'const late = () => import("node:net");',
       "type T = Promise<number>;",
     ].join("\n");
-    expect(forbiddenIn("x.ts", text)).toEqual([
+    expect(findForbidden("x.ts", text)).toEqual([
       "x.ts:2: import of node:fs",
       "x.ts:4: Date",
       "x.ts:4: Math.random",
