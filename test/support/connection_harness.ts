@@ -95,8 +95,11 @@ export class Harness {
     return { timer, deadlineMs };
   }
 
+  /** A key of the connection's state that ignores its clock and its effects. */
   get stateWithoutClock(): string {
-    return stateWithoutClock(this.machine);
+    const copy = cloneMachine(this.machine);
+    Object.assign(copy["engine"], { nowMs: 0, nextSeq: 0, effects: [], head: 0 });
+    return stateKey(copy);
   }
 
   allOf<T extends ConnectionEffect["type"]>(type: T): Extract<ConnectionEffect, { type: T }>[] {
@@ -245,13 +248,6 @@ export function pollAll(machine: Connection): ConnectionEffect[] {
   const effects: ConnectionEffect[] = [];
   for (let effect; (effect = machine.poll()) !== undefined;) effects.push(effect);
   return effects;
-}
-
-/** Returns a key of the connection's state that ignores its clock and its effects. */
-export function stateWithoutClock(machine: Connection): string {
-  const copy = cloneMachine(machine);
-  Object.assign(copy["engine"], { nowMs: 0, nextSeq: 0, effects: [], head: 0 });
-  return stateKey(copy);
 }
 
 /** Returns a frame with response header v0. */

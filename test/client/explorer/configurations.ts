@@ -1,25 +1,34 @@
-// What is explored: settings so small that every state can be reached.
+// The configurations to explore. Timeouts are a few milliseconds, so that every state is reachable.
 
-import type { ConnectionOptions } from "../../../codec/client/connection/options.ts";
-import type { RedirectDecision, RedirectInput } from "../../../codec/client/redirect/decision.ts";
+import type { ConnectionOptions } from "../../../codec/client/connection/mod.ts";
+import type { RedirectDecision, RedirectInput } from "../../../codec/client/redirect/mod.ts";
+import { BROKER_VERSIONS } from "./broker.ts";
 import type { Traits } from "./environment.ts";
-import type { Plan } from "./lane_space.ts";
-import { OFFERED } from "./peer.ts";
 
-/** One exploration. */
 export interface Configuration {
   readonly name: string;
+  /** The expected number of states. If it changes, the connection's behaviour has changed. */
+  readonly states: number;
   readonly options: Partial<ConnectionOptions>;
   readonly traits?: Partial<Traits>;
-  readonly plan?: Partial<Plan>;
-  /** It opens connections again and again, whether somebody wants them or not. */
-  readonly restless?: boolean;
-  /** It is explored at every `npm test`: by Node, or by every runtime. The others only by `npm run test:deep`. */
-  readonly often?: "node" | "everywhere";
+  readonly timing?: Partial<Timing>;
 }
 
-/** Limits of all explorations, where nothing else is said. */
-export const SMALL: ConnectionOptions = {
+/** The times at which inputs are tried. */
+export interface Timing {
+  /** Delays of ticks, measured from the previous input. */
+  readonly tickDelaysMs: readonly number[];
+  /** Delays of ticks, measured from the deadline. */
+  readonly tickLatenessMs: readonly number[];
+  /** Delays of other inputs, measured from the deadline. They are also tried without any delay. */
+  readonly inputLatenessMs: readonly number[];
+  /** A delay that outlasts every timeout. */
+  readonly longDelayMs: number;
+  /** Whether another input may follow `send` or `connect` before their effects are polled. */
+  readonly delaysPolling: boolean;
+}
+
+export const DEFAULT_OPTIONS: ConnectionOptions = {
   host: "b1",
   port: 9092,
   seed: 1,
@@ -35,171 +44,133 @@ export const SMALL: ConnectionOptions = {
   receiveMaxFrameBytes: 1_000,
 };
 
-/** The environment, where nothing else is said. */
-export const TRAITS: Traits = {
+export const DEFAULT_TRAITS: Traits = {
   sessionMs: 0,
   throttleMs: 0,
   handshakeMax: 1,
   addresses: [["10.0.0.1"], []],
   decisions: [],
-  cuts: [],
-  noise: ["negative size"],
-  silent: true,
+  splits: [],
+  invalidBytes: ["negative size"],
+  acksZero: true,
   timeouts: [],
-  joined: true,
-  foreign: false,
+  coalesce: true,
+  wrongCluster: false,
 };
 
-/** How it is explored, where nothing else is said. */
-export const PLAN: Plan = {
-  farMs: 1_000,
-  single: true,
-  ticksAfter: [0, 1],
-  othersAfter: [0],
-  untaken: false,
-  repeatEvery: 32,
+export const DEFAULT_TIMING: Timing = {
+  tickDelaysMs: [0, 1],
+  tickLatenessMs: [0, 1],
+  inputLatenessMs: [0],
+  longDelayMs: 500, // Too short to count as a stall.
+  delaysPolling: false,
 };
 
-const SKIP = { negotiation: "skip", staticVersions: OFFERED } as const;
+const SKIP = { negotiation: "skip", staticVersions: BROKER_VERSIONS } as const;
 const TLS = { securityProtocol: "SSL" } as const;
 const PLAIN = {
   securityProtocol: "SASL_PLAINTEXT",
   sasl: { mechanism: "PLAIN", plain: { username: "u", password: "p" } },
 } as const;
-const EXTERNAL = {
-  securityProtocol: "SASL_PLAINTEXT",
-  sasl: { mechanism: "EXTERNAL" },
-} as const;
-
-/** Everything that a peer may say. */
-const LOUD: Partial<Traits> = {
-  cuts: [2, 6],
-  noise: ["negative size", "size 3", "size too large", "TLS", "unsolicited"],
-};
-
-/** Sessions that end soon, with requests that time out and leave nothing behind. */
-const SHORT_SESSIONS = {
+const EXTERNAL = { securityProtocol: "SASL_PLAINTEXT", sasl: { mechanism: "EXTERNAL" } } as const;
+/** Requests can outlast a 7 ms session, so that it expires before it can be renewed. */
+const RENEWAL = {
   ...SKIP,
   connectionsMaxIdleMs: -1,
-  onRequestTimeout: "abandon",
+  requestTimeoutMs: 3,
   maxInFlightRequestsPerConnection: 1,
 } as const;
-const SESSION: Partial<Traits> = { sessionMs: 7 };
+const SHORT_SESSION: Partial<Traits> = { sessionMs: 7 };
 
 function twoCandidates(): RedirectDecision {
   return { type: "candidates", candidates: [{ host: "c1" }, { host: "10.0.0.8", port: 9093 }] };
 }
 
-/** Refuses after what is no failure: so there are refusals in every state where an attempt begins. */
-function refusing({ lastFailure }: RedirectInput): RedirectDecision | null {
-  const refuses = lastFailure === "INVALIDATED" || lastFailure === "PEER_IDLE_CLOSE";
-  return refuses ? { type: "reject", message: "test" } : null;
+/** Rejects the attempt that follows a routine disconnect, such as the expiry of a session. */
+function rejectReconnect({ lastFailure }: RedirectInput): RedirectDecision | null {
+  const rejects = lastFailure === "INVALIDATED" || lastFailure === "PEER_IDLE_CLOSE";
+  return rejects ? { type: "reject", message: "test" } : null;
 }
 
-/** In the order in which they are explored. */
-export const configurations: readonly Configuration[] = [
+/** The first one also runs in the quick test suite. */
+export const CONFIGURATIONS: readonly Configuration[] = [
   {
-    name: "plain, skip",
-    options: { ...SKIP, requestTimeoutMs: 3, connectionsMaxIdleMs: 3 },
-    traits: LOUD,
-    plan: { othersAfter: [0, 1] },
-  },
-  { name: "plain, ApiVersions", options: {}, traits: { throttleMs: 1 } },
-  { name: "TLS, skip", often: "node", options: { ...TLS, ...SKIP }, traits: { cuts: [2] } },
-  {
-    name: "TLS, ApiVersions",
-    options: { ...TLS, socketConnectionSetupTimeoutMs: 4, socketConnectionSetupTimeoutMaxMs: 4 },
-  },
-  {
-    name: "TLS in one step",
-    often: "everywhere",
+    name: "TLS as part of opening the socket",
+    states: 129,
     options: { ...TLS, ...SKIP, transport: { tls: "with-open", resolve: false } },
   },
-  { name: "PLAIN", options: PLAIN },
   {
-    name: "PLAIN, skip, raw tokens",
-    often: "everywhere",
-    options: { ...PLAIN, ...SKIP },
-    traits: { handshakeMax: 0 },
+    name: "split and malformed frames",
+    states: 641,
+    options: { ...SKIP, requestTimeoutMs: 3, connectionsMaxIdleMs: 3 },
+    traits: {
+      splits: [2, 6],
+      invalidBytes: ["negative size", "size 3", "size too large", "TLS", "unsolicited"],
+    },
+    timing: { inputLatenessMs: [0, 1] },
   },
-  { name: "PLAIN, raw tokens", options: PLAIN, traits: { handshakeMax: 0 } },
+  { name: "throttling", states: 993, options: {}, traits: { throttleMs: 1 } },
+  { name: "per-request timeouts", states: 220, options: SKIP, traits: { timeouts: [1] } },
   {
-    name: "a mechanism outside, over TLS",
+    name: "TLS and ApiVersions",
+    states: 291,
+    options: { ...TLS, socketConnectionSetupTimeoutMs: 4, socketConnectionSetupTimeoutMaxMs: 4 },
+  },
+  { name: "PLAIN", states: 374, options: PLAIN },
+  { name: "PLAIN with raw tokens", states: 374, options: PLAIN, traits: { handshakeMax: 0 } },
+  {
+    name: "an external mechanism over TLS",
+    states: 452,
     options: { ...EXTERNAL, securityProtocol: "SASL_SSL" },
   },
   {
-    name: "abandon",
-    options: { ...SKIP, onRequestTimeout: "abandon", connectionsMaxIdleMs: 3 },
-    traits: { timeouts: [1] },
-  },
-  {
-    name: "abandon, buffered",
-    options: { ...SKIP, onRequestTimeout: "abandon", writeGate: "buffered" },
-  },
-  { name: "buffered", options: { ...SKIP, writeGate: "buffered" }, traits: { cuts: [6] } },
-  {
     name: "two addresses",
+    states: 574,
     options: { ...TLS, ...SKIP },
     traits: { addresses: [["10.0.0.1", "10.0.0.2"], ["10.0.0.2", "10.0.0.1"], []] },
   },
+  { name: "two redirect candidates", states: 457, options: { ...SKIP, redirector: twoCandidates } },
   {
-    name: "all in an attempt",
-    options: { ...SKIP, addressPolicy: "all-in-attempt", redirector: twoCandidates },
-    traits: { addresses: [["10.0.0.1", "10.0.0.2"], []] },
-  },
-  {
-    name: "race",
-    often: "node",
-    options: {
-      ...SKIP,
-      addressPolicy: "race",
-      connectTimeoutMs: 300,
-      socketConnectionSetupTimeoutMs: 800,
-      socketConnectionSetupTimeoutMaxMs: 800,
-    },
-    traits: { addresses: [["10.0.0.1", "10.0.0.2"], ["10.0.0.1"]] },
-    plan: { single: false },
-  },
-  {
-    name: "two candidates",
-    often: "node",
-    options: { ...SKIP, redirector: twoCandidates },
-    traits: { addresses: [["10.0.0.1"], []] },
-  },
-  {
-    name: "the driver decides",
+    name: "a redirector in the driver",
+    states: 755,
     options: { ...SKIP, redirector: "ask-driver" },
     traits: {
       decisions: [
         null,
         { type: "to", host: "10.0.0.7" },
-        { type: "candidates", candidates: [{ host: "c1" }, { host: "10.0.0.8" }] },
+        twoCandidates(),
         { type: "reject", message: "test" },
         { type: "to", host: "" },
       ],
     },
   },
   {
-    name: "stall",
-    options: { ...SKIP, stallForgiveness: true, stallMs: 2, stallGraceMs: 2 },
-    traits: { silent: false, joined: false },
-    plan: { ticksAfter: [0, 1, 2], othersAfter: [0, 2] },
-  },
-  {
-    name: "eager, no backoff",
-    often: "node",
-    options: { ...SKIP, reconnect: "eager", reconnectBackoffMs: 0, reconnectBackoffMaxMs: 0 },
-    restless: true,
-  },
-  {
-    name: "probe",
-    options: { ...SKIP, idleProbeAfterMs: 1, connectionsMaxIdleMs: 4 },
-    traits: { throttleMs: 1 },
-  },
-  {
-    name: "growth",
+    name: "stalls",
+    states: 262,
+    // These times are multiples of the 50 ms grace period.
     options: {
-      setupCoversApiVersions: true,
+      ...SKIP,
+      connectTimeoutMs: 50,
+      socketConnectionSetupTimeoutMs: 100,
+      socketConnectionSetupTimeoutMaxMs: 100,
+      requestTimeoutMs: 100,
+      drainTimeoutMs: 50,
+      connectionsMaxIdleMs: 100,
+      reconnectBackoffMs: 50,
+      reconnectBackoffMaxMs: 50,
+    },
+    traits: { acksZero: false, coalesce: false },
+    timing: { tickDelaysMs: [0, 50], tickLatenessMs: [0, 950, 1_000], inputLatenessMs: [0, 1_000] },
+  },
+  {
+    name: "no backoff",
+    states: 143,
+    options: { ...SKIP, reconnectBackoffMs: 0, reconnectBackoffMaxMs: 0 },
+  },
+  {
+    name: "growing timeouts and backoff",
+    states: 703,
+    options: {
       connectTimeoutMaxMs: 4,
       socketConnectionSetupTimeoutMaxMs: 6,
       reconnectBackoffMs: 2,
@@ -207,30 +178,28 @@ export const configurations: readonly Configuration[] = [
     },
   },
   {
-    name: "identity",
+    name: "the cluster and node check",
+    states: 255,
     options: { expectClusterId: "c", expectNodeId: 1 },
-    traits: { foreign: true },
+    traits: { wrongCluster: true },
   },
   {
-    name: "re-authentication",
-    options: { ...PLAIN, ...SHORT_SESSIONS, maxInFlightRequestsPerConnection: 2 },
-    traits: SESSION,
+    name: "reauthentication",
+    states: 828,
+    options: { ...PLAIN, ...RENEWAL, host: "10.0.0.1", maxInFlightRequestsPerConnection: 2 },
+    traits: SHORT_SESSION,
   },
   {
-    name: "re-authentication, an IP address",
-    often: "node",
-    options: { ...PLAIN, ...SHORT_SESSIONS, host: "10.0.0.1" },
-    traits: SESSION,
+    name: "reauthentication with an external mechanism and redirector",
+    states: 423,
+    options: { ...EXTERNAL, ...RENEWAL, redirector: "ask-driver" },
+    traits: SHORT_SESSION,
   },
   {
-    name: "re-authentication, the driver decides",
-    options: { ...EXTERNAL, ...SHORT_SESSIONS, redirector: "ask-driver" },
-    traits: SESSION,
+    name: "a rejected reconnect after a session expires",
+    states: 618,
+    options: { ...PLAIN, ...RENEWAL, redirector: rejectReconnect },
+    traits: SHORT_SESSION,
   },
-  {
-    name: "re-authentication, refusals",
-    options: { ...PLAIN, ...SHORT_SESSIONS, redirector: refusing },
-    traits: SESSION,
-  },
-  { name: "untaken", often: "node", options: SKIP, plan: { untaken: true } },
+  { name: "delayed polling", states: 151, options: SKIP, timing: { delaysPolling: true } },
 ];

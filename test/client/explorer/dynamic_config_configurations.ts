@@ -11,7 +11,7 @@ import {
   pair,
   STATIC,
 } from "../../proposals/dynamic_config/follower.ts";
-import { Chance } from "./chance.ts";
+import { FixedRandom } from "./fixed_random.ts";
 import { type Answers, FollowSpace, type FollowState } from "./dynamic_config_space.ts";
 import { type Size, Space } from "./explorer.ts";
 
@@ -95,22 +95,22 @@ const COMPARE_EVERY = 500;
 /**
  * Explores one configuration whole.
  *
- * @throws {Broken} If an invariant is broken.
+ * @throws {InvariantError} If an invariant is broken.
  */
 export function followed(
   { role, config = STATIC, options, answers }: FollowConfiguration,
 ): FollowResult {
-  const chance = new Chance();
+  const chance = new FixedRandom();
   const following = { options: { ...SMALL, ...options }, role, config };
   const space = new Space<FollowState>(
     new FollowSpace(following, { ...ANSWERS[role], ...answers }, chance),
     COMPARE_EVERY,
   );
-  chance.rule(() => space.explore(MOST_STATES));
+  chance.during(() => space.explore(MOST_STATES));
   return {
     ...space.size,
-    silent: space.silentWay(({ deadlineMs }) => deadlineMs === undefined),
-    friendly: space.friendlyWay(({ ledger, snapshot: { data } }) =>
+    silent: space.longestSilentPath(({ deadlineMs }) => deadlineMs === undefined),
+    friendly: space.longestFriendlyPath(({ ledger, snapshot: { data } }) =>
       ledger.stopped || data.mode === "active"
     ),
   };

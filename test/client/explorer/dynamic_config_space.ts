@@ -8,7 +8,7 @@ import {
 } from "../../../codec/proposals/dynamic_config/mod.ts";
 import { takeSnapshot } from "../../proposals/dynamic_config/snapshot.ts";
 import { cloneMachine } from "../../support/machine_state.ts";
-import { type Chance, EXTREMES } from "./chance.ts";
+import { EXTREMES, type FixedRandom } from "./fixed_random.ts";
 import {
   type FollowEdge,
   followInvariants,
@@ -49,13 +49,13 @@ const MOST_FAILURES = 3;
 export class FollowSpace implements Subject<FollowState> {
   readonly first: FollowState;
   readonly #following: Following;
-  readonly #chance: Chance;
+  readonly #chance: FixedRandom;
   readonly #moves: readonly Move[];
   /** A machine that was in a state and is so still: forks cost most of the time. */
   #spare: { readonly of: FollowState; readonly machine: DynamicConfig } | undefined;
   #taken = 0;
 
-  constructor(following: Following, answers: Answers, chance: Chance) {
+  constructor(following: Following, answers: Answers, chance: FixedRandom) {
     this.#following = following;
     this.#chance = chance;
     this.#moves = movesOf(following, answers);

@@ -1,54 +1,52 @@
-// What can happen in a state: everything an owner, a driver, a peer and a network may do, sensible or not.
+// Lists what the application, the driver and the broker can do in each state, sensible or not.
 
 import type { ConnectionInput, ConnectionReport } from "../../../codec/client/connection/inputs.ts";
 import type { ConnectionOptions } from "../../../codec/client/connection/options.ts";
 import type { RedirectDecision } from "../../../codec/client/redirect/decision.ts";
-import { type Ledger, liveAttempts, type Said } from "./ledger.ts";
+import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
+import { concat } from "../../support/connection_harness.ts";
+import { type Delivery, liveAttempts, type Observed } from "./observer.ts";
 import {
   APPLICATION_API,
   APPLICATION_VERSION,
+  type BrokerTraits,
   type Frame,
-  NOISE,
-  type PeerTraits,
+  INVALID_BYTES,
   repliesTo,
   type Reply,
   replyTo,
-} from "./peer.ts";
+} from "./broker.ts";
 
-/** One thing that can happen. */
 export interface Move {
-  /** In words, for a path. */
   readonly label: string;
   readonly input: ConnectionInput;
-  /** What the bytes are, if they are of a peer that keeps to the protocol. */
-  readonly said?: Said;
-  /** What a healthy environment does in this state. */
+  /** Set for bytes that are a well-formed response or part of one. */
+  readonly delivery?: Delivery;
+  /** The move that a healthy driver and broker would make in this state. */
   readonly friendly?: boolean;
-  /** It does nothing, which is looked at, so that it need not come at every moment. */
-  readonly idle?: boolean;
+  /** The move must have no effect, so it is only tried at one time. */
+  readonly timeless?: boolean;
 }
 
-/** What the environment of a configuration is like. */
-export interface Traits extends PeerTraits {
-  /** What names resolve to. */
+/** Which moves are available in a configuration. */
+export interface Traits extends BrokerTraits {
+  /** The possible DNS results. */
   readonly addresses: readonly (readonly string[])[];
-  /** What a redirector outside decides. */
+  /** The possible decisions of a redirector in the driver. */
   readonly decisions: readonly (RedirectDecision | null)[];
-  /** Where a response is cut. */
-  readonly cuts: readonly number[];
-  /** What a peer says that is no frame. */
-  readonly noise: readonly (keyof typeof NOISE)[];
-  /** Whether requests without response are sent. */
-  readonly silent: boolean;
-  /** Timeouts of requests beside the default one. */
+  /** The offsets at which a response may be split. */
+  readonly splits: readonly number[];
+  readonly invalidBytes: readonly (keyof typeof INVALID_BYTES)[];
+  /** Whether requests that expect no response are sent. */
+  readonly acksZero: boolean;
+  /** Request timeouts to try besides the default. */
   readonly timeouts: readonly number[];
-  /** Whether several responses come at once. */
-  readonly joined: boolean;
-  /** Whether the peer belongs to another cluster now and then. */
-  readonly foreign: boolean;
+  /** Whether two responses may arrive in one chunk. */
+  readonly coalesce: boolean;
+  /** Whether the broker may respond with REBOOTSTRAP_REQUIRED. */
+  readonly wrongCluster: boolean;
 }
 
-/** The environment of one configuration. */
 export class Environment {
   readonly #options: ConnectionOptions;
   readonly #traits: Traits;
@@ -58,94 +56,93 @@ export class Environment {
     this.#traits = traits;
   }
 
-  /** All moves in a state; the first is a tick. */
-  moves(ledger: Ledger): Move[] {
-    const live = liveAttempts(ledger);
+  moves(seen: Observed): Move[] {
+    const live = liveAttempts(seen);
     return [
       { label: "tick", input: { type: "tick" } },
-      ...this.#commands(ledger),
-      ...live.flatMap((attempt) => this.#reports(ledger, attempt)),
-      ...this.#stale(ledger, live),
+      ...this.#commands(seen),
+      ...live.flatMap((attempt) => this.#reports(seen, attempt)),
+      ...this.#stale(seen, live),
     ];
   }
 
-  // ---- the owner ----------------------------------------------------------------------------
-
-  #commands(ledger: Ledger): Move[] {
-    const { host } = ledger;
-    const other = otherThan(host);
+  #commands(seen: Observed): Move[] {
+    const { host } = seen;
+    const other = otherHost(host);
     return [
       { label: "connect", input: { type: "connect" } },
       {
         label: "connect asap",
         input: { type: "connect", asap: true },
-        friendly: ledger.state === "idle",
+        friendly: seen.state === "idle",
       },
-      ...this.#sends(ledger),
+      ...this.#sends(seen),
       { label: "drain", input: { type: "drain" } },
       { label: "drain in 1", input: { type: "drain", timeoutMs: 1 } },
       { label: "close", input: { type: "close" } },
       { label: "reset", input: { type: "reset", reason: "test" } },
       { label: "fail", input: { type: "fail", id: 1, detail: "test" } },
-      ...this.#throttles(ledger),
+      ...this.#throttles(seen),
       { label: "retarget", input: { type: "retarget", host: other, port: 9092 } },
       { label: "retarget rack", input: { type: "retarget", host, port: 9092, rack: "r" } },
     ];
   }
 
-  #sends(ledger: Ledger): Move[] {
-    const used = [...ledger.requests, ...ledger.tombstones].map(({ id }) => id);
+  #sends(seen: Observed): Move[] {
+    const used = seen.requests.map(({ id }) => id);
     const id = [1, 2, 3].find((id) => !used.includes(id))!;
     const moves = [
       send("send", id),
       send("send unknown version", id, { apiVersion: APPLICATION_VERSION + 1 }),
       ...this.#traits.timeouts.map((timeoutMs) => send(`send in ${timeoutMs}`, id, { timeoutMs })),
     ];
-    if (this.#traits.silent) moves.push(send("send silent", id, { expectResponse: false }));
-    if (used.length > 0) moves.push(send("send again", used[0]!));
+    if (this.#traits.acksZero) moves.push(send("send acks=0", id, { expectResponse: false }));
+    if (used.length > 0) moves.push(send("send a duplicate ID", used[0]!));
     return moves;
   }
 
-  /** Once at a time: else requests would be put off for ever, in states without number. */
-  #throttles({ requests, tombstones, slowed, state }: Ledger): Move[] {
+  /** Allows one throttle per request or attempt, which keeps the number of states finite. */
+  #throttles({ requests, throttledInSetup, state }: Observed): Move[] {
     const { throttleMs } = this.#traits;
     if (throttleMs === 0 && state !== "closed") return [];
-    if (slowed || [...requests, ...tombstones].some(({ extended }) => extended)) return [];
+    if (throttledInSetup || requests.some(({ extended }) => extended)) return [];
     return [{ label: "throttle", input: { type: "throttle", throttleMs } }];
   }
 
-  // ---- the driver ---------------------------------------------------------------------------
-
-  /** Reports about what is live, those that make no sense included. */
-  #reports(ledger: Ledger, attempt: number): Move[] {
-    const { state, round } = ledger;
-    const said = this.#bytes(ledger, attempt);
+  /** Returns every report about the current attempt, including those that are invalid in this state. */
+  #reports(seen: Observed, attempt: number): Move[] {
+    const { state, round } = seen;
+    const delivery = this.#bytes(seen, attempt);
     const reports: ConnectionReport[] = [
       ...this.#decisions(attempt),
       ...this.#traits.addresses.map((addresses) =>
         ({ type: "resolved", attempt, addresses }) as const
       ),
-      ...PLAIN_REPORTS.map((report) => ({ ...report, attempt }) as ConnectionReport),
+      ...STATELESS_REPORTS.map((report) => ({ ...report, attempt }) as ConnectionReport),
       ...[0, 1].map((ago): ConnectionReport => ({
         type: "flushed",
         attempt,
-        writeSeq: ledger.writeSeq - 1 - ago,
+        writeSeq: seen.writeSeq - 1 - ago,
       })),
-      { type: "flushed", attempt, writeSeq: ledger.writeSeq },
+      { type: "flushed", attempt, writeSeq: seen.writeSeq },
       ...this.#tokens(attempt, round ?? 0),
       { type: "saslToken", attempt, round: (round ?? 0) + 1, token: Uint8Array.of(1) },
       { type: "saslFailed", attempt, round: round ?? 0, message: "test" },
     ];
-    if (said.length === 0) reports.push({ type: "received", attempt, bytes: Uint8Array.of(0) });
+    if (delivery.length === 0) reports.push({ type: "received", attempt, bytes: Uint8Array.of(0) });
     const wanted = FRIENDLY[state];
     const first = reports.find((report) => wanted?.(report, this.#options, round));
     return [
-      ...reports.map((input) => ({ label: labelOf(input), input, friendly: input === first })),
-      ...said,
+      ...reports.map((input) => ({
+        label: describeReport(input),
+        input,
+        friendly: input === first,
+      })),
+      ...delivery,
     ];
   }
 
-  /** The mechanism is over after its second round at the latest. */
+  /** The mechanism finishes by its second round. */
   #tokens(attempt: number, round: number): ConnectionReport[] {
     const done = { type: "saslToken", attempt, round, token: NOTHING, done: true } as const;
     if (round > 0) return [done];
@@ -154,71 +151,70 @@ export class Environment {
 
   #decisions(attempt: number): ConnectionReport[] {
     const { decisions } = this.#traits;
-    const answers = decisions.length > 0 ? decisions : [null];
-    return answers.map((decision) => ({ type: "redirected", attempt, decision }));
+    const choices = decisions.length > 0 ? decisions : [null];
+    return choices.map((decision) => ({ type: "redirected", attempt, decision }));
   }
 
-  /** Reports about what is over, of every kind. */
-  #stale(ledger: Ledger, live: readonly number[]): Move[] {
-    const attempt = live.length > 0 ? Math.min(...live) - 1 : ledger.attempt;
+  /** Returns every kind of report about an earlier attempt. */
+  #stale(seen: Observed, live: readonly number[]): Move[] {
+    const attempt = live.length > 0 ? Math.min(...live) - 1 : seen.attempt;
     const bytes = Uint8Array.of(0, 0);
     const reports: ConnectionReport[] = [
       { type: "redirected", attempt, decision: null },
       { type: "resolved", attempt, addresses: ["10.0.0.9"] },
-      ...PLAIN_REPORTS.map((report) => ({ ...report, attempt }) as ConnectionReport),
-      { type: "flushed", attempt, writeSeq: Math.max(ledger.writeSeq - 1, 0) },
+      ...STATELESS_REPORTS.map((report) => ({ ...report, attempt }) as ConnectionReport),
+      { type: "flushed", attempt, writeSeq: Math.max(seen.writeSeq - 1, 0) },
       { type: "saslToken", attempt, round: 0, token: bytes },
       { type: "saslFailed", attempt, round: 0, message: "test" },
       { type: "received", attempt, bytes },
     ];
     return reports.map((input) => ({
-      label: `stale ${labelOf(input)}`,
+      label: `stale ${describeReport(input)}`,
       input,
-      idle: input.type !== "opened",
+      timeless: input.type !== "opened",
     }));
   }
 
-  // ---- the peer -----------------------------------------------------------------------------
-
-  /** Bytes, if a transport is open. */
-  #bytes(ledger: Ledger, attempt: number): Move[] {
-    if (!ledger.transports.some(({ open }) => open)) return [];
+  #bytes(seen: Observed, attempt: number): Move[] {
+    if (!seen.transports.some(({ open }) => open)) return [];
     const received = (label: string, bytes: Uint8Array, more: Partial<Move> = {}): Move => ({
       label,
       input: { type: "received", attempt, bytes },
       ...more,
     });
-    if (ledger.restBytes) {
-      const { rest: _, ...said } = ledger.rest!;
-      return [received("the rest", ledger.restBytes, {
-        said: { ...said, answers: 1 },
+    if (seen.restBytes) {
+      const { rest: _, ...delivery } = seen.rest!;
+      return [received("the rest", seen.restBytes, {
+        delivery: { ...delivery, responses: 1 },
         friendly: true,
       })];
     }
-    const moves = this.#noise().map(([label, bytes]) => received(label, bytes));
-    const [head, next] = ledger.unanswered;
-    if (!head) return [...moves, received("unsolicited", NOISE["unsolicited"]!)];
+    const moves = this.#invalidBytes().map(([label, bytes]) => received(label, bytes));
+    const [head, next] = seen.awaitingResponse;
+    if (!head) return [...moves, received("unsolicited", INVALID_BYTES["unsolicited"]!)];
     moves.push(...this.#replies(head).map((reply) => this.#reply(received, head, reply)));
     const good = replyTo(head, "good", this.#traits);
-    for (const cut of this.#traits.cuts) {
-      const said = { answers: 0, rest: good.subarray(cut) };
-      moves.push(received(`${cut} bytes of a reply`, good.subarray(0, cut), { said }));
+    for (const split of this.#traits.splits) {
+      const delivery = { responses: 0, rest: good.subarray(split) };
+      moves.push(received(`${split} bytes of a reply`, good.subarray(0, split), { delivery }));
     }
-    if (next && this.#traits.joined) {
-      const both = joined(good, replyTo(next, "good", this.#traits));
-      moves.push(received("two replies", both, { said: { answers: 2 } }));
+    if (next && this.#traits.coalesce) {
+      const both = concat(good, replyTo(next, "good", this.#traits));
+      moves.push(received("two replies", both, { delivery: { responses: 2 } }));
     }
     return moves;
   }
 
-  #noise(): (readonly [string, Uint8Array])[] {
-    return this.#traits.noise.map((name) => [name, NOISE[name]!] as const);
+  #invalidBytes(): (readonly [string, Uint8Array])[] {
+    return this.#traits.invalidBytes.map((name) => [name, INVALID_BYTES[name]!] as const);
   }
 
   #replies(head: Frame): readonly Reply[] {
-    const { foreign, throttleMs } = this.#traits;
+    const { wrongCluster, throttleMs } = this.#traits;
     const replies = repliesTo(head).filter((reply) => reply !== "throttling" || throttleMs > 0);
-    return foreign && head.apiKey === 18 ? [...replies, "foreign"] : replies;
+    return wrongCluster && head.apiKey === ApiKey.ApiVersions
+      ? [...replies, "wrongCluster"]
+      : replies;
   }
 
   #reply(
@@ -228,22 +224,15 @@ export class Environment {
   ): Move {
     const throttleMs = reply === "throttling" ? this.#traits.throttleMs : 0;
     return received(`${reply} reply`, replyTo(head, reply, this.#traits), {
-      said: { answers: 1, throttleMs },
+      delivery: { responses: 1, throttleMs },
       friendly: reply === "good",
     });
   }
 }
 
-/** The node moves between two hosts, both of them names or both of them addresses. */
-function otherThan(host: string): string {
+/** Alternates between two hosts that end in 1 and 2. */
+function otherHost(host: string): string {
   return host.endsWith("1") ? `${host.slice(0, -1)}2` : `${host.slice(0, -1)}1`;
-}
-
-function joined(a: Uint8Array, b: Uint8Array): Uint8Array {
-  const both = new Uint8Array(a.length + b.length);
-  both.set(a);
-  both.set(b, a.length);
-  return both;
 }
 
 function send(label: string, id: number, more: object = {}): Move {
@@ -261,10 +250,9 @@ function send(label: string, id: number, more: object = {}): Move {
   };
 }
 
-type Unattempted<R> = R extends unknown ? Omit<R, "attempt"> : never;
+type WithoutAttempt<R> = R extends unknown ? Omit<R, "attempt"> : never;
 
-/** Those that do not depend on the state. */
-const PLAIN_REPORTS: readonly Unattempted<ConnectionReport>[] = [
+const STATELESS_REPORTS: readonly WithoutAttempt<ConnectionReport>[] = [
   { type: "redirectFailed", message: "test" },
   { type: "resolveFailed", code: "ENOTFOUND" },
   { type: "opened", remote: "10.0.0.1:9092" },
@@ -274,8 +262,6 @@ const PLAIN_REPORTS: readonly Unattempted<ConnectionReport>[] = [
   { type: "secured" },
   { type: "secureFailed", code: "BAD" },
   { type: "secureFailed", code: "BAD", authentication: true },
-  { type: "writable", writable: false },
-  { type: "writable", writable: true },
   { type: "halfClosed" },
   { type: "peerClosed" },
   { type: "peerClosed", code: "ECONNRESET" },
@@ -289,7 +275,7 @@ type Wanted = (
   round: number | null,
 ) => boolean;
 
-/** What a healthy driver reports. */
+/** Recognizes the report that a healthy driver sends in each state. */
 const FRIENDLY: { readonly [state: string]: Wanted } = {
   redirecting: ({ type }) => type === "redirected",
   resolving: ({ type }) => type === "resolved",
@@ -299,7 +285,7 @@ const FRIENDLY: { readonly [state: string]: Wanted } = {
   sasl: (report, _, round) => round !== null && report.type === "saslToken",
 };
 
-function labelOf(report: ConnectionReport): string {
+function describeReport(report: ConnectionReport): string {
   const { type, attempt: _, ...more } = report;
   const words = Object.values(more).map((value) =>
     value instanceof Uint8Array ? `${value.length} bytes` : JSON.stringify(value)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Broken, Space, type Step, type Subject } from "./explorer.ts";
+import { InvariantError, Space, type Step, type Subject } from "./explorer.ts";
 
-/** Counts to `limit` in steps of 1 and 2, and begins anew; `isBad` may not happen. */
+/** Counts modulo `limit` in steps of 1 and 2, or restarts. Reaching an `isBad` number is a violation. */
 class Counter implements Subject<number> {
   readonly first = 0;
   readonly #limit: number;
@@ -19,7 +19,7 @@ class Counter implements Subject<number> {
   steps(n: number): Step<number>[] {
     return [
       { label: "one", silent: n < this.#limit - 1, take: () => [this.#checked(n + 1)] },
-      { label: "two or anew", friendly: true, take: () => [this.#checked(n + 2), 0] },
+      { label: "two or restart", friendly: true, take: () => [this.#checked(n + 2), 0] },
     ];
   }
 
@@ -36,27 +36,33 @@ function exploring(subject: Subject<number>, limit = 100): Space<number> {
 }
 
 describe("Space", () => {
-  it("has every state once, and counts the transitions", () => {
+  it("visits every state once and counts the transitions", () => {
     expect(exploring(new Counter(9)).size).toEqual({ states: 9, transitions: 27, depth: 4 });
   });
-  it("tells a shortest path to a broken rule", () => {
-    const broken = new Broken("5 is bad", ["one", "two or anew", "two or anew"]);
+  it("reports a shortest path to a violation", () => {
+    const broken = new InvariantError("5 is bad", ["one", "two or restart", "two or restart"]);
     expect(() => exploring(new Counter(9, (n) => n === 5))).toThrow(broken);
   });
-  it("ends if there are more states than were expected", () => {
+  it("throws if there are more states than the limit", () => {
     expect(() => exploring(new Counter(9), 8))
-      .toThrow(new Error("Cannot explore: expected at most 8 states"));
+      .toThrow(new Error("There are more than 8 states"));
   });
-  it("knows the longest way of a silent environment", () => {
-    expect(exploring(new Counter(9)).silentWay((n) => n === 8)).toBe(8);
-    expect(exploring(new Counter(9)).silentWay((n) => n === 8 || n === 2)).toBe(5);
+  it("returns the longest silent path to a goal", () => {
+    expect(exploring(new Counter(9)).longestSilentPath((n) => n === 8)).toBe(8);
+    expect(exploring(new Counter(9)).longestSilentPath((n) => n === 8 || n === 2)).toBe(5);
   });
-  it("finds a state from which it does not arrive", () => {
-    const lost = new Broken("a silent environment does not come to rest", ["one", "two or anew"]);
-    expect(() => exploring(new Counter(4)).silentWay((n) => n === 2)).toThrow(lost);
+  it("reports a state from which no goal is reached", () => {
+    const lost = new InvariantError("The machine never reaches the goal if only time passes", [
+      "one",
+      "two or restart",
+    ]);
+    expect(() => exploring(new Counter(4)).longestSilentPath((n) => n === 2)).toThrow(lost);
   });
-  it("wants all ways that chance may take", () => {
-    const lost = new Broken("a friendly environment does not arrive", []);
-    expect(() => exploring(new Counter(4)).friendlyWay((n) => n === 2)).toThrow(lost);
+  it("requires every random outcome to reach a goal", () => {
+    const lost = new InvariantError(
+      "The machine never reaches the goal in a healthy environment",
+      [],
+    );
+    expect(() => exploring(new Counter(4)).longestFriendlyPath((n) => n === 2)).toThrow(lost);
   });
 });

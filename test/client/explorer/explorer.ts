@@ -1,29 +1,27 @@
-// Breadth-first search through every state that a machine can be in.
+// A small model checker: a breadth-first search through every reachable state of a machine.
 
-/** What is explored. `S` is the machine together with what an observer knows. */
+/** The system to explore. A state `S` is the machine together with what an observer knows about it. */
 export interface Subject<S> {
-  /** Where it begins. */
   readonly first: S;
-  /** Two states with the same key have the same future. */
+  /** States with equal keys must have the same future. */
   key(state: S): string;
-  /** Everything that can happen in a state. */
   steps(state: S): readonly Step<S>[];
 }
 
-/** One thing that can happen. */
+/** One possible transition. */
 export interface Step<S> {
-  /** In words, for a path. */
+  /** Describes the step in the path to a violation. */
   readonly label: string;
-  /** A silent environment does this, or a friendly one. */
+  /** The step only lets time pass until the next deadline. */
   readonly silent?: boolean;
+  /** The step is what a healthy driver and broker would do. */
   readonly friendly?: boolean;
-  /** Where it leads: to several states if chance has a part in it. Throws if a rule is broken. */
+  /** Returns the next states, more than one if jitter matters. Throws if an invariant is violated. */
   take(): readonly S[];
 }
 
-/** A rule is broken, at the end of a shortest path. */
-export class Broken extends Error {
-  /** What has happened from the beginning. */
+/** An invariant was violated. `path` is a shortest sequence of steps that leads there. */
+export class InvariantError extends Error {
   readonly path: readonly string[];
 
   constructor(message: string, path: readonly string[]) {
@@ -32,15 +30,14 @@ export class Broken extends Error {
   }
 }
 
-/** How large a space is. */
 export interface Size {
   readonly states: number;
   readonly transitions: number;
-  /** The length of the longest of the shortest paths. */
+  /** The largest distance of any state from the first one. */
   readonly depth: number;
 }
 
-/** All states of a subject. */
+/** The graph of the states of a subject. */
 export class Space<S> {
   readonly #subject: Subject<S>;
   readonly #states: S[] = [];
@@ -54,27 +51,21 @@ export class Space<S> {
   readonly #compareEvery: number;
   #transitions = 0;
 
-  /** @param compareEvery Each how many-th time that a state is met again its future is compared. */
+  /** @param compareEvery How often to check that states with equal keys have the same successors. */
   constructor(subject: Subject<S>, compareEvery: number) {
     this.#subject = subject;
     this.#compareEvery = compareEvery;
     this.#index(subject.first, -1, "");
   }
 
-  /**
-   * Explores everything that can be reached.
-   *
-   * @param limit How many states there may be.
-   * @throws {Broken} At the first broken rule.
-   */
+  /** Visits every reachable state. Throws at the first violation, or after `limit` states. */
   explore(limit: number): void {
     for (let i = 0; i < this.#states.length; i++) {
-      if (i >= limit) throw new Error(`Cannot explore: expected at most ${limit} states`);
+      if (i >= limit) throw new Error(`There are more than ${limit} states`);
       this.#expand(i);
     }
   }
 
-  /** How large it is. */
   get size(): Size {
     return {
       states: this.#states.length,
@@ -83,18 +74,22 @@ export class Space<S> {
     };
   }
 
-  /**
-   * The longest way of a silent environment to a state that `isGoal` names.
-   *
-   * @throws {Broken} If there is a state from which it does not come to one.
-   */
-  silentWay(isGoal: (state: S) => boolean): number {
-    return this.#longest(this.#silent, isGoal, "a silent environment does not come to rest");
+  /** Returns the most silent steps needed to reach a goal. Throws if some state never gets there. */
+  longestSilentPath(isGoal: (state: S) => boolean): number {
+    return this.#longest(
+      this.#silent,
+      isGoal,
+      "The machine never reaches the goal if only time passes",
+    );
   }
 
-  /** As {@linkcode Space.silentWay}, of a friendly environment. */
-  friendlyWay(isGoal: (state: S) => boolean): number {
-    return this.#longest(this.#friendly, isGoal, "a friendly environment does not arrive");
+  /** Like {@linkcode Space.longestSilentPath}, for friendly steps. */
+  longestFriendlyPath(isGoal: (state: S) => boolean): number {
+    return this.#longest(
+      this.#friendly,
+      isGoal,
+      "The machine never reaches the goal in a healthy environment",
+    );
   }
 
   #expand(i: number): void {
@@ -117,7 +112,7 @@ export class Space<S> {
     this.#friendly.push(friendly);
   }
 
-  /** Two states have the same key: have they the same future? */
+  /** Checks that `state` has the same successors as the known state with the same key. */
   #compare(state: S, known: number, from: number, by: Step<S>): void {
     const path = [...this.#path(from), by.label];
     const next = [...this.#next[known]!];
@@ -125,7 +120,10 @@ export class Space<S> {
       for (const after of step.take()) {
         if (this.#indices.get(this.#subject.key(after)) === next.shift()) continue;
         const other = this.#path(known).join(", ");
-        throw new Broken(`not the same state as after ${other}`, [...path, step.label]);
+        throw new InvariantError(
+          `The key is the same, but the future differs from that after ${other}`,
+          [...path, step.label],
+        );
       }
     }
   }
@@ -135,7 +133,7 @@ export class Space<S> {
       return step.take();
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
-      throw new Broken(message, [...this.#path(i), step.label]);
+      throw new InvariantError(message, [...this.#path(i), step.label]);
     }
   }
 
@@ -155,23 +153,23 @@ export class Space<S> {
     return i <= 0 ? [] : [...this.#path(this.#from[i]!), this.#by[i]!];
   }
 
-  /** Looks from the goals backwards; a state counts when all its ways lead there. */
+  /** Works backwards from the goals. A state is solved once all of its successors are. */
   #longest(
     next: readonly (readonly number[])[],
     isGoal: (state: S) => boolean,
     message: string,
   ): number {
-    const ways = this.#states.map((state) => isGoal(state) ? 0 : Infinity);
+    const distances = this.#states.map((state) => isGoal(state) ? 0 : Infinity);
     for (let changed = true; changed;) {
       changed = false;
-      for (let i = ways.length - 1; i >= 0; i--) {
-        if (ways[i]! < Infinity || next[i]!.length === 0) continue;
-        const way = 1 + Math.max(...next[i]!.map((to) => ways[to]!));
-        if (way < Infinity) [ways[i], changed] = [way, true];
+      for (let i = distances.length - 1; i >= 0; i--) {
+        if (distances[i]! < Infinity || next[i]!.length === 0) continue;
+        const distance = 1 + Math.max(...next[i]!.map((to) => distances[to]!));
+        if (distance < Infinity) [distances[i], changed] = [distance, true];
       }
     }
-    const lost = ways.indexOf(Infinity);
-    if (lost >= 0) throw new Broken(message, this.#path(lost));
-    return Math.max(...ways);
+    const stuck = distances.indexOf(Infinity);
+    if (stuck >= 0) throw new InvariantError(message, this.#path(stuck));
+    return Math.max(...distances);
   }
 }
