@@ -140,7 +140,7 @@ export class AddressSelector {
   /** Returns whether `node` would get other candidates than the current attempt has. */
   wouldDialElsewhere(node: AdvertisedNode): boolean {
     const redirection = this.redirect(node);
-    if (redirection === undefined) return true; // Only the driver can tell.
+    if (redirection === undefined) return true; // The driver decides, so assume a change.
     return !this.hasCandidates(redirection.type === "dial" ? redirection.targets : []);
   }
 

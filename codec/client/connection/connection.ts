@@ -9,7 +9,7 @@
 // connect timeout. `negotiating` sends ApiVersions under the ordinary request timeout.
 //
 // A failure closes the socket, fails the requests in flight and leads to `backoff`, which ends in
-// `idle`. The connection never reconnects unless it is told to. `close` leads from any state to
+// `idle`. The connection never reconnects without a command. `close` leads from any state to
 // `closed`, which is final.
 //
 // Each attempt has a number and at most one socket. Actions and reports carry that number, so a
@@ -253,6 +253,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   // Dispatch
 
+  /** Applies a command, or rejects it if the current state does not allow it. */
   private handleCommand(command: ConnectionCommand): CommandResult {
     const { state } = this;
     if (state === "closed") return reject("CLOSED");
@@ -292,6 +293,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return OK;
   }
 
+  /** Applies a report about the current attempt, and ignores one about an earlier attempt. */
   private handleReport(report: ConnectionReport): void {
     const { state, addresses } = this;
     const { attempt } = report;
@@ -344,6 +346,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     }
   }
 
+  /** Acts on a timer that has fired. */
   private handleTimer(timer: Timer): void {
     switch (timer) {
       case "connectTimeout": {
@@ -379,6 +382,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   // Connecting
 
+  /** Starts an attempt, or queues one until the backoff ends. */
   private connect(asap: boolean): CommandResult {
     if (this.state === "idle") this.startAttempt();
     else if (this.state !== "backoff") return reject("WRONG_STATE");
@@ -387,12 +391,14 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return OK;
   }
 
+  /** Returns to `idle`, and starts an attempt if one is queued. */
   private endBackoff(): void {
     this.enter("idle", "backoffEnd");
     this.engine.emit({ type: "available" });
     if (this.isConnectQueued) this.startAttempt();
   }
 
+  /** Starts the setup timeout and applies the redirector. */
   private startAttempt(): void {
     const { engine, addresses } = this;
     const attempt = ++this.history.attempt;
@@ -407,6 +413,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.enter("redirecting", "connect");
   }
 
+  /** Continues with DNS or with the socket, unless the redirector has ruled out both. */
   private followRedirection(redirection: Redirection): void {
     const { engine, addresses, history: { attempt } } = this;
     const step = redirection.type === "dial"
@@ -438,6 +445,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.fail({ reason: "REDIRECT_REJECTED", message: `rejected by the redirector: ${message}` });
   }
 
+  /** Emits `redirectDecided` if a redirector took part. */
   private emitDecision({ source }: Redirection, target: DialTarget | undefined): void {
     if (!source) return;
     this.engine.emit({
@@ -454,10 +462,12 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     });
   }
 
+  /** Whether the security protocol includes TLS. */
   private get usesTls(): boolean {
     return this.options.securityProtocol.endsWith("SSL");
   }
 
+  /** Emits `open` for the next address and starts the connect timeout. */
   private openSocket(cause: string): void {
     const { engine, history } = this;
     const { host, serverName, verifyName } = this.addresses.target;
@@ -474,6 +484,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.enter("tcp", cause);
   }
 
+  /** Continues with TLS if it is still needed, and otherwise with the Kafka handshake. */
   private handleOpened({ attempt, remote, secured }: InputOf<"opened">): void {
     this.engine.timers.clear("connectTimeout");
     this.remote = remote;
@@ -489,21 +500,26 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.enter("tls", "opened");
   }
 
-  // The Kafka handshake. With SASL it sends ApiVersions twice, as the Java client does: first to
-  // learn the versions of the SASL requests, and again once it has authenticated.
+  // The Kafka handshake
 
+  /**
+   * Starts SASL or version negotiation. With SASL, ApiVersions is sent twice, as in the Java client:
+   * first to learn the versions of the SASL requests, and again after authenticating.
+   */
   private startHandshake(cause: string): void {
     if (!this.options.securityProtocol.startsWith("SASL")) return this.negotiate(cause);
     if (this.negotiator.start(Infinity) === "done") this.session.start(this.versions);
     this.enter("sasl", cause);
   }
 
+  /** Ends the setup phase and fetches the broker's API versions. */
   private negotiate(cause: string): void {
     this.engine.timers.clear("setupTimeout");
     if (this.negotiator.start(this.options.requestTimeoutMs) === "done") this.becomeReady(cause);
     else this.enter("negotiating", cause);
   }
 
+  /** Passes an ApiVersions or SASL response to the part that sent the request. */
   private handleInternalResponse(response: InternalResponse): void {
     try {
       if (response.request.apiKey === ApiKey.ApiVersions) {
@@ -517,6 +533,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     }
   }
 
+  /** Moves on once ApiVersions has succeeded or failed. */
   private continueNegotiation(result: StepResult): void {
     if (result === "pending") return;
     if (result !== "done") this.fail(result);
@@ -524,6 +541,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     else this.becomeReady("versions");
   }
 
+  /** Moves on once an authentication or reauthentication has succeeded or failed. */
   private continueSasl(result: StepResult): void {
     if (result === "pending") return;
     if (result !== "done") return this.fail(result);
@@ -532,6 +550,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.session.scheduleRenewal();
   }
 
+  /** Completes the attempt and emits `ready`. */
   private becomeReady(cause: string): void {
     this.history.clearFailures();
     this.session.scheduleRenewal();
@@ -544,6 +563,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   // Requests and responses
 
+  /** Writes a request, or returns the first reason why it cannot be written now. */
   private send(command: SendCommand): CommandResult {
     const { state, requests } = this;
     if (state !== "ready") return reject(state === "draining" ? "DRAINING" : "NOT_READY");
@@ -567,6 +587,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return { ok: true, correlationId };
   }
 
+  /** Processes every frame that these bytes complete. */
   private receive(bytes: Uint8Array): void {
     if (bytes.length === 0) return;
     const { requests, session } = this;
@@ -603,10 +624,12 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     }
   }
 
+  /** Whether a request or a reauthentication is in progress. */
   private get isBusy(): boolean {
     return !this.requests.isEmpty || this.session.renewal === "running";
   }
 
+  /** Records traffic. The idle timer runs only while the connection is ready. */
   private restartIdleTimer(): void {
     const idleMs = this.options.connectionsMaxIdleMs;
     if (this.state !== "ready" || idleMs < 0) return;
@@ -615,6 +638,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   // Disconnecting
 
+  /** Handles the broker closing the socket, which is routine if the connection is idle. */
   private handleRemoteClose(action: "close" | "none", code: string | undefined): void {
     if (this.state === "ready" && !this.isBusy) {
       const message = "the broker closed an idle connection";
@@ -624,7 +648,10 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     }
   }
 
-  /** Ends the attempt. Emits the socket action, `stateChanged`, failed requests, `disconnected` and hints. */
+  /**
+   * Ends the attempt. The effects are, in this order: the socket action, `stateChanged`, the failed
+   * requests, `disconnected` and any hints.
+   */
   private fail(failure: Failure): void {
     const { engine, history, state } = this;
     const { reason } = failure;
@@ -663,6 +690,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     if (next === "closed") engine.emit({ type: "closed" });
   }
 
+  /** Returns to `idle` without waiting for a backoff. */
   private reset(reason: string): void {
     if (this.state === "backoff") {
       this.cancelBackoff();
@@ -672,6 +700,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     }
   }
 
+  /** Updates the broker's address, rack and pod. */
   private retarget(command: InputOf<"retarget">): void {
     if (!this.addresses.retarget(command)) return;
     // The failures, the throttle and the backoff all belonged to the old address.
@@ -681,11 +710,13 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     if (this.state === "backoff") this.enter("idle", "retarget");
   }
 
+  /** Stops the backoff timer and drops a queued `connect`. */
   private cancelBackoff(): void {
     this.engine.timers.clear("backoffEnd");
     this.isConnectQueued = false;
   }
 
+  /** Stops accepting requests, and closes as soon as none is in flight. */
   private drain(timeoutMs: number): void {
     if (this.requests.count === 0) return this.finishDrain();
     this.session.clear();
@@ -694,6 +725,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.enter("draining", "drain");
   }
 
+  /** Closes the socket gracefully after the last request has finished. */
   private finishDrain(): void {
     this.endAttempt("close", "closed", "drained");
     this.requests.clear();
@@ -701,6 +733,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.engine.emit({ type: "closed" });
   }
 
+  /** Aborts the socket and fails the requests in flight, without emitting `disconnected`. */
   private close(reason: "LOCAL_CLOSE" | "DRAIN_TIMEOUT"): void {
     this.endAttempt("abort", "closed", reason);
     this.requests.failAll({ reason });
@@ -723,6 +756,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.enter(next, cause);
   }
 
+  /** Changes the state, and records how long the previous phase took. */
   private enter(to: ConnectionState, cause: string): void {
     const { engine, currentState: from } = this;
     const phase = PHASES[from];

@@ -37,9 +37,9 @@ export interface ConnectionSettings {
   readonly throttleMaxMs?: number | null;
   /** The time that `drain` waits for in-flight requests. Defaults to `requestTimeoutMs`. */
   readonly drainTimeoutMs?: number;
-  /** The cluster ID that the broker is asked to confirm in ApiVersions v5 (KIP-1242). */
+  /** The cluster ID that the broker must confirm in ApiVersions v5 (KIP-1242). */
   readonly expectClusterId?: string | null;
-  /** The node ID that the broker is asked to confirm (KIP-1242). Defaults to `nodeId`. */
+  /** The node ID that the broker must confirm (KIP-1242). Defaults to `nodeId`. */
   readonly expectNodeId?: number | null;
   /** Whether to use TLS, SASL or both. Default `"PLAINTEXT"`. */
   readonly securityProtocol?: "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";

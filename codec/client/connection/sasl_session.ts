@@ -60,7 +60,7 @@ export class SaslSession {
     this.exchange = {
       waitingFor: "handshake",
       round: 0,
-      // SaslHandshake v0 tells the broker that raw tokens follow.
+      // SaslHandshake v0 means that raw tokens follow.
       version: handshakeVersion === 0 ? undefined : version,
       lifetimeMs: 0,
     };

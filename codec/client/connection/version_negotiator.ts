@@ -16,7 +16,7 @@ export type StepResult = "pending" | "done" | Failure;
 /** Finds out which API versions the broker supports, and whether it is the expected broker. */
 export class VersionNegotiator {
   versions: VersionTable = {};
-  /** The last request asked the broker to confirm its cluster and node IDs. */
+  /** The last request carried the expected cluster and node IDs. */
   private sentIds = false;
   private hasRetried = false;
   private readonly options: ResolvedOptions;

@@ -127,12 +127,12 @@ class Follower implements ConfigFollower {
   #news: AsyncIterableIterator<ClusterClientEvent> | undefined;
 
   constructor(client: ConfigSource, options: FollowOptions) {
-    const { clock = systemClock, role, config, seed = randomSeed() } = options;
+    const { clock = systemClock, role, config, seed = randomSeed(), ...settings } = options;
     this.#client = client;
     this.#clock = clock;
     this.#config = this.#values = config;
     this.gate = new Promise((resolve) => this.#openGate = resolve);
-    this.#machine = new DynamicConfig({ ...options, seed });
+    this.#machine = new DynamicConfig({ ...settings, seed });
     this.#alarm = new DeadlineTimer(clock, () => this.#handle({ type: "tick" }));
     this.#handle({ type: "start", role, config });
     if (role === "producer") this.#openGate();

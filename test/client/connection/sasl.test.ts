@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type ConnectionOptions, type VersionTable } from "../../../codec/client/connection/mod.ts";
+import type { ConnectionOptions, VersionTable } from "../../../codec/client/connection/mod.ts";
 import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../../codec/protocol/messages/sasl-handshake.ts";

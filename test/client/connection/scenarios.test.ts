@@ -43,7 +43,7 @@ function retry(conn: Harness): Harness {
 }
 
 describe("Connection to an unresponsive broker", () => {
-  it("gives up on an unacknowledged SYN after the default 5 seconds", () => {
+  it("times out an unacknowledged SYN after the default 5 seconds", () => {
     const conn = openingConnection();
     expect(conn.tickAt(4_999)).toEqual([]);
     expect(effectTypes(conn.tickAt(5_000))).toEqual([
@@ -57,7 +57,7 @@ describe("Connection to an unresponsive broker", () => {
     expect(backoffUntilMs).toBeGreaterThanOrEqual(5_040);
     expect(backoffUntilMs).toBeLessThanOrEqual(5_060);
   });
-  it("gives up after the request timeout if ApiVersions gets no response", () => {
+  it("disconnects after the request timeout if ApiVersions gets no response", () => {
     const conn = openingConnection();
     conn.now = 700;
     conn.opened();

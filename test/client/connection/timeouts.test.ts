@@ -1,8 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  type ConnectionOptions,
-  type ConnectionPhase,
-} from "../../../codec/client/connection/mod.ts";
+import type { ConnectionOptions, ConnectionPhase } from "../../../codec/client/connection/mod.ts";
 import {
   backoffConnection,
   connectionIn,

@@ -527,7 +527,7 @@ describe("Connection state changes", () => {
       { type: "stateChanged", from: "idle", to: "resolving", cause: expect.any(String) },
     ]);
   });
-  it("gives each attempt the next number", () => {
+  it("numbers attempts consecutively", () => {
     const conn = connectionIn("backoff");
     conn.tickAtDeadline();
     conn.step({ type: "connect" });

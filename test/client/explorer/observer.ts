@@ -249,14 +249,14 @@ function without(transports: readonly Transport[], attempt: number): readonly Tr
 
 function afterBytes(seen: Observed, delivery: Delivery, nowMs: number): Observed {
   const { responses, rest = null, throttleMs = 0 } = delivery;
-  const answered = seen.awaitingResponse.slice(0, responses);
+  const completed = seen.awaitingResponse.slice(0, responses);
   const after: Observed = {
     ...seen,
     awaitingResponse: seen.awaitingResponse.slice(responses),
     rest: rest && delivery,
     restBytes: rest,
     raw: seen.raw ||
-      answered.some(({ apiKey, apiVersion }) =>
+      completed.some(({ apiKey, apiVersion }) =>
         apiKey === ApiKey.SaslHandshake && apiVersion === 0
       ),
   };

@@ -208,6 +208,6 @@ describe("followConfig()", () => {
         config: STATIC_CONFIG,
         resourceType: 2,
       })
-    ).toThrow("Invalid dynamic.config.resource.type");
+    ).toThrow("Invalid resourceType");
   });
 });
