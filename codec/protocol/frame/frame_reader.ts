@@ -199,6 +199,7 @@ export class FrameReader {
     return true;
   }
 
+  /** Returns the error for an invalid size prefix. */
   private checkSize(size: number): DecodeError | undefined {
     const start = this.returned;
     // Later in the stream, a size within the limit is trusted even if it resembles another protocol.
@@ -238,6 +239,7 @@ export class FrameReader {
     } else this.copy(part);
   }
 
+  /** Copies a part into the current block, and starts a new block if it is full. */
   private copy(part: Uint8Array): void {
     const free = this.block.length - this.blockLength;
     if (part.length > free) {
@@ -262,6 +264,7 @@ export class FrameReader {
     );
   }
 
+  /** Moves the filled region of the current block to the list of parts. */
   private flushBlock(): void {
     if (this.blockLength > 0) this.parts.push(this.block.subarray(0, this.blockLength));
     this.block = this.block.subarray(this.blockLength);
@@ -285,18 +288,21 @@ export class FrameReader {
     return frame;
   }
 
+  /** Releases the parts of the current frame. */
   private clearParts(): void {
     this.parts = [];
     this.block = this.empty;
     this.partsLength = 0;
   }
 
+  /** Returns the error for a stream that ends inside a frame. */
   private createTruncatedError(): DecodeError {
     return this.prefixLength < PREFIX
       ? createTruncatedFrameError(this.returned, undefined, this.prefixLength)
       : createTruncatedFrameError(this.returned, this.size, this.partsLength);
   }
 
+  /** Releases all buffered bytes and records the error for later calls. */
   private fail(error: Error): Error {
     this.clearParts();
     this.queueHead = undefined;

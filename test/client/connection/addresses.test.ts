@@ -278,6 +278,16 @@ describe("Connection with a redirector", () => {
     const conn = attempt(new Harness({ ...NO_JITTER, redirector, host: "10.0.0.7" }));
     expect(dialledAddresses(conn)).toEqual(["127.0.0.1"]);
   });
+  it("rejects the attempt if a stage:address rule excludes the advertised IP address", () => {
+    const redirector = parseRedirector("10.0.0.0/8 & stage:address => reject");
+    const conn = attempt(new Harness({ ...NO_JITTER, redirector, host: "10.0.0.7" }));
+    expect(dialledAddresses(conn)).toEqual([]);
+    expect(conn.lastEvent("redirectDecided").target).toBeNull();
+    expect(conn.lastEvent("disconnected")).toMatchObject({
+      reason: "REDIRECT_REJECTED",
+      phase: "redirect",
+    });
+  });
   it("bases the port of a stage:address rule on the redirected port", () => {
     const rules = "b1.internal => gw:19092; 10.0.0.0/8 & stage:address => 127.0.0.1";
     const kept = attempt(new Harness({ ...NO_JITTER, redirector: parseRedirector(rules) }), [

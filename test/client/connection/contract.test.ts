@@ -357,6 +357,11 @@ describe("Connection input validation", () => {
       expect(stateKey(conn.machine)).toEqual(before);
     });
   }
+  it("names the invalid field without revealing a SASL token", () => {
+    const input = { type: "saslToken", attempt: 1, round: 0, token: "secret" };
+    expect(() => new Harness().handle(input as never))
+      .toThrow('Invalid token in the "saslToken" input: expected a Uint8Array, found a string');
+  });
   it("throws for an unknown input even after closing", () => {
     const conn = connectionIn("closed");
     expect(() => conn.machine.handle({ type: "explode" } as never, 0)).toThrow(TypeError);
@@ -562,7 +567,7 @@ describe("Connection after a stall", () => {
     const conn = stalled({ requestTimeoutMs: 10_000 });
     conn.tickAt(11_000);
     conn.respond(1);
-    conn.tickAt(11_050); // on time
+    conn.tickAt(11_050); // This tick is on time.
     conn.send(2);
     conn.pollAll();
     expect(effectTypes(conn.tickAt(30_000))).toEqual(["stalled"]);

@@ -50,11 +50,12 @@ describe("Connection idle timeout", () => {
       expect(conn.nextTimer.timer).toBe("idleExpiry");
     });
   }
-  it("does not restart after a rejected send, a tick or a throttle", () => {
+  it("does not restart after a rejected send, a tick, an empty chunk or a throttle", () => {
     const conn = readyConnection({ connectionsMaxIdleMs: 100 });
     conn.now = 60;
     conn.send(1, { apiKey: 99 });
     conn.tickAt(60);
+    conn.receive(new Uint8Array(0));
     conn.step({ type: "throttle", throttleMs: 1 });
     conn.tickAt(61);
     expect(conn.machine.deadlineMs).toBe(100);

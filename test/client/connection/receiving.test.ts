@@ -308,7 +308,7 @@ describe("Connection response matching", () => {
   it("tolerates trailing bytes in the ApiVersions response and emits a warning", () => {
     const conn = openingConnection();
     conn.opened();
-    // ApiVersions 5: no error, no keys, no throttle, no tags; then two bytes.
+    // An empty ApiVersions v5 response, followed by two extra bytes.
     const effects = conn.respond(0, [0, 0, 1, 0, 0, 0, 0, 0, 42, 42]);
     expect(effectTypes(effects).sort()).toEqual(["negotiating>ready", "protocolWarning", "ready"]);
     expect(conn.lastEvent("protocolWarning").code).toBe("TRAILING_BYTES");

@@ -100,6 +100,15 @@ describe("Connection TLS", () => {
     }]);
     expect(effectTypes(conn.tickAtDeadline())).toEqual(["backoff>idle", "available"]);
   });
+  it("distinguishes an untrusted certificate from one for another host", () => {
+    const messages = ["CERT_HAS_EXPIRED", "ERR_TLS_CERT_ALTNAME_INVALID"].map((code) => {
+      const conn = connectionIn("tls");
+      conn.report("secureFailed", { code, authentication: true });
+      return conn.lastEvent("disconnected").detail.message;
+    });
+    expect(messages[0]).toContain("the certificate of b1.internal is not trusted");
+    expect(messages[1]).toContain("the certificate is not valid for b1.internal");
+  });
   it("reports TLS_HANDSHAKE for any other error", () => {
     const conn = connectionIn("tls");
     conn.report("secureFailed", { code: "EPROTO" });

@@ -112,7 +112,7 @@ export class Environment {
   /** Returns every report about the current attempt, including those that are invalid in this state. */
   #reports(seen: Observed, attempt: number): Move[] {
     const { state, round } = seen;
-    const delivery = this.#bytes(seen, attempt);
+    const byteMoves = this.#bytes(seen, attempt);
     const reports: ConnectionReport[] = [
       ...this.#decisions(attempt),
       ...this.#traits.addresses.map((addresses) =>
@@ -129,7 +129,9 @@ export class Environment {
       { type: "saslToken", attempt, round: (round ?? 0) + 1, token: Uint8Array.of(1) },
       { type: "saslFailed", attempt, round: round ?? 0, message: "test" },
     ];
-    if (delivery.length === 0) reports.push({ type: "received", attempt, bytes: Uint8Array.of(0) });
+    if (byteMoves.length === 0) {
+      reports.push({ type: "received", attempt, bytes: Uint8Array.of(0) });
+    }
     const wanted = FRIENDLY[state];
     const first = reports.find((report) => wanted?.(report, this.#options, round));
     return [
@@ -138,7 +140,7 @@ export class Environment {
         input,
         friendly: input === first,
       })),
-      ...delivery,
+      ...byteMoves,
     ];
   }
 

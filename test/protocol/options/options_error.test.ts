@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { OptionsError } from "../../../codec/client/connection/mod.ts";
+import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 
 it("OptionsError lists every error with its place, and keeps the lints", () => {
   const issues = [

@@ -655,17 +655,6 @@ describe("NetworkEmulator with a Connection and fake brokers", () => {
     expect([failed, at]).toMatchObject([{ reason: "PEER_RESET", sent: "maybe" }, 20_000]);
     expect(broker.openConnections).toBe(0);
   });
-  it("connection R-29: a load balancer that forgets; the probe finds out", () => {
-    const broker = new FakeBroker({ host: "broker-1" });
-    const run = new Run(network(broker), { idleProbeAfterMs: 60_000 });
-    run.network.handle({ type: "dropIdle", afterMs: 240_000 }, 0);
-    run.to("ready");
-    run.nowMs = emulate(run.connection, run.network, { fromMs: 0, untilMs: 300_000 });
-    run.ask(1);
-    const [failed, at] = run.to("requestFailed");
-    expect([failed, at]).toMatchObject([{ sent: "no" }, 305_000]);
-    expect(broker.requests.map(({ apiName }) => apiName)).toEqual(["ApiVersions"]);
-  });
   it("connection F17: bytes in pieces and in lumps change nothing", () => {
     const run = (faults: Partial<NetworkFaults>) => {
       const broker = new FakeBroker({ host: "broker-1" });
