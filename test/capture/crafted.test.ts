@@ -42,7 +42,7 @@ import {
   timeAt,
 } from "../support/capture_writer.ts";
 import { recordingBytes } from "./recordings.ts";
-import { eventsOf, told } from "./told.ts";
+import { eventsOf, told } from "./support/events.ts";
 import {
   apiVersionsRequest,
   apiVersionsResponse,
@@ -58,7 +58,7 @@ import {
   registrationResponse,
   request,
   response,
-} from "./frames_made.ts";
+} from "./support/frames.ts";
 
 /** Metadata, twice. */
 const twice: ConversationOptions = {

@@ -22,9 +22,9 @@ import {
   metadataRequest,
   metadataResponse,
   request,
-} from "./frames_made.ts";
+} from "./support/frames.ts";
 import { file } from "./made_captures.ts";
-import { lineOf, told } from "./told.ts";
+import { lineOf, told } from "./support/events.ts";
 
 describe("5.11: the defaults", () => {
   it("are those of the table", () => {

@@ -11,8 +11,8 @@ import {
   timeAt,
 } from "../support/capture_writer.ts";
 import { Random, seedOf } from "../support/random.ts";
-import { disorder, eventsOfItems, itemsOf, missingBytes, toldBytes } from "./accounts.ts";
-import { lossy, mutated } from "./damage.ts";
+import { disorder, eventsOfItems, itemsOf, missingBytes, toldBytes } from "./support/invariants.ts";
+import { lossy, mutated } from "./support/corruption.ts";
 import {
   apiVersionsRequest,
   apiVersionsResponse,
@@ -24,8 +24,8 @@ import {
   metadataResponse,
   request,
   response,
-} from "./frames_made.ts";
-import { targets } from "./fuzz.ts";
+} from "./support/frames.ts";
+import { targets } from "./support/fuzz_targets.ts";
 import {
   batchOf,
   fetchRequest,
@@ -36,7 +36,7 @@ import {
   said,
 } from "./made_captures.ts";
 import { recordingBytes } from "./recordings.ts";
-import { eventsOf } from "./told.ts";
+import { eventsOf } from "./support/events.ts";
 
 const small = ["sasl-v0.pcap", "pod-registration.pcap", "client-librdkafka-old.pcapng"];
 

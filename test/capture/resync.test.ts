@@ -13,7 +13,7 @@ import {
   heartbeatRequest,
   metadataRequest,
   metadataResponse,
-} from "./frames_made.ts";
+} from "./support/frames.ts";
 import {
   fetchRequest,
   fetchResponse,
@@ -21,7 +21,7 @@ import {
   producedResponse,
   produceRecords,
 } from "./made_captures.ts";
-import { lineOf, told } from "./told.ts";
+import { lineOf, told } from "./support/events.ts";
 
 const random = new Random(7);
 const usual = { address: "10.0.0.2", port: 9092 };

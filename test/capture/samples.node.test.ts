@@ -7,11 +7,11 @@ import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeCapture } from "../../codec/capture/mod.ts";
 import { SegmentReader } from "../../codec/capture/link/segment_reader.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { eventsOfItems, itemsOf, missingBytes } from "./accounts.ts";
+import { eventsOfItems, itemsOf, missingBytes } from "./support/invariants.ts";
 import { ascii, concat, pack } from "../support/capture_writer.ts";
-import { request } from "./frames_made.ts";
+import { request } from "./support/frames.ts";
 import { framesOf, messagesOf, said } from "./made_captures.ts";
-import { eventsOf, lineOf, told } from "./told.ts";
+import { eventsOf, lineOf, told } from "./support/events.ts";
 
 const samples = process.env["KAFKA_WIRE_SAMPLES"];
 

@@ -20,14 +20,14 @@ import {
   type Said,
   type Sample,
   withLast,
-} from "./canary.ts";
+} from "./support/secret_samples.ts";
 import {
   framed,
   heartbeatRequest,
   heartbeatResponse,
   metadataRequest,
   metadataResponse,
-} from "./frames_made.ts";
+} from "./support/frames.ts";
 
 const samples = await allSamples();
 const newest = newestOf(samples);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { pieces, refusal } from "./text_samples.ts";
+import { pieces, refusal } from "./text/samples.ts";
 
 // Each as the program printed it: xxd -i, Go 1 and its %v, Java 17, Node 20, Python 3 and Rust 1.
 const XXD_I = `unsigned char req[] = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { pieces, refusal } from "./text_samples.ts";
+import { pieces, refusal } from "./text/samples.ts";
 
 // Each as Node 20 printed it; the last two as KafkaJS logs them.
 const BUFFER =

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { looksLikeText } from "../../codec/capture/text/looks_like_text.ts";
 import { bytesOf } from "../support/read_file.ts";
-import { dumps, followed, literals } from "./text_printers.ts";
-import { REQUEST, RESPONSE } from "./text_samples.ts";
+import { dumps, followed, literals } from "./text/printers.ts";
+import { REQUEST, RESPONSE } from "./text/samples.ts";
 
 const both = [{ side: 0, bytes: REQUEST }, { side: 1, bytes: RESPONSE }] as const;
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
 import { toHex } from "../support/hex.ts";
-import { pieces, refusal, REQUEST } from "./text_samples.ts";
+import { pieces, refusal, REQUEST } from "./text/samples.ts";
 
 // Each as the program printed it: Go 1 (%q), Node 20, Python 3 and Rust 1.
 const GO = String

@@ -13,7 +13,7 @@ import {
   produceRequest,
   request,
   response,
-} from "./frames_made.ts";
+} from "./support/frames.ts";
 
 type Message = CaptureEvent & { readonly kind: "message" };
 

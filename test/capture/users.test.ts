@@ -48,7 +48,7 @@ import {
   request,
   response,
   topicId,
-} from "./frames_made.ts";
+} from "./support/frames.ts";
 import {
   batchOf,
   fetchRequest,
@@ -60,7 +60,7 @@ import {
   produceRecords,
   said,
 } from "./made_captures.ts";
-import { eventsOf, lineOf, told } from "./told.ts";
+import { eventsOf, lineOf, told } from "./support/events.ts";
 
 const elsewhere = { address: "10.0.0.2", port: 36_333 }; // a port that nobody would guess
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { disorder, eventsOfItems, itemsOf, missingBytes } from "../../capture/accounts.ts";
-import { allSamples, mainFormsOf, mayChange, readingOf, withLast } from "../../capture/canary.ts";
-import { lossy } from "../../capture/damage.ts";
-import { targets } from "../../capture/fuzz.ts";
+import { disorder, eventsOfItems, itemsOf, missingBytes } from "../../capture/support/invariants.ts";
+import { allSamples, mainFormsOf, mayChange, readingOf, withLast } from "../../capture/support/secret_samples.ts";
+import { lossy } from "../../capture/support/corruption.ts";
+import { targets } from "../../capture/support/fuzz_targets.ts";
 import { recordingBytes, recordings } from "../../capture/recordings.ts";
 import { leaks } from "../hostile/secrets.ts";
 import { Progress } from "../../support/progress.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { readText } from "../../codec/capture/text/read_text.ts";
-import { toHex } from "../support/hex.ts";
-import { bytesOf } from "../support/read_file.ts";
-import { pieces, refusal } from "./text_samples.ts";
+import { readText } from "../../../codec/capture/text/read_text.ts";
+import { toHex } from "../../support/hex.ts";
+import { bytesOf } from "../../support/read_file.ts";
+import { pieces, refusal } from "./samples.ts";
 
 const RULE = "===================================================================";
 const FRAME = `${RULE}

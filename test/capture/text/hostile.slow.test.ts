@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readText } from "../../codec/capture/text/read_text.ts";
+import { readText } from "../../../codec/capture/text/read_text.ts";
 
 const MIB = 1_048_576;
 const BUDGET_MS = 1_000;

@@ -3,12 +3,12 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
-import { type CaptureEvent, KafkaTracker } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { timeAt } from "../support/capture_writer.ts";
-import { Random } from "../support/random.ts";
-import { heartbeatRequest, heartbeatResponse } from "./frames_made.ts";
-import { framesOf } from "./made_captures.ts";
+import { type CaptureEvent, KafkaTracker } from "../../../codec/capture/mod.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { timeAt } from "../../support/capture_writer.ts";
+import { Random } from "../../support/random.ts";
+import { heartbeatRequest, heartbeatResponse } from "../support/frames.ts";
+import { framesOf } from "../made_captures.ts";
 
 setFlagsFromString("--expose-gc");
 const collect: () => void = runInNewContext("gc");

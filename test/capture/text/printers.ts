@@ -1,6 +1,6 @@
 // Writes bytes in the forms of texts, knowing nothing of how they are read.
 
-import { toHex } from "../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 
 /** Turns bytes into a text of a form. */
 export type Printer = (bytes: Uint8Array) => string;

@@ -1,8 +1,8 @@
 // The two messages that the samples of texts hold, and a short form of what is read.
 
-import { readText } from "../../codec/capture/text/read_text.ts";
+import { readText } from "../../../codec/capture/text/read_text.ts";
 import { UnknownTextError } from "../../codec/capture/text/unknown_text.ts";
-import { fromHex, toHex } from "../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 
 /** ApiVersions v5 of Kafka's Java client, as recorded in test/fixtures/captures/startup-stream-37.txt. */
 export const REQUEST: Uint8Array = fromHex(

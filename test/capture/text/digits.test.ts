@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { readText } from "../../codec/capture/text/read_text.ts";
-import { toHex } from "../support/hex.ts";
-import { pieces, refusal, REQUEST } from "./text_samples.ts";
+import { readText } from "../../../codec/capture/text/read_text.ts";
+import { toHex } from "../../support/hex.ts";
+import { pieces, refusal, REQUEST } from "./samples.ts";
 
 // Each as the program printed it: xxd -p, od -An, Go 1, Java 17 and Perl 5.
 const XXD_P = `0000002a001200050000000d00013100126170616368652d6b61666b612d

@@ -1,20 +1,20 @@
 // Frames for captures made by tests.
 
-import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
-import { ApiVersions, ApiVersionsServer } from "../../codec/protocol/messages/api-versions.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
+import { ApiVersions, ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import {
   BrokerRegistration,
   BrokerRegistrationServer,
-} from "../../codec/protocol/messages/broker-registration.ts";
-import { Heartbeat, HeartbeatServer } from "../../codec/protocol/messages/heartbeat.ts";
-import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
-import { Produce, ProduceServer } from "../../codec/protocol/messages/produce.ts";
+} from "../../../codec/protocol/messages/broker-registration.ts";
+import { Heartbeat, HeartbeatServer } from "../../../codec/protocol/messages/heartbeat.ts";
+import { Metadata, MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
+import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
 import {
   SaslHandshake,
   SaslHandshakeServer,
-} from "../../codec/protocol/messages/sasl-handshake.ts";
-import type { TaggedField } from "../../codec/protocol/wire/mod.ts";
-import { concat, pack } from "../support/capture_writer.ts";
+} from "../../../codec/protocol/messages/sasl-handshake.ts";
+import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
+import { concat, pack } from "../../support/capture_writer.ts";
 
 /** Bytes behind a length. */
 export function framed(...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {

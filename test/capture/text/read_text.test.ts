@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readText } from "../../codec/capture/text/read_text.ts";
+import { readText } from "../../../codec/capture/text/read_text.ts";
 import { UnknownTextError } from "../../codec/capture/text/unknown_text.ts";
-import { toHex } from "../support/hex.ts";
-import { base64, dumps, followed, literals, type Printer } from "./text_printers.ts";
-import { refusal, REQUEST, RESPONSE } from "./text_samples.ts";
+import { toHex } from "../../support/hex.ts";
+import { base64, dumps, followed, literals, type Printer } from "./printers.ts";
+import { refusal, REQUEST, RESPONSE } from "./samples.ts";
 
 // With rows that are alike, and text that looks like digits.
 const anyBytes = fc.oneof(

@@ -5,13 +5,13 @@ import {
   type CaptureEvent,
   type CaptureOptions,
   KafkaTracker,
-} from "../../codec/capture/mod.ts";
-import type { CaptureNote, CaptureProblem, Packet } from "../../codec/capture/packet.ts";
-import { PacketReader } from "../../codec/capture/files/packet_reader.ts";
-import { PacketTracker } from "../../codec/capture/packet_tracker.ts";
-import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
-import { SegmentReader } from "../../codec/capture/link/segment_reader.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+} from "../../../codec/capture/mod.ts";
+import type { CaptureNote, CaptureProblem, Packet } from "../../../codec/capture/packet.ts";
+import { PacketReader } from "../../../codec/capture/files/packet_reader.ts";
+import { PacketTracker } from "../../../codec/capture/packet_tracker.ts";
+import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
+import { SegmentReader } from "../../../codec/capture/link/segment_reader.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
 
 /** What a capture file holds. */
 export type Item = Packet | CaptureNote | CaptureProblem;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { readText } from "../../codec/capture/text/read_text.ts";
-import { toHex } from "../support/hex.ts";
-import { pieces, refusal, REQUEST, RESPONSE } from "./text_samples.ts";
+import { readText } from "../../../codec/capture/text/read_text.ts";
+import { toHex } from "../../support/hex.ts";
+import { pieces, refusal, REQUEST, RESPONSE } from "./samples.ts";
 
 // Each as the program in its name printed it.
 const XXD = `00000000: 0000 002a 0012 0005 0000 000d 0001 3100  ...*..........1.

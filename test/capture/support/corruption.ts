@@ -1,8 +1,8 @@
 // What happens to captures: bytes that change, packets that get lost.
 
-import { concat } from "../support/capture_writer.ts";
-import type { Random } from "../support/random.ts";
-import type { Item } from "./accounts.ts";
+import { concat } from "../../support/capture_writer.ts";
+import type { Random } from "../../support/random.ts";
+import type { Item } from "./invariants.ts";
 
 /** The packets of a bad capture: some are lost, some cut, some out of order; more or less of each, or none. */
 export function lossy(items: readonly Item[], random: Random): Item[] {

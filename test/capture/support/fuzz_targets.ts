@@ -4,14 +4,14 @@ import {
   type ByteSource,
   encodeMetadataRecord,
   encodePlainBatch,
-} from "../../codec/protocol/records/mod.ts";
-import { Summary } from "../../codec/analysis/summary/summary.ts";
-import { type CaptureEvent, decodeCapture, KafkaTracker } from "../../codec/capture/mod.ts";
-import { EventFormatter, formatEventAsJson } from "../../codec/analysis/mod.ts";
-import type { Segment } from "../../codec/capture/packet.ts";
-import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
+} from "../../../codec/protocol/records/mod.ts";
+import { Summary } from "../../../codec/analysis/summary/summary.ts";
+import { type CaptureEvent, decodeCapture, KafkaTracker } from "../../../codec/capture/mod.ts";
+import { EventFormatter, formatEventAsJson } from "../../../codec/analysis/mod.ts";
+import type { Segment } from "../../../codec/capture/packet.ts";
+import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { TopicRecordCodec } from "../../../codec/protocol/messages/topic-record.ts";
 import {
   ascii,
   concat,
@@ -28,12 +28,12 @@ import {
   sll2,
   statistics,
   timeAt,
-} from "../support/capture_writer.ts";
-import { toHex } from "../support/hex.ts";
-import type { Random } from "../support/random.ts";
-import { Segments } from "../support/segments.ts";
-import { disorder } from "./accounts.ts";
-import { mutated, mutatedText } from "./damage.ts";
+} from "../../support/capture_writer.ts";
+import { toHex } from "../../support/hex.ts";
+import type { Random } from "../../support/random.ts";
+import { Segments } from "../../support/segments.ts";
+import { disorder } from "./invariants.ts";
+import { mutated, mutatedText } from "./corruption.ts";
 import {
   apiVersionsRequest,
   apiVersionsResponse,
@@ -45,14 +45,14 @@ import {
   registrationRequest,
   registrationResponse,
   topicId,
-} from "./frames_made.ts";
+} from "./frames.ts";
 import {
   batchOf,
   fetchRequest,
   fetchResponse,
   producedResponse,
   produceRecords,
-} from "./made_captures.ts";
+} from "../made_captures.ts";
 
 /** A way in: makes an input out of random numbers, and reads it. It throws if something is wrong. */
 export interface Target {

@@ -1,10 +1,10 @@
 // The queue of bytes that wait, against a list of single bytes.
 
 import { describe, expect, it } from "vitest";
-import { ByteQueue, type Stretch } from "../../codec/capture/kafka/byte_queue.ts";
+import { ByteQueue, type Stretch } from "../../../codec/capture/kafka/byte_queue.ts";
 import type { Piece } from "../../codec/capture/kafka/piece.ts";
-import { concat, counting, timeAt } from "../support/capture_writer.ts";
-import { Random } from "../support/random.ts";
+import { concat, counting, timeAt } from "../../support/capture_writer.ts";
+import { Random } from "../../support/random.ts";
 
 /** A byte of a stream, and the piece it came in; without a value it is missing. */
 interface Byte {

@@ -1,6 +1,6 @@
 // reliability R-24 for captures: a secret in every field that holds one, on the wire and in logs, and all that is shown.
 
-import { type CaptureSummary, Summary } from "../../codec/analysis/summary/summary.ts";
+import { type CaptureSummary, Summary } from "../../../codec/analysis/summary/summary.ts";
 import {
   type CaptureEvent,
   type CaptureOptions,
@@ -9,35 +9,35 @@ import {
   type MessageEvent,
   openBatches,
   type UndecodableEvent,
-} from "../../codec/capture/mod.ts";
-import { type Side } from "../../codec/capture/packet.ts";
+} from "../../../codec/capture/mod.ts";
+import { type Side } from "../../../codec/capture/packet.ts";
 import {
   EventFormatter,
   exportFrame,
   formatEventAsJson,
   formatSummary,
-} from "../../codec/analysis/mod.ts";
-import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
-import { formatRequestLog } from "../../codec/protocol/json/request_log.ts";
-import { findShape } from "../../codec/protocol/catalog/shapes.ts";
-import { ConfigRecordCodec } from "../../codec/protocol/messages/config-record.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { UserScramCredentialRecordCodec } from "../../codec/protocol/messages/user-scram-credential-record.ts";
+} from "../../../codec/analysis/mod.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
+import { formatRequestLog } from "../../../codec/protocol/json/request_log.ts";
+import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
+import { ConfigRecordCodec } from "../../../codec/protocol/messages/config-record.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { UserScramCredentialRecordCodec } from "../../../codec/protocol/messages/user-scram-credential-record.ts";
 import {
   encodeBatch,
   encodePlainBatch,
   type RecordInit,
-} from "../../codec/protocol/records/mod.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
-import type { Registry } from "../../codec/protocol/wire/mod.ts";
-import { SECRET } from "../fuzz/hostile/secrets.ts";
-import { ascii, concat } from "../support/capture_writer.ts";
-import { fromHex } from "../support/hex.ts";
-import { getMessageVersion } from "../support/plan.ts";
-import { createFullMessage, createMinimalMessage } from "../support/values.ts";
-import { getClientApi, getCodec, getServerApi } from "../support/vectors.ts";
-import { framed, handshakeRequest, handshakeResponse } from "./frames_made.ts";
-import { fetchRequest, fetchResponse, produceRecords } from "./made_captures.ts";
+} from "../../../codec/protocol/records/mod.ts";
+import { encodeMetadataRecord } from "../../../codec/protocol/records/mod.ts";
+import type { Registry } from "../../../codec/protocol/wire/mod.ts";
+import { SECRET } from "../../fuzz/hostile/secrets.ts";
+import { ascii, concat } from "../../support/capture_writer.ts";
+import { fromHex } from "../../support/hex.ts";
+import { getMessageVersion } from "../../support/plan.ts";
+import { createFullMessage, createMinimalMessage } from "../../support/values.ts";
+import { getClientApi, getCodec, getServerApi } from "../../support/vectors.ts";
+import { framed, handshakeRequest, handshakeResponse } from "./frames.ts";
+import { fetchRequest, fetchResponse, produceRecords } from "../made_captures.ts";
 
 /** A frame of one side. */
 export type Said = readonly [direction: Direction, frame: Uint8Array];

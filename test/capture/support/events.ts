@@ -1,9 +1,9 @@
 // Events as one line each, so that a test can compare all of them at a glance.
 
-import { type ByteSource } from "../../codec/protocol/records/mod.ts";
-import { type CaptureEvent, type CaptureOptions, decodeCapture } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
-import type { Registry } from "../../codec/protocol/wire/mod.ts";
+import { type ByteSource } from "../../../codec/protocol/records/mod.ts";
+import { type CaptureEvent, type CaptureOptions, decodeCapture } from "../../../codec/capture/mod.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import type { Registry } from "../../../codec/protocol/wire/mod.ts";
 
 /** All events of a source. */
 export async function eventsOf(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { readText } from "../../codec/capture/text/read_text.ts";
-import { toHex } from "../support/hex.ts";
-import { REQUEST, RESPONSE } from "./text_samples.ts";
+import { readText } from "../../../codec/capture/text/read_text.ts";
+import { toHex } from "../../support/hex.ts";
+import { REQUEST, RESPONSE } from "./samples.ts";
 
 // Each as tcpdump 4.99.3 printed it.
 const X =
