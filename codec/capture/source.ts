@@ -17,7 +17,7 @@ const MAGIC_OFFSET = 16;
 /**
  * Returns whether an input is a capture file, a log segment, text or a raw Kafka stream.
  *
- * @throws {DecodeError} If it is none of these.
+ * @throws {DecodeError} If the format is not recognised.
  */
 export function detectSourceKind(first: Uint8Array): "packets" | "log" | "text" | "stream" {
   // This includes the unsupported file formats, which the packet reader reports by name.

@@ -1,7 +1,7 @@
-// Every recording against what Kafka's own classes found in it.
+// Compares every recording with what Kafka's own classes decoded from it.
 
-import { type CaptureSummary, Summary } from "../../codec/analysis/summary/summary.ts";
 import { describe, expect, it } from "vitest";
+import { type CaptureSummary, Summary } from "../../codec/analysis/summary/summary.ts";
 import {
   type CaptureEvent,
   type ConnectionEvent,
@@ -10,67 +10,67 @@ import {
   type RecordBatch,
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
-import { formatJson } from "../../codec/protocol/json/mod.ts";
-import { findShape } from "../../codec/protocol/catalog/shapes.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { findShape } from "../../codec/protocol/catalog/shapes.ts";
+import { formatJson } from "../../codec/protocol/json/mod.ts";
 import { decompressors } from "../protocol/records/decompressors.ts";
 import {
-  countsOf,
+  type ExpectedBatch,
+  type ExpectedFrame,
   type FrameEvent,
   isFrame,
-  jsonOf,
-  lossless,
+  parseLossless,
+  readCounts,
+  readExpectedFrames,
   recordingBytes,
   recordings,
-  type TruthBatch,
-  type TruthLine,
-  truthOf,
+  toKafkaJson,
 } from "./recordings.ts";
 
 for (const name of recordings) {
-  describe(name, () => {
-    const reading = once(() => readingOf(name));
-    it("has an event for each frame of the truth, and no other", async () => {
+  describe(`decodeCapture on the recording ${name}`, () => {
+    const reading = once(() => decodeRecording(name));
+    it("finds and decodes the same frames as Kafka", async () => {
       const { events } = await reading();
-      const truth = await truthOf(name);
-      const frames = new Map(events.filter(isFrame).map((event) => [placeOf(event), event]));
-      const missing = truth.filter((line) => !frames.has(placeOfLine(line)));
-      expect(missing.map(placeOfLine)).toEqual([]);
-      expect(frames.size).toBe(truth.length);
-      for (const line of truth) expectSame(frames.get(placeOfLine(line))!, line);
+      const expected = await readExpectedFrames(name);
+      const frames = new Map(events.filter(isFrame).map((event) => [locateEvent(event), event]));
+      const missing = expected.filter((line) => !frames.has(locateLine(line)));
+      expect(missing.map(locateLine)).toEqual([]);
+      expect(frames.size).toBe(expected.length);
+      for (const line of expected) expectSame(frames.get(locateLine(line))!, line);
     });
-    it("5.2 (b): has every byte in one event", async () => {
+    it("accounts for every packet and every captured byte", async () => {
       const { events, summary } = await reading();
-      const { packets, directions } = await countsOf(name);
-      const foreign = new Set(events.filter(isForeign).map(({ connection }) => connection));
-      const kafka = directions.filter(({ stream }) => !foreign.has(stream));
+      const { packets, directions } = await readCounts(name);
+      const notKafka = new Set(events.filter(isNotKafka).map(({ connection }) => connection));
+      const kafka = directions.filter(({ stream }) => !notKafka.has(stream));
       expect(summary.packets).toBe(packets);
-      expect(sum(events.map(bytesOf))).toBe(sum(kafka.map(({ bytes }) => bytes)));
+      expect(sum(events.map(countBytes))).toBe(sum(kafka.map(({ bytes }) => bytes)));
     });
   });
 }
 
 const options = { redact: false, decompressors };
 
-interface Reading {
+interface DecodedRecording {
   readonly events: readonly CaptureEvent[];
   readonly summary: CaptureSummary;
 }
 
-async function readingOf(name: string): Promise<Reading> {
+async function decodeRecording(name: string): Promise<DecodedRecording> {
   const events: CaptureEvent[] = [];
   const reading = decodeCapture(new Blob([await recordingBytes(name)]), registry, options);
-  const counts = new Summary(reading);
+  const summary = new Summary(reading);
   for await (const event of reading) events.push(event);
-  return { events, summary: counts.read() };
+  return { events, summary: summary.read() };
 }
 
-function once<T>(make: () => Promise<T>): () => Promise<T> {
-  let made: Promise<T> | undefined;
-  return () => made ??= make();
+function once<T>(create: () => Promise<T>): () => Promise<T> {
+  let result: Promise<T> | undefined;
+  return () => result ??= create();
 }
 
-function isForeign(event: CaptureEvent): event is ConnectionEvent {
+function isNotKafka(event: CaptureEvent): event is ConnectionEvent {
   return event.kind === "connection" && event.state === "not-kafka";
 }
 
@@ -78,126 +78,125 @@ function sum(numbers: readonly number[]): number {
   return numbers.reduce((all, n) => all + n, 0);
 }
 
-function placeOf({ connection, direction, range }: FrameEvent): string {
+function locateEvent({ connection, direction, range }: FrameEvent): string {
   return `${connection} ${direction} ${range.stream}`;
 }
 
-function placeOfLine({ stream, direction, offset }: TruthLine): string {
+function locateLine({ stream, direction, offset }: ExpectedFrame): string {
   return `${stream} ${direction} ${offset}`;
 }
 
-function bytesOf(event: CaptureEvent): number {
+function countBytes(event: CaptureEvent): number {
   if (event.kind === "gap" || event.kind !== "batch" && event.kind !== "record" && isFrame(event)) {
     return event.range.length - event.range.missing;
   }
   return event.kind === "warning" && "bytes" in event && event.code === "folded" ? event.bytes! : 0;
 }
 
-function expectSame(event: FrameEvent, line: TruthLine): void {
-  expect(event.range.length, placeOfLine(line)).toBe(line.size + 4);
-  expect(event.packets.at(-1), placeOfLine(line)).toBe(line.packet);
+function expectSame(event: FrameEvent, line: ExpectedFrame): void {
+  expect(event.range.length, locateLine(line)).toBe(line.size + 4);
+  expect(event.packets.at(-1), locateLine(line)).toBe(line.packet);
   if (line.sasl !== undefined) return expectToken(event, line);
   if (line.orphan) return expectOrphan(event, line);
   if (line.error !== undefined) return expectError(event, line);
   expectMessage(event, line);
 }
 
-function expectToken(event: FrameEvent, line: TruthLine): void {
-  expect(event.kind, placeOfLine(line)).toBe("sasl");
+function expectToken(event: FrameEvent, line: ExpectedFrame): void {
+  expect(event.kind, locateLine(line)).toBe("sasl");
   if (event.kind !== "sasl") return;
   expect([event.mechanism, event.bytes.length]).toEqual([line.sasl, line.tokenBytes]);
 }
 
-function expectOrphan(event: FrameEvent, line: TruthLine): void {
+function expectOrphan(event: FrameEvent, line: ExpectedFrame): void {
   const { header, flags } = event as MessageEvent | UndecodableEvent;
-  expect(header.correlationId, placeOfLine(line)).toBe(line.correlationId);
+  expect(header.correlationId, locateLine(line)).toBe(line.correlationId);
   if (event.kind === "message") expect(flags).toContain("inferred");
   else expect((event as UndecodableEvent).reason).toBe("orphan");
 }
 
-function expectError(event: FrameEvent, line: TruthLine): void {
+function expectError(event: FrameEvent, line: ExpectedFrame): void {
   const { kind, reason, header } = event as UndecodableEvent;
-  expect([kind, reason], placeOfLine(line)).toEqual(["undecodable", reasonOf(line)]);
+  expect([kind, reason], locateLine(line)).toEqual(["undecodable", expectedReason(line)]);
   if (line.apiKey === undefined) return;
   expect(header.apiKey).toBe(line.apiKey);
   expect(header.apiVersion).toBe(line.apiVersion);
   expect(header.correlationId).toBe(line.correlationId);
 }
 
-/** A probe sent unknown keys, version 99, cut bodies, and frames too short for a header. */
-function reasonOf({ apiKey, apiVersion }: TruthLine): UndecodableEvent["reason"] {
+/** A test program sent unknown API keys, version 99, truncated bodies and truncated headers. */
+function expectedReason({ apiKey, apiVersion }: ExpectedFrame): UndecodableEvent["reason"] {
   if (apiKey === undefined) return "short-header";
   if (apiKey === 193 || apiKey === -1) return "unknown-api";
   return apiVersion === 99 ? "unsupported-version" : "malformed";
 }
 
-function expectMessage(event: FrameEvent, line: TruthLine): void {
-  expect(event.kind, placeOfLine(line)).toBe("message");
+function expectMessage(event: FrameEvent, line: ExpectedFrame): void {
+  expect(event.kind, locateLine(line)).toBe("message");
   const message = event as MessageEvent;
   const { header, version, requestedVersion } = message;
   expect(message.apiKey).toBe(line.apiKey);
-  expect(header.clientId ?? "", placeOfLine(line)).toBe(line.clientId ?? ""); // null is empty to Kafka
+  expect(header.clientId ?? "", locateLine(line)).toBe(line.clientId ?? ""); // Kafka turns null into "".
   expect(header.correlationId).toBe(line.correlationId);
   expect(version).toBe(line.decodedAs ?? line.apiVersion);
   expect(requestedVersion).toBe(line.decodedAs === undefined ? undefined : line.apiVersion);
-  expectJson(jsonOf(message), line);
+  expectJson(toKafkaJson(message), line);
   if (line.decodedAs === undefined) expect(message.trailingBytes).toBe(line.left);
   expectRecords(message, line);
 }
 
-/** As text first: that is quicker. */
-function expectJson(json: unknown, line: TruthLine): void {
+/** Compares the strings first, which is much faster than a deep comparison. */
+function expectJson(json: unknown, line: ExpectedFrame): void {
   if (JSON.stringify(json) === JSON.stringify(line.json)) return;
-  expect(json, placeOfLine(line)).toEqual(line.json);
+  expect(json, locateLine(line)).toEqual(line.json);
 }
 
-function expectRecords({ records = [] }: MessageEvent, line: TruthLine): void {
+function expectRecords({ records = [] }: MessageEvent, line: ExpectedFrame): void {
   for (const expected of line.records ?? []) {
     const set = records.find(({ topic, partition }) =>
       topic === expected.topic && partition === expected.partition
     );
-    expect(set?.batches.length, placeOfLine(line)).toBe(expected.batches.length);
+    expect(set?.batches.length, locateLine(line)).toBe(expected.batches.length);
     for (const [i, batch] of expected.batches.entries()) expectBatch(set!.batches[i]!, batch);
   }
 }
 
-function expectBatch(batch: RecordBatch, expected: TruthBatch): void {
-  expect(factsOf(batch)).toEqual({ ...expected, records: undefined });
+function expectBatch(batch: RecordBatch, expected: ExpectedBatch): void {
+  expect(toExpectedBatch(batch)).toEqual({ ...expected, records: undefined });
   for (const [i, record] of (expected.records ?? []).entries()) {
-    expect(recordFacts(batch.records![i]!, Object.keys(record))).toEqual(record);
+    expect(toExpectedRecord(batch.records![i]!, Object.keys(record))).toEqual(record);
   }
 }
 
-/** What the truth says of a record, out of the event. */
-function recordFacts(record: CapturedRecord, names: readonly string[]) {
-  const facts: Record<string, unknown> = {
+function toExpectedRecord(record: CapturedRecord, names: readonly string[]) {
+  const fields: Record<string, unknown> = {
     offset: Number(record.offset),
     timestamp: Number(record.time),
     keySize: record.key?.length ?? -1,
     valueSize: record.value?.length ?? -1,
     headers: record.headers.length,
-    key: textOf(record.key),
-    value: textOf(record.value),
+    key: decodeText(record.key),
+    value: decodeText(record.value),
     control: record.control?.name,
-    ...metadataOf(record),
+    ...toExpectedMetadata(record),
   };
-  return Object.fromEntries(names.map((name) => [name, facts[name]]));
+  return Object.fromEntries(names.map((name) => [name, fields[name]]));
 }
 
 type CapturedRecord = NonNullable<RecordBatch["records"]>[number];
 
-function textOf(bytes: CapturedRecord["key"]): unknown {
+function decodeText(bytes: CapturedRecord["key"]): unknown {
   return bytes === null ? null : new TextDecoder().decode(bytes as Uint8Array);
 }
 
-function metadataOf({ metadata }: CapturedRecord) {
+function toExpectedMetadata({ metadata }: CapturedRecord) {
   if (!metadata || !("data" in metadata)) return {};
   const { name, version, data } = metadata;
-  const json = lossless(formatJson(findShape(name)!, data, version));
+  const json = parseLossless(formatJson(findShape(name)!, data, version));
   return { type: name.replace(/(?<=[a-z])(?=[A-Z])/g, "_").toUpperCase(), version, data: json };
 }
 
-function factsOf(batch: RecordBatch) {
+function toExpectedBatch(batch: RecordBatch) {
   return {
     baseOffset: Number(batch.baseOffset),
     lastOffset: Number(batch.lastOffset),

@@ -1,4 +1,4 @@
-// The recordings of a real cluster, and what Kafka's own classes found in them.
+// Loads the recordings of a real cluster, and the frames that Kafka's own classes decoded from them.
 
 import { formatJson } from "../../codec/protocol/json/mod.ts";
 import { findShape } from "../../codec/protocol/catalog/shapes.ts";
@@ -9,8 +9,10 @@ import type {
   UndecodableEvent,
 } from "../../codec/capture/mod.ts";
 
-/** A frame, as the truth beside a recording has it. */
-export interface TruthLine {
+/**
+ * One line of a `.truth.ndjson.gz` file. The README next to the recordings describes the fields.
+ */
+export interface ExpectedFrame {
   readonly stream: number;
   readonly direction: "request" | "response";
   readonly index: number;
@@ -22,7 +24,7 @@ export interface TruthLine {
   readonly correlationId?: number;
   readonly clientId?: string | null;
   readonly json?: unknown;
-  readonly records?: readonly TruthRecords[];
+  readonly records?: readonly ExpectedRecords[];
   readonly orphan?: true;
   readonly decodedAs?: number;
   readonly sasl?: string;
@@ -31,20 +33,19 @@ export interface TruthLine {
   readonly error?: string;
 }
 
-/** The batches of a partition. */
-export interface TruthRecords {
+export interface ExpectedRecords {
   readonly topic: string;
   readonly partition: number;
   readonly bytes: number;
-  readonly batches: readonly TruthBatch[];
+  readonly batches: readonly ExpectedBatch[];
 }
 
-/** A batch and its first records. */
-export interface TruthBatch extends Readonly<Record<string, unknown>> {
+/** A batch header and its first few records. */
+export interface ExpectedBatch extends Readonly<Record<string, unknown>> {
   readonly records?: readonly Readonly<Record<string, unknown>>[];
 }
 
-/** What `counts.json.gz` says of a recording. */
+/** A recording's entry in `counts.json.gz`. */
 export interface Counts {
   readonly packets: number;
   readonly streams: number;
@@ -53,7 +54,6 @@ export interface Counts {
   readonly directions: readonly { readonly stream: number; readonly bytes: number }[];
 }
 
-/** The names of all recordings. */
 export const recordings: readonly string[] = [
   "alter.pcap",
   "big-fetch.pcap",
@@ -85,36 +85,33 @@ export const recordings: readonly string[] = [
   "transactions.pcap",
 ];
 
-// What KIP-1095 proposes is no field of Kafka's.
-const unproposed = { pod: null };
+// Kafka 4.4 does not have the `pod` field of KIP-1095.
+const WITHOUT_POD = { pod: null };
 
 const folder = new URL("../fixtures/captures/broker-4.4/", import.meta.url);
 
-/** The bytes of a recording. */
 export async function recordingBytes(name: string): Promise<Uint8Array<ArrayBuffer>> {
   const { readFile } = await import("node:fs/promises");
   return new Uint8Array(await readFile(new URL(name, folder)));
 }
 
-/** Its truth, line by line. */
-export async function truthOf(name: string): Promise<TruthLine[]> {
-  const text = await unpacked(name.replace(/\.pcap(ng)?$/, ".truth.ndjson.gz"));
-  return text === "" ? [] : text.split("\n").map((line) => lossless(line) as TruthLine);
+export async function readExpectedFrames(name: string): Promise<ExpectedFrame[]> {
+  const text = await readGzipText(name.replace(/\.pcap(ng)?$/, ".truth.ndjson.gz"));
+  return text === "" ? [] : text.split("\n").map((line) => parseLossless(line) as ExpectedFrame);
 }
 
-/** What was counted in it. */
-export async function countsOf(name: string): Promise<Counts> {
-  return JSON.parse(await unpacked("counts.json.gz"))[name];
+export async function readCounts(name: string): Promise<Counts> {
+  return JSON.parse(await readGzipText("counts.json.gz"))[name];
 }
 
-async function unpacked(name: string): Promise<string> {
-  const packed = new Blob([await recordingBytes(name)]);
-  const stream = packed.stream().pipeThrough(new DecompressionStream("gzip"));
+async function readGzipText(name: string): Promise<string> {
+  const compressed = new Blob([await recordingBytes(name)]);
+  const stream = compressed.stream().pipeThrough(new DecompressionStream("gzip"));
   return (await new Response(stream).text()).trimEnd();
 }
 
-/** JSON with integers of more than 15 digits as text, since numbers would round them. */
-export function lossless(json: string): unknown {
+/** Parses JSON, keeping integers of more than 15 digits as strings so that they are not rounded. */
+export function parseLossless(json: string): unknown {
   return JSON.parse(
     json.replace(
       /"(?:[^"\\]|\\.)*"|-?\d{16,}/g,
@@ -123,22 +120,21 @@ export function lossless(json: string): unknown {
   );
 }
 
-/** An event that stands for a frame. */
 export type FrameEvent = MessageEvent | UndecodableEvent | SaslEvent;
 
-/** Whether an event stands for a frame of its own. */
+/** Returns whether an event is a frame on the wire, as opposed to one inside an Envelope. */
 export function isFrame(event: CaptureEvent): event is FrameEvent {
   if (event.kind === "sasl") return true;
   return (event.kind === "message" || event.kind === "undecodable") &&
     event.enclosedBy === undefined;
 }
 
-// Kafka's request log shows the sizes of the records of these, and those of others as "".
-const SIZED = ["Produce", "Fetch"];
+// Kafka's JSON shows the size of `records` for these APIs, and "" for the others.
+const APIS_WITH_RECORD_SIZES = ["Produce", "Fetch"];
 
-/** The message in Kafka's JSON form. */
-export function jsonOf({ apiName, direction, message, version }: MessageEvent): unknown {
+/** Converts a message to the JSON that Kafka's generated converters produce. */
+export function toKafkaJson({ apiName, direction, message, version }: MessageEvent): unknown {
   const shape = findShape(`${apiName}${direction === "request" ? "Request" : "Response"}`)!;
-  const records = SIZED.includes(apiName!) ? "size" : "empty";
-  return lossless(formatJson(shape, { ...message, ...unproposed }, version, { records }));
+  const records = APIS_WITH_RECORD_SIZES.includes(apiName!) ? "size" : "empty";
+  return parseLossless(formatJson(shape, { ...message, ...WITHOUT_POD }, version, { records }));
 }

@@ -64,7 +64,7 @@ const MAX_FRAMES = 8;
 /** A TLS record header and the largest plaintext record. */
 const MAX_TLS_RECORD_BYTES = 16_389;
 
-/** The points that each piece of evidence adds to a side's claim to be the client. */
+/** The points that each kind of evidence adds to a side's claim to be the client. */
 const Score = {
   /** A header whose body is incomplete or malformed. Enough only if no more bytes will come. */
   HEADER: 2,

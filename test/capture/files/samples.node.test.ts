@@ -6,14 +6,7 @@ import { describe, expect, it } from "vitest";
 import { crc32 } from "../../../codec/protocol/records/crc32.ts";
 import type { Segment } from "../../../codec/capture/packet.ts";
 import { ascii } from "../../support/capture_writer.ts";
-import {
-  flat,
-  itemsOf,
-  packetsOf,
-  problemsOf,
-  segmentItemsOf,
-  segmentsOf,
-} from "./reading.ts";
+import { flat, itemsOf, packetsOf, problemsOf, segmentItemsOf, segmentsOf } from "./reading.ts";
 
 /**
  * How many packets tshark 4.0.17 counts, and the CRC-32 of what it reads in them, one line for each: frame.number,

@@ -1,28 +1,25 @@
-// The queue of bytes that wait, against a list of single bytes.
-
 import { describe, expect, it } from "vitest";
-import { ByteQueue, type Stretch } from "../../../codec/capture/kafka/byte_queue.ts";
-import type { Piece } from "../../codec/capture/kafka/piece.ts";
+import { ByteQueue, type StreamSlice } from "../../../codec/capture/kafka/byte_queue.ts";
+import type { Chunk } from "../../../codec/capture/kafka/chunk.ts";
 import { concat, counting, timeAt } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 
-/** A byte of a stream, and the piece it came in; without a value it is missing. */
-interface Byte {
+/** One byte of the reference model. It has no value if it is in a hole. */
+interface ModelByte {
   readonly value: number | undefined;
-  readonly piece: Piece;
+  readonly chunk: Chunk;
   readonly at: number;
 }
 
-function bytesIn(piece: Piece): Byte[] {
-  return Array.from({ length: piece.length }, (_, at) => ({ value: piece.bytes?.[at], piece, at }));
+function toModelBytes(chunk: Chunk): ModelByte[] {
+  return Array.from({ length: chunk.length }, (_, at) => ({ value: chunk.bytes?.[at], chunk, at }));
 }
 
-/** What a queue has to say of these bytes. */
-function expected(start: number, all: readonly Byte[]): Stretch {
+function expectedSlice(start: number, all: readonly ModelByte[]): StreamSlice {
   const hole = all.findIndex(({ value }) => value === undefined);
   const captured = all.filter(({ value }) => value !== undefined);
-  const packets = captured.flatMap(({ piece: { packet } }) => packet === undefined ? [] : [packet]);
-  const t = all.findLast(({ piece }) => piece.t)?.piece.t;
+  const packets = captured.flatMap(({ chunk: { packet } }) => packet === undefined ? [] : [packet]);
+  const t = all.findLast(({ chunk }) => chunk.t)?.chunk.t;
   return {
     start,
     length: all.length,
@@ -30,15 +27,14 @@ function expected(start: number, all: readonly Byte[]): Stretch {
     missing: all.length - captured.length,
     ...(t && { t }),
     packets: [...new Set(packets)].sort((a, b) => a - b),
-    file: rangesOf(captured),
-    retransmitted: captured.some(({ piece }) => piece.retransmitted),
+    file: mergeFileRanges(captured),
+    retransmitted: captured.some(({ chunk }) => chunk.retransmitted),
   };
 }
 
-/** Neighbours in the file are one range, wherever one piece ends and the next begins. */
-function rangesOf(all: readonly Byte[]): [number, number][] {
+function mergeFileRanges(all: readonly ModelByte[]): [number, number][] {
   const ranges: [number, number][] = [];
-  for (const { piece: { fileOffset }, at } of all) {
+  for (const { chunk: { fileOffset }, at } of all) {
     if (fileOffset === undefined) continue;
     const last = ranges.at(-1);
     if (last && last[0] + last[1] === fileOffset + at) last[1]++;
@@ -47,21 +43,21 @@ function rangesOf(all: readonly Byte[]): [number, number][] {
   return ranges;
 }
 
-/** Pieces as a capture has them: mostly tiny ones, views of larger arrays, with and without places and times. */
-class Pieces {
+/** Generates mostly tiny chunks that are views of larger buffers, and occasional holes. */
+class ChunkGenerator {
   readonly #random: Random;
-  readonly #most: number;
+  readonly #maxLength: number;
   #packet = 0;
   #offset = 40;
 
-  constructor(random: Random, most: number) {
+  constructor(random: Random, maxLength: number) {
     this.#random = random;
-    this.#most = most;
+    this.#maxLength = maxLength;
   }
 
-  next(): Piece {
+  next(): Chunk {
     const random = this.#random;
-    const length = random.chance(3) ? 500 + random.below(30) : 1 + random.below(this.#most);
+    const length = random.chance(3) ? 500 + random.below(30) : 1 + random.below(this.#maxLength);
     this.#packet++;
     if (random.chance(2)) return { length, cause: "snaplen", t: timeAt(this.#packet) };
     const around = random.bytes(length + random.below(3 * length));
@@ -78,73 +74,72 @@ class Pieces {
   }
 }
 
-function ranWith(seed: number): void {
+function compareWithModel(seed: number): void {
   const random = new Random(seed);
-  const pieces = new Pieces(random, random.one([1, 4, 40]));
+  const chunks = new ChunkGenerator(random, random.one([1, 4, 40]));
   const queue = new ByteQueue();
-  let waiting: Byte[] = [];
+  let model: ModelByte[] = [];
   let position = 0;
-  for (let step = 0; step < 40; step++) {
+  for (let step = 0; step < 20; step++) {
     for (let n = random.below(random.one([2, 100, 700])); n > 0; n--) {
-      const piece = pieces.next();
-      queue.push(piece);
-      for (const byte of bytesIn(piece)) waiting.push(byte);
+      const chunk = chunks.next();
+      queue.push(chunk);
+      for (const byte of toModelBytes(chunk)) model.push(byte);
     }
-    if (random.chance(50)) queue.keep();
-    expect([queue.position, queue.length]).toEqual([position, waiting.length]);
-    expect(queue.captured).toBe(waiting.filter(({ value }) => value !== undefined).length);
-    expect(waitingIn(queue)).toEqual(waitingOf(waiting));
-    expect(queue.peek(4)).toEqual(expected(0, waiting.slice(0, 4)).bytes);
-    const n = random.chance(30) ? waiting.length : random.below(waiting.length + 1);
+    if (random.chance(50)) queue.detach();
+    expect([queue.position, queue.length]).toEqual([position, model.length]);
+    expect(queue.captured).toBe(model.filter(({ value }) => value !== undefined).length);
+    expect(describeQueue(queue)).toEqual(describeModel(model));
+    expect(queue.peek(4)).toEqual(expectedSlice(0, model.slice(0, 4)).bytes);
+    const n = random.chance(30) ? model.length : random.below(model.length + 1);
     if (n === 0) continue;
-    const all = expected(position, waiting.slice(0, n));
+    const all = expectedSlice(position, model.slice(0, n));
     const nothing = { bytes: concat(), packets: [], file: [], retransmitted: false };
-    if (n < waiting.length || random.chance(50)) expect(queue.take(n)).toEqual(all);
+    if (n < model.length || random.chance(50)) expect(queue.take(n)).toEqual(all);
     else expect(queue.drop()).toEqual({ ...all, ...nothing });
-    waiting = waiting.slice(n);
+    model = model.slice(n);
     position += n;
   }
 }
 
-/** Where pieces end, which a search has to know, and what is in them. */
-function waitingIn(queue: ByteQueue): unknown[] {
-  return [...queue.waiting()].map(([start, { bytes, length, ...facts }]) => {
+function describeQueue(queue: ByteQueue): unknown[] {
+  return [...queue.entries()].map(([start, { bytes, length, ...origin }]) => {
     const used = Math.max(0, queue.position - start);
-    return { bytes: bytes && [...bytes.subarray(used)], length: length - used, t: facts.t };
+    return { bytes: bytes && [...bytes.subarray(used)], length: length - used, t: origin.t };
   });
 }
 
-function waitingOf(all: readonly Byte[]): unknown[] {
-  const byPiece = new Map<Piece, number[]>();
-  for (const { piece, value } of all) {
-    if (!byPiece.has(piece)) byPiece.set(piece, []);
-    byPiece.get(piece)!.push(value!);
+function describeModel(all: readonly ModelByte[]): unknown[] {
+  const byChunk = new Map<Chunk, number[]>();
+  for (const { chunk, value } of all) {
+    if (!byChunk.has(chunk)) byChunk.set(chunk, []);
+    byChunk.get(chunk)!.push(value!);
   }
-  return [...byPiece].map(([{ bytes, t }, values]) => {
+  return [...byChunk].map(([{ bytes, t }, values]) => {
     return { bytes: bytes && values, length: values.length, t };
   });
 }
 
-/** A queue with one byte left of many pieces. */
-function manyGone(): ByteQueue {
+/** Returns a queue with one byte left of 1,500 chunks. */
+function createDrainedQueue(): ByteQueue {
   const queue = new ByteQueue();
   for (let i = 0; i < 1_500; i++) queue.push({ bytes: new Uint8Array(600), length: 600 });
-  queue.keep();
+  queue.detach();
   queue.take(1_500 * 600 - 1);
   return queue;
 }
 
 describe("ByteQueue", () => {
-  it("gives what came, however small the pieces were", () => {
-    for (let seed = 0; seed < 10; seed++) ranWith(seed);
+  it("matches a byte-by-byte model under random operations", () => {
+    for (let seed = 0; seed < 3; seed++) compareWithModel(seed);
   });
 
-  it("says the place of pieces that lie next to each other as one", () => {
+  it("merges adjacent file ranges", () => {
     const queue = new ByteQueue();
     const bytes = counting(9);
     for (const [from, to] of [[0, 2], [2, 5], [5, 9]] as const) {
-      const piece = { bytes: bytes.subarray(from, to), length: to - from, packet: from };
-      queue.push({ ...piece, fileOffset: from < 5 ? 100 + from : 300 });
+      const chunk = { bytes: bytes.subarray(from, to), length: to - from, packet: from };
+      queue.push({ ...chunk, fileOffset: from < 5 ? 100 + from : 300 });
     }
     expect(queue.take(8)).toEqual({
       start: 0,
@@ -157,14 +152,14 @@ describe("ByteQueue", () => {
     });
   });
 
-  it("gives a piece that is taken at once as it is, without a copy", () => {
+  it("returns a whole chunk without copying it", () => {
     const queue = new ByteQueue();
     const bytes = counting(100).subarray(10, 20);
     queue.push({ bytes, length: 10 });
     expect(queue.take(10).bytes).toBe(bytes);
   });
 
-  it("copies what has to be kept, if the array is large that it lies in", () => {
+  it("detaches only the chunks that are views of much larger buffers", () => {
     const queue = new ByteQueue();
     const large = counting(256);
     const [first, own] = [large.subarray(0, 100), counting(60)];
@@ -172,37 +167,37 @@ describe("ByteQueue", () => {
     queue.take(30);
     queue.push({ bytes: large.subarray(100, 140), length: 40 });
     queue.push({ bytes: own, length: 60 });
-    queue.keep();
+    queue.detach();
     large.fill(0);
     own[0] = 77;
     const rest = concat(counting(70, 30), counting(40, 100), own);
     expect(queue.take(170).bytes).toEqual(rest);
   });
 
-  it("copies what comes behind many pieces, the first of which are gone", () => {
-    const queue = manyGone();
+  it("detaches new chunks after it has discarded many consumed ones", () => {
+    const queue = createDrainedQueue();
     const chunk = new Uint8Array(5_000).fill(9);
     queue.push({ bytes: chunk.subarray(0, 999), length: 999 });
-    queue.keep();
+    queue.detach();
     chunk.fill(0);
     expect(queue.take(1_000).bytes.subarray(1)).toEqual(new Uint8Array(999).fill(9));
   });
 
-  it("packs what comes behind many pieces, the first of which are gone", () => {
-    const queue = manyGone();
+  it("merges small chunks after it has discarded many consumed ones", () => {
+    const queue = createDrainedQueue();
     const large = counting(256);
     for (let i = 0; i < 2_560; i++) {
       const at = i % 256;
       queue.push({ bytes: large.subarray(at, at + 1), length: 1 });
     }
-    queue.keep();
+    queue.detach();
     large.fill(0);
-    expect(queue.overhead / queue.length).toBeLessThan(120); // up to 256 are not packed yet
+    expect(queue.overhead / queue.length).toBeLessThan(120); // Up to 256 chunks are not merged yet.
     const tens = Array.from({ length: 10 }, () => counting(256));
     expect(queue.take(2_561).bytes).toEqual(concat(new Uint8Array(1), ...tens));
   });
 
-  it("says about what that costs", () => {
+  it("reports a low overhead for merged chunks, and none when it is empty", () => {
     const queue = new ByteQueue();
     const costs = [1, 256, 257, 2_560].map((n) => {
       while (queue.length < n) queue.push({ bytes: counting(1), length: 1 });

@@ -1,4 +1,4 @@
-// Promise (e) of capture.md 5.2: memory is bounded by limits, whatever is pushed.
+// Pushes hostile input and measures the heap, to check that the limits bound memory use.
 
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -7,179 +7,184 @@ import { type CaptureEvent, KafkaTracker } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { timeAt } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
+import { selectFrames } from "../support/events.ts";
 import { heartbeatRequest, heartbeatResponse } from "../support/frames.ts";
-import { framesOf } from "../made_captures.ts";
 
 setFlagsFromString("--expose-gc");
-const collect: () => void = runInNewContext("gc");
+const collectGarbage: () => void = runInNewContext("gc");
 const MB = 2 ** 20;
 const noise = new Random(1).bytes(MB);
-const ENDS = [{ address: "10.0.0.1", port: 40_000 }, {
+const ENDPOINTS = [{ address: "10.0.0.1", port: 40_000 }, {
   address: "10.0.0.2",
   port: 36_333,
 }] as const;
 
-/** Bytes that are in use. */
-function used(): number {
-  collect();
-  collect(); // what holds array buffers goes first
+function measureMemory(): number {
+  collectGarbage();
+  collectGarbage(); // The first pass frees the objects that own array buffers.
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return heapUsed + arrayBuffers;
 }
 
-/** Random bytes, other ones each time, as arrays of their own. */
-function* chunks(total: number, size = 65_536): Generator<Uint8Array> {
+/** Yields random chunks that each have their own buffer. */
+function* randomChunks(total: number, size = 65_536): Generator<Uint8Array> {
   for (let at = 0; at < total; at += size) {
     const from = at * 7 % (noise.length - size);
     yield noise.slice(from, from + size);
   }
 }
 
-/** Most bytes that a tracker holds meanwhile, looked at a few times. */
-function mostHeld(tracker: KafkaTracker, total: number, push: (bytes: Uint8Array) => void): number {
-  const before = used();
-  let most = 0;
+/** Pushes random bytes, and returns the highest of a few memory samples. */
+function measurePeakMemory(
+  tracker: KafkaTracker,
+  total: number,
+  push: (bytes: Uint8Array) => void,
+): number {
+  const before = measureMemory();
+  let peak = 0;
   let pushed = 0;
-  for (const bytes of chunks(total)) {
+  for (const bytes of randomChunks(total)) {
     push(bytes);
     pushed += bytes.length;
-    if (pushed % (total / 2) === 0 || pushed === 2 * MB) most = Math.max(most, used() - before);
+    if (pushed % (total / 2) === 0 || pushed === 2 * MB) {
+      peak = Math.max(peak, measureMemory() - before);
+    }
   }
   tracker.end();
-  return most;
+  return peak;
 }
 
-describe("5.2 (e): memory is bounded", () => {
-  it("where there is no Kafka: 100 MB of random bytes", () => {
+describe("KafkaTracker keeps its memory bounded", () => {
+  it("for 100 MB of random bytes on an undetected connection", () => {
     const tracker = new KafkaTracker(registry);
-    tracker.openUnknown(0, undefined, ENDS);
+    tracker.openUnknown(0, undefined, ENDPOINTS);
     const events: CaptureEvent[] = [];
     let side: 0 | 1 = 0;
-    const most = mostHeld(tracker, 100 * MB, (bytes) => {
+    const peak = measurePeakMemory(tracker, 100 * MB, (bytes) => {
       events.push(...tracker.push(0, side, undefined, bytes));
       side = side === 0 ? 1 : 0;
     });
     expect(events.map(({ kind }) => kind)).toEqual(["connection"]);
-    expect(most).toBeLessThan(8 * MB);
+    expect(peak).toBeLessThan(8 * MB);
   });
 
   for (const direction of ["request", "response"] as const) {
-    it(`where a ${direction} is said to be, and is none`, () => {
+    it(`for random bytes pushed as ${direction}s`, () => {
       const tracker = new KafkaTracker(registry);
       const push = (bytes: Uint8Array) => void tracker.push(0, direction, undefined, bytes);
-      expect(mostHeld(tracker, 16 * MB, push)).toBeLessThan(16 * MB); // 4 MiB, and the copy that is searched
+      expect(measurePeakMemory(tracker, 16 * MB, push)).toBeLessThan(16 * MB); // 4 MiB, plus the scanner's copy.
     });
   }
 
-  it("where many connections cannot be told yet", () => {
+  it("for many undetected midstream connections", () => {
     const tracker = new KafkaTracker(registry, { limits: { totalPendingBytes: MB } });
-    for (let i = 0; i < 500; i++) tracker.openUnknown(i, undefined, ENDS);
+    for (let i = 0; i < 500; i++) tracker.openUnknown(i, undefined, ENDPOINTS);
     let n = 0;
     const push = (bytes: Uint8Array) => void tracker.push(n++ % 500, 0, undefined, bytes);
-    expect(mostHeld(tracker, 32 * MB, push)).toBeLessThan(16 * MB); // a collection may come late
+    expect(measurePeakMemory(tracker, 32 * MB, push)).toBeLessThan(16 * MB); // Garbage collection may lag.
   });
 
-  it("where many connections that were seen to open cannot be told", () => {
+  it("for many undetected connections whose SYN was captured", () => {
     const tracker = new KafkaTracker(registry, { limits: { totalPendingBytes: MB } });
-    const before = used();
+    const before = measureMemory();
     for (let number = 0; number < 500; number++) {
-      const connection = { number, ends: ENDS, opener: 0 } as const;
+      const connection = { number, ends: ENDPOINTS, opener: 0 } as const;
       tracker.pushTcp({ kind: "open", connection, packet: 1 });
       const bytes = noise.slice(number, number + 60_000);
       tracker.pushTcp({ kind: "bytes", connection, side: 0, bytes, packet: 2 });
     }
-    expect(used() - before).toBeLessThan(4 * MB);
+    expect(measureMemory() - before).toBeLessThan(4 * MB);
   });
 
-  it("where frames are not whole, over all connections", () => {
+  it("for incomplete frames on many connections", () => {
     const tracker = new KafkaTracker(registry);
-    const before = used();
+    const before = measureMemory();
     for (let i = 0; i < 200; i++) {
       tracker.push(i, "request", undefined, Uint8Array.of(5, 0, 0, 0));
       tracker.push(i, "request", undefined, new Uint8Array(1_000_000));
     }
-    expect(used() - before).toBeLessThan(100_000_000);
+    expect(measureMemory() - before).toBeLessThan(100_000_000);
     tracker.end();
   });
 
-  for (const apart of [1, 71]) {
-    it(`where a frame comes in pieces of one byte, ${apart} apart in the file`, () => {
+  for (const stride of [1, 71]) {
+    it(`for a frame that arrives byte by byte, with a stride of ${stride} in the file`, () => {
       const tracker = new KafkaTracker(registry);
       const block = new Uint8Array(MB).fill(1);
       tracker.push(0, "request", undefined, Uint8Array.of(5, 0, 0, 0));
-      const before = used();
+      const before = measureMemory();
       for (let i = 0; i < 1_000_000; i++) {
-        const place = { packet: i, fileOffset: apart * i };
-        tracker.push(0, "request", timeAt(i), block.subarray(i, i + 1), place);
+        const origin = { packet: i, fileOffset: stride * i };
+        tracker.push(0, "request", timeAt(i), block.subarray(i, i + 1), origin);
       }
-      expect(used() - before).toBeLessThan(50_000_000);
+      expect(measureMemory() - before).toBeLessThan(50_000_000);
       tracker.end();
     });
   }
 
-  it("where a frame is looked for in pieces of one byte", () => {
+  it("while searching for a frame byte by byte", () => {
     const tracker = new KafkaTracker(registry, { limits: { totalPendingBytes: 2 * MB } });
-    const before = used();
-    let most = 0;
+    const before = measureMemory();
+    let peak = 0;
     for (let i = 0; i < 300_000; i++) {
-      const place = { packet: i, fileOffset: 71 * i };
-      tracker.push(0, "request", timeAt(i), noise.subarray(i, i + 1), place);
-      if (i % 50_000 === 0) most = Math.max(most, used() - before);
+      const origin = { packet: i, fileOffset: 71 * i };
+      tracker.push(0, "request", timeAt(i), noise.subarray(i, i + 1), origin);
+      if (i % 50_000 === 0) peak = Math.max(peak, measureMemory() - before);
     }
-    expect(most).toBeLessThan(8 * MB); // of 4 MiB that may be looked through, what costs twice the limit
+    expect(peak).toBeLessThan(8 * MB); // The overhead may be twice the limit.
     expect(tracker.end().find(({ kind }) => kind === "gap")).toMatchObject({ bytes: 300_000 });
   });
 
-  it("where it cannot be told of pieces of one byte what they are", () => {
+  it("while detecting a connection byte by byte", () => {
     const tracker = new KafkaTracker(registry);
-    const before = used();
-    tracker.openUnknown(0, undefined, ENDS);
-    let told = 0;
-    let most = 0;
-    for (let i = 0; told === 0 && most < 16 * MB; i++) {
-      told = tracker.push(0, i % 2 === 0 ? 0 : 1, undefined, noise.slice(i, i + 1)).length;
-      if (i % 8_000 === 0) most = Math.max(most, used() - before);
+    const before = measureMemory();
+    tracker.openUnknown(0, undefined, ENDPOINTS);
+    let emitted = 0;
+    let peak = 0;
+    for (let i = 0; emitted === 0 && peak < 16 * MB; i++) {
+      emitted = tracker.push(0, i % 2 === 0 ? 0 : 1, undefined, noise.slice(i, i + 1)).length;
+      if (i % 8_000 === 0) peak = Math.max(peak, measureMemory() - before);
     }
-    expect(most).toBeLessThan(16 * MB);
+    expect(peak).toBeLessThan(16 * MB);
   });
 
-  it("where frames wait of which a large array holds a little", () => {
+  it("when incomplete frames are small views of large buffers", () => {
     const tracker = new KafkaTracker(registry);
-    const before = used();
+    const before = measureMemory();
     for (let i = 0; i < 200; i++) {
       const chunk = noise.slice();
       chunk.set([5, 0, 0, 0]);
       tracker.push(i % 50, "request", undefined, chunk.subarray(i < 50 ? 0 : 4, 1_000));
       if (i < 50) tracker.push(i, "response", undefined, chunk.subarray(0, 3));
     }
-    expect(used() - before).toBeLessThan(4 * MB);
+    expect(measureMemory() - before).toBeLessThan(4 * MB);
     expect(tracker.end().filter(({ kind }) => kind === "gap")).toHaveLength(100);
   });
 
-  it("where nobody answers, and where nobody has asked", () => {
+  it("for requests without responses, and responses without requests", () => {
     const tracker = new KafkaTracker(registry);
-    const before = used();
+    const before = measureMemory();
     for (let i = 0; i < 12_000; i++) tracker.push(0, "request", undefined, heartbeatRequest(i));
     tracker.push(0, "response", undefined, heartbeatResponse(0));
     tracker.push(0, "response", undefined, heartbeatResponse(11_999));
-    const answers = framesOf(tracker.close(0, undefined));
-    expect(answers.map(({ flags, pairedWith }) => [flags.join(), pairedWith])).toEqual([
-      ["inferred", undefined], // its request has been forgotten
+    const replies = selectFrames(tracker.close(0, undefined));
+    expect(replies.map(({ flags, pairedWith }) => [flags.join(), pairedWith])).toEqual([
+      ["inferred", undefined], // Its request was dropped.
       ["", 12_001],
     ]);
     let events = 0;
     for (let i = 0; i < 5_000; i++) {
       events += tracker.push(1, "response", undefined, heartbeatResponse(i)).length;
     }
-    expect(events).toBe(1 + 10); // the others of 4,000 are folded, 1,000 wait
-    expect(used() - before).toBeLessThan(20 * MB);
+    expect(events).toBe(1 + 10); // 3,990 are suppressed and 1,000 are waiting.
+    expect(measureMemory() - before).toBeLessThan(20 * MB);
     const [folded] = tracker.close(1, undefined).filter(({ kind }) => kind === "warning");
     expect(folded).toMatchObject({ code: "folded", count: 4_990 });
   });
 
-  it("where one connection holds up the others", () => {
+  it("when an undetected connection delays the events of others", () => {
     const tracker = new KafkaTracker(registry);
-    tracker.openUnknown(0, undefined, ENDS);
+    tracker.openUnknown(0, undefined, ENDPOINTS);
     tracker.push(0, 0, undefined, noise.slice(0, 1_000));
     let events = 0;
     for (let i = 0; i < 12_000; i++) {

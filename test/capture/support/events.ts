@@ -1,49 +1,62 @@
-// Events as one line each, so that a test can compare all of them at a glance.
+// Decodes captures, and describes each event in one line so that tests can compare whole sequences.
 
-import { type ByteSource } from "../../../codec/protocol/records/mod.ts";
-import { type CaptureEvent, type CaptureOptions, decodeCapture } from "../../../codec/capture/mod.ts";
+import {
+  type CaptureEvent,
+  type CaptureOptions,
+  decodeCapture,
+  type MessageEvent,
+  type UndecodableEvent,
+} from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import type { ByteSource } from "../../../codec/protocol/records/mod.ts";
 import type { Registry } from "../../../codec/protocol/wire/mod.ts";
+import { conversation, type ConversationOptions, pcapFile } from "../../support/capture_writer.ts";
 
-/** All events of a source. */
-export async function eventsOf(
+export async function decodeAll(
   source: ByteSource | string,
   options: CaptureOptions = {},
-  known: Registry = registry,
+  codecs: Registry = registry,
 ): Promise<CaptureEvent[]> {
   const events: CaptureEvent[] = [];
-  for await (const event of decodeCapture(source, known, options)) events.push(event);
+  for await (const event of decodeCapture(source, codecs, options)) events.push(event);
   return events;
 }
 
-/** Their lines. */
-export async function told(
+/** Decodes a source, and returns one line for each event. */
+export async function describeCapture(
   source: ByteSource | string,
   options: CaptureOptions = {},
-  known: Registry = registry,
+  codecs: Registry = registry,
 ): Promise<string[]> {
-  return (await eventsOf(source, options, known)).map(lineOf);
+  return (await decodeAll(source, options, codecs)).map(describeEvent);
 }
 
-/** What an event is: `5 1 < Metadata 12 #7 of 4, truncated` is the answer to event 4 on connection 1. */
-export function lineOf(event: CaptureEvent): string {
-  return `${event.id} ${factsOf(event)}`;
+/**
+ * Describes an event. For example, `5 1 < Metadata 12 #7 of 4, truncated` is event 5 on connection
+ * 1: a Metadata v12 response with correlation ID 7, paired with event 4.
+ */
+export function describeEvent(event: CaptureEvent): string {
+  return `${event.id} ${describeContent(event)}`;
 }
 
-function factsOf(event: CaptureEvent): string {
+function describeContent(event: CaptureEvent): string {
   switch (event.kind) {
     case "message":
-      return `${arrow(event)} ${event.apiName} ${version(event)} ${answers(event)}${notes(event)}`;
+      return `${formatDirection(event)} ${event.apiName} ${formatVersion(event)} ${
+        formatPairing(event)
+      }${formatFlags(event)}`;
     case "undecodable":
-      return `${arrow(event)} ${event.apiName ?? event.apiKey ?? "?"} ${version(event)} ` +
-        `${answers(event)}${notes(event)} ${event.reason}`;
+      return `${formatDirection(event)} ${event.apiName ?? event.apiKey ?? "?"} ${
+        formatVersion(event)
+      } ` +
+        `${formatPairing(event)}${formatFlags(event)} ${event.reason}`;
     case "sasl":
-      return `${arrow(event)} ${event.mechanism} token ${event.step} ${event.bytes}`;
+      return `${formatDirection(event)} ${event.mechanism} token ${event.step} ${event.bytes}`;
     case "connection":
       return `${event.connection} ${event.state}${event.detail ? ` ${event.detail}` : ""}`;
     case "gap":
       return `${
-        arrow(event)
+        formatDirection(event)
       } gap ${event.cause} ${event.bytes} (${event.range.missing} missing), ` +
         `found after ${event.resyncedAfter}`;
     case "warning":
@@ -55,24 +68,47 @@ function factsOf(event: CaptureEvent): string {
   }
 }
 
-function arrow(event: { readonly connection: number; readonly direction: string }): string {
+function formatDirection(
+  event: { readonly connection: number; readonly direction: string },
+): string {
   return `${event.connection} ${event.direction === "request" ? ">" : "<"}`;
 }
 
-function version(event: { readonly version?: number; readonly requestedVersion?: number }): string {
+function formatVersion(
+  event: { readonly version?: number; readonly requestedVersion?: number },
+): string {
   const { version, requestedVersion } = event;
-  return requestedVersion === undefined ? `${version}` : `${version} (asked ${requestedVersion})`;
+  return requestedVersion === undefined
+    ? `${version}`
+    : `${version} (requested ${requestedVersion})`;
 }
 
-function answers(event: CaptureEvent & { kind: "message" | "undecodable" }): string {
+function formatPairing(event: CaptureEvent & { kind: "message" | "undecodable" }): string {
   const { header, pairedWith, enclosedBy } = event;
   const pair = pairedWith === undefined ? "" : ` of ${pairedWith}`;
   return `#${header.correlationId}${pair}${enclosedBy === undefined ? "" : ` in ${enclosedBy}`}`;
 }
 
-function notes(event: CaptureEvent & { kind: "message" | "undecodable" }): string {
+function formatFlags(event: CaptureEvent & { kind: "message" | "undecodable" }): string {
   const trailing = "trailingBytes" in event ? ` ${event.trailingBytes}` : "";
   return event.flags.map((flag) => `, ${flag}${flag === "trailing-bytes" ? trailing : ""}`).join(
     "",
   );
+}
+
+/** Returns a pcap file with a single TCP connection. */
+export function createCapture(options: ConversationOptions): Uint8Array<ArrayBuffer> {
+  return pcapFile(conversation(options));
+}
+
+export type FrameEvent = MessageEvent | UndecodableEvent;
+
+export function selectFrames(events: readonly CaptureEvent[]): FrameEvent[] {
+  return events.filter((event): event is FrameEvent =>
+    event.kind === "message" || event.kind === "undecodable"
+  );
+}
+
+export function selectMessages(events: readonly CaptureEvent[]): MessageEvent[] {
+  return events.filter((event): event is MessageEvent => event.kind === "message");
 }

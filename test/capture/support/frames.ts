@@ -1,4 +1,4 @@
-// Frames for captures made by tests.
+// Builds the Kafka frames that the capture tests decode.
 
 import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
 import { ApiVersions, ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
@@ -6,6 +6,7 @@ import {
   BrokerRegistration,
   BrokerRegistrationServer,
 } from "../../../codec/protocol/messages/broker-registration.ts";
+import { Fetch, FetchServer } from "../../../codec/protocol/messages/fetch.ts";
 import { Heartbeat, HeartbeatServer } from "../../../codec/protocol/messages/heartbeat.ts";
 import { Metadata, MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
@@ -13,16 +14,17 @@ import {
   SaslHandshake,
   SaslHandshakeServer,
 } from "../../../codec/protocol/messages/sasl-handshake.ts";
+import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
-import { concat, pack } from "../../support/capture_writer.ts";
+import { ascii, concat, pack } from "../../support/capture_writer.ts";
 
-/** Bytes behind a length. */
+/** Concatenates the parts and adds a size prefix. */
 export function framed(...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   const rest = concat(...parts);
   return pack([[4, rest.length], rest]);
 }
 
-/** A header of version 1 and a body, for what no encoder writes. */
+/** Builds a request with a version 1 header and an arbitrary body. */
 export function request(
   apiKey: number,
   version: number,
@@ -37,7 +39,7 @@ export function request(
   );
 }
 
-/** A header of version 0 and a body. */
+/** Builds a response with a version 0 header and an arbitrary body. */
 export function response(
   correlationId: number,
   body: Uint8Array = concat(),
@@ -77,12 +79,19 @@ export function metadataResponse(
       partitions: [],
     })),
   };
-  const lacking = { ...message, topics: message.topics.map(({ topicId: _, ...rest }) => rest) };
+  const withoutTopicIds = {
+    ...message,
+    topics: message.topics.map(({ topicId: _, ...rest }) => rest),
+  };
   const header = { correlationId };
-  return encodeResponseFrame(MetadataServer, header, version >= 10 ? message : lacking, version);
+  return encodeResponseFrame(
+    MetadataServer,
+    header,
+    version >= 10 ? message : withoutTopicIds,
+    version,
+  );
 }
 
-/** The id of a topic made up here. */
 export function topicId(i: number): string {
   return `AAAAAAAAAAAAAAAAAAAB${String.fromCharCode(65 + i % 26)}A`;
 }
@@ -141,4 +150,47 @@ export function registrationRequest(correlationId: number, version = 4) {
 export function registrationResponse(correlationId: number, version = 4) {
   const message = { throttleTimeMs: 0, errorCode: 0, brokerEpoch: 7n };
   return encodeResponseFrame(BrokerRegistrationServer, { correlationId }, message, version);
+}
+
+export function createBatch(...values: readonly string[]): Uint8Array {
+  const records = values.map((value, i) => ({ timestamp: BigInt(1_000 + i), value: ascii(value) }));
+  return encodePlainBatch({ records });
+}
+
+/** Identifies a topic by name or, in newer versions, by ID. */
+export type Topic = { readonly topic: string } | { readonly topicId: string };
+
+export function fetchRequest(correlationId: number, version: number, topic: Topic) {
+  const partitions = [{ partition: 0, fetchOffset: 4n, partitionMaxBytes: 1_000 }];
+  const message = { maxWaitMs: 500, minBytes: 1, topics: [{ ...topic, partitions }] };
+  return encodeRequestFrame(Fetch, { correlationId, clientId: "made" }, message, version);
+}
+
+export function fetchResponse(
+  correlationId: number,
+  version: number,
+  topic: Topic,
+  records: Uint8Array | null,
+  highWatermark = 9n,
+) {
+  const partition = { partitionIndex: 0, errorCode: 0, highWatermark, records };
+  const message = { responses: [{ ...topic, partitions: [partition] }] };
+  return encodeResponseFrame(FetchServer, { correlationId }, message, version);
+}
+
+export function produceRecordsRequest(
+  correlationId: number,
+  version: number,
+  records: Uint8Array,
+  topic = "orders",
+) {
+  const topicData = [{ name: topic, partitionData: [{ index: 3, records }] }];
+  const message = { acks: -1, timeoutMs: 1_000, topicData };
+  return encodeRequestFrame(Produce, { correlationId, clientId: "made" }, message, version);
+}
+
+export function produceRecordsResponse(correlationId: number, version: number, baseOffset = 40n) {
+  const partitionResponses = [{ index: 3, errorCode: 0, baseOffset }];
+  const message = { responses: [{ name: "orders", partitionResponses }] };
+  return encodeResponseFrame(ProduceServer, { correlationId }, message, version);
 }

@@ -1,17 +1,17 @@
-// Targets of the fuzz tests: the ways in which bytes of strangers come in (capture.md 5.12, reliability R-09).
+// One fuzz target for each way in which untrusted bytes reach the capture decoder.
 
+import { EventFormatter, formatEventAsJson } from "../../../codec/analysis/mod.ts";
+import { Summary } from "../../../codec/analysis/summary/summary.ts";
+import { type CaptureEvent, decodeCapture, KafkaTracker } from "../../../codec/capture/mod.ts";
+import type { Segment } from "../../../codec/capture/packet.ts";
+import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { TopicRecordCodec } from "../../../codec/protocol/messages/topic-record.ts";
 import {
   type ByteSource,
   encodeMetadataRecord,
   encodePlainBatch,
 } from "../../../codec/protocol/records/mod.ts";
-import { Summary } from "../../../codec/analysis/summary/summary.ts";
-import { type CaptureEvent, decodeCapture, KafkaTracker } from "../../../codec/capture/mod.ts";
-import { EventFormatter, formatEventAsJson } from "../../../codec/analysis/mod.ts";
-import type { Segment } from "../../../codec/capture/packet.ts";
-import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { TopicRecordCodec } from "../../../codec/protocol/messages/topic-record.ts";
 import {
   ascii,
   concat,
@@ -32,30 +32,28 @@ import {
 import { toHex } from "../../support/hex.ts";
 import type { Random } from "../../support/random.ts";
 import { Segments } from "../../support/segments.ts";
-import { disorder } from "./invariants.ts";
-import { mutated, mutatedText } from "./corruption.ts";
+import { mutateBytes, mutateText } from "./corruption.ts";
 import {
   apiVersionsRequest,
   apiVersionsResponse,
+  createBatch,
+  fetchRequest,
+  fetchResponse,
   framed,
   handshakeRequest,
   handshakeResponse,
   metadataRequest,
   metadataResponse,
+  produceRecordsRequest,
+  produceRecordsResponse,
   registrationRequest,
   registrationResponse,
   topicId,
 } from "./frames.ts";
-import {
-  batchOf,
-  fetchRequest,
-  fetchResponse,
-  producedResponse,
-  produceRecords,
-} from "../made_captures.ts";
+import { findOrderViolations } from "./invariants.ts";
 
-/** A way in: makes an input out of random numbers, and reads it. It throws if something is wrong. */
-export interface Target {
+/** Generates a random input and decodes it. It throws if an invariant is violated. */
+export interface FuzzTarget {
   readonly name: string;
   run(random: Random): Promise<void> | void;
 }
@@ -66,7 +64,7 @@ const requests: readonly Uint8Array[] = [
   handshakeRequest(2, "PLAIN"),
   framed(ascii("\0u\0p")),
   metadataRequest(3),
-  produceRecords(4, 9, batchOf("a")),
+  produceRecordsRequest(4, 9, createBatch("a")),
   fetchRequest(5, 12, topic),
   registrationRequest(6),
 ];
@@ -75,13 +73,12 @@ const responses: readonly Uint8Array[] = [
   handshakeResponse(2),
   framed(),
   metadataResponse(3),
-  producedResponse(4, 9),
-  fetchResponse(5, 12, topic, batchOf("b")),
+  produceRecordsResponse(4, 9),
+  fetchResponse(5, 12, topic, createBatch("b")),
   registrationResponse(6),
 ];
 
-/** One of these pairs, or two. */
-function talk(from: number, count = 1) {
+function selectExchanges(from: number, count = 1) {
   return {
     requests: requests.slice(from, from + count),
     responses: responses.slice(from, from + count),
@@ -91,16 +88,16 @@ function talk(from: number, count = 1) {
 }
 
 const pcaps: readonly Uint8Array[] = [
-  pcapFile(conversation(talk(0))),
-  pcapFile(conversation(talk(1, 2)), { bigEndian: true, nanoseconds: true }),
-  pcapFile(conversation({ ...talk(4), link: sll2 }), { linkType: 276, modified: true }),
+  pcapFile(conversation(selectExchanges(0))),
+  pcapFile(conversation(selectExchanges(1, 2)), { bigEndian: true, nanoseconds: true }),
+  pcapFile(conversation({ ...selectExchanges(4), link: sll2 }), { linkType: 276, modified: true }),
   pcapFile([requests[3]!, responses[3]!].map((frame) => ({ data: exportedPdu(frame) })), {
     linkType: 252,
   }),
 ];
 
 const pcapngs: readonly Uint8Array[] = [0, 3, 4].map((from) => {
-  const [first, second, third, ...rest] = conversation({ ...talk(from), fin: true });
+  const [first, second, third, ...rest] = conversation({ ...selectExchanges(from), fin: true });
   return pcapngFile(
     section({ bigEndian: from === 3 }),
     interfaceBlock({ resolution: 9, offset: 1 }),
@@ -115,61 +112,55 @@ const pcapngs: readonly Uint8Array[] = [0, 3, 4].map((from) => {
 
 const topicRecord = encodeMetadataRecord(TopicRecordCodec, { name: "t", topicId: topicId(1) }, 0);
 const logs: readonly Uint8Array[] = [
-  concat(batchOf("a", "b"), batchOf("c")),
+  concat(createBatch("a", "b"), createBatch("c")),
   encodePlainBatch({ records: [{ timestamp: 1n, value: topicRecord }] }),
   concat(encodePlainBatch({ magic: 1, records: [{ timestamp: 1n, value: ascii("old") }] })),
 ];
 
-const texts: readonly string[] = textsOf(metadataRequest(3));
+const texts: readonly string[] = formatAsTexts(metadataRequest(3));
 
-/** The same bytes in some of the forms of capture.md 2.6. */
-function textsOf(bytes: Uint8Array): string[] {
+function formatAsTexts(bytes: Uint8Array): string[] {
   const pairs = toHex(bytes).match(/../g)!;
   const row = pairs.slice(0, 16);
   return [
     pairs.join(" "),
     `00000000: ${row.join(" ")}\n00000010: ${pairs.slice(16).join(" ")}\n`,
-    `<Buffer ${pairs.join(" ")}>`,
-    JSON.stringify({ type: "Buffer", data: [...bytes] }),
-    `[]byte{${pairs.map((pair) => `0x${pair}`).join(", ")}}`,
-    `b'${pairs.map((pair) => `\\x${pair}`).join("")}'`,
-    `[${[...bytes].map((byte) => byte << 24 >> 24).join(", ")}]`,
     `${"=".repeat(67)}\nFollow: tcp,raw\nFilter: tcp.stream eq 0\nNode 0: 1.2.3.4:1\n` +
     `Node 1: 1.2.3.5:2\n${pairs.join("")}\n\t00000004\n${"=".repeat(67)}\n`,
     btoa(String.fromCharCode(...bytes)),
   ];
 }
 
-/** All of them. */
-export const targets: readonly Target[] = [
-  { name: "pcap", run: (random) => readSource(mutated(random.one(pcaps), random), random) },
-  { name: "pcapng", run: (random) => readSource(mutated(random.one(pcapngs), random), random) },
+export const fuzzTargets: readonly FuzzTarget[] = [
+  { name: "pcap", run: (random) => readSource(mutateBytes(random.one(pcaps), random), random) },
+  { name: "pcapng", run: (random) => readSource(mutateBytes(random.one(pcapngs), random), random) },
   { name: "TCP", run: readSegments },
-  { name: "text", run: (random) => readSource(mutatedText(random.one(texts), random), random) },
-  { name: "log segment", run: (random) => readSource(mutated(random.one(logs), random), random) },
+  { name: "text", run: (random) => readSource(mutateText(random.one(texts), random), random) },
+  {
+    name: "log segment",
+    run: (random) => readSource(mutateBytes(random.one(logs), random), random),
+  },
   { name: "push", run: readPushes },
 ];
-
-const EXPECTED = ["DecodeError", "UnknownTextError"]; // what says that the source is of no known format
 
 async function readSource(source: ByteSource | string, random: Random): Promise<void> {
   const events: CaptureEvent[] = [];
   const reading = decodeCapture(source, registry);
-  const counts = new Summary(reading);
+  const summary = new Summary(reading);
   try {
     for await (const event of reading) events.push(event);
   } catch (error) {
-    if (!EXPECTED.includes((error as Error).name) || events.length > 0) throw error;
+    if ((error as Error).name !== "DecodeError" || events.length > 0) throw error;
   }
-  counts.read();
-  look(events, random);
+  summary.read();
+  checkEvents(events, random);
 }
 
-/** Refuses any disorder, and prints the events, now and then, since that takes longer than to read them. */
-function look(events: readonly CaptureEvent[], random: Random): void {
-  const [problem] = disorder(events);
+/** Checks the order of the events. Formatting is slow, so only some inputs are also formatted. */
+function checkEvents(events: readonly CaptureEvent[], random: Random): void {
+  const [problem] = findOrderViolations(events);
   if (problem !== undefined) throw new Error(problem);
-  if (!random.chance(PRINTED)) return;
+  if (!random.chance(FORMAT_PERCENT)) return;
   const text = new EventFormatter({ details: "all" });
   for (const event of events) {
     JSON.parse(formatEventAsJson(event));
@@ -178,48 +169,48 @@ function look(events: readonly CaptureEvent[], random: Random): void {
   text.flush();
 }
 
-const PRINTED = 10; // percent
+const FORMAT_PERCENT = 10;
 
-/** Segments that fit together, most of them, and say parts of frames. */
+/** Decodes random, mostly consecutive TCP segments that carry parts of valid frames. */
 function readSegments(random: Random): void {
   const tracker = new KafkaTracker(registry);
   const tcp = new TcpTracker();
   const segments = new Segments();
-  const said = [concat(...requests), concat(...responses)] as const;
+  const streams = [concat(...requests), concat(...responses)] as const;
   const events: CaptureEvent[] = [];
   for (let i = 0; i < 8; i++) {
-    const segment = segmentOf(random, segments, said);
+    const segment = createSegment(random, segments, streams);
     for (const chunk of tcp.push(segment)) events.push(...tracker.pushTcp(chunk));
   }
   for (const chunk of tcp.end()) events.push(...tracker.pushTcp(chunk));
-  look([...events, ...tracker.end()], random);
+  checkEvents([...events, ...tracker.end()], random);
 }
 
-function segmentOf(
+function createSegment(
   random: Random,
   segments: Segments,
-  said: readonly [Uint8Array, Uint8Array],
+  streams: readonly [Uint8Array, Uint8Array],
 ): Segment {
   const side = random.one([0, 1] as const);
   const at = random.chance(90) ? 20 * random.below(16) : random.uint32();
-  const data = said[side].subarray(at, at + random.below(60));
+  const data = streams[side].subarray(at, at + random.below(60));
   const flags = random.one(["", "", "", "", "P", "S", "F", "R", "SF"]);
   const hole = random.chance(10) ? random.below(100) : 0;
   const ack = random.chance(70) ? 20 * random.below(16) : undefined;
   return segments.of({ side, seq: at, data, flags, hole, ...(ack !== undefined && { ack }) });
 }
 
-/** Frames, some of them damaged, in pieces and with holes. */
+/** Pushes partly corrupt frames in two chunks each, sometimes with a hole in between. */
 function readPushes(random: Random): void {
   const tracker = new KafkaTracker(registry, { limits: { unpairedFrames: 2 } });
-  const isSure = random.chance(50);
+  const namesDirection = random.chance(50);
   const from = random.below(requests.length);
   const events: CaptureEvent[] = [];
   for (let i = from; i < Math.min(from + 2, requests.length); i++) {
     for (const side of [0, 1] as const) {
       const whole = [requests, responses][side]![i]!;
-      const bytes = random.chance(40) ? mutated(whole, random) : whole;
-      const direction = isSure ? (["request", "response"] as const)[side] : side;
+      const bytes = random.chance(40) ? mutateBytes(whole, random) : whole;
+      const direction = namesDirection ? (["request", "response"] as const)[side] : side;
       const cut = random.below(bytes.length + 1);
       const t = random.chance(90) ? timeAt(1_000 * i) : undefined;
       events.push(...tracker.push(0, direction, t, bytes.subarray(0, cut)));
@@ -227,5 +218,5 @@ function readPushes(random: Random): void {
       events.push(...tracker.push(0, direction, t, bytes.subarray(cut)));
     }
   }
-  look([...events, ...tracker.end()], random);
+  checkEvents([...events, ...tracker.end()], random);
 }

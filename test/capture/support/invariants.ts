@@ -1,5 +1,7 @@
-// The books of a capture: which bytes its packets hold, and which bytes its events account for.
+// Checks the invariants of a decoded capture: every byte is in exactly one event, and events are in order.
 
+import { PacketReader } from "../../../codec/capture/files/packet_reader.ts";
+import { SegmentReader } from "../../../codec/capture/link/segment_reader.ts";
 import {
   type ByteRange,
   type CaptureEvent,
@@ -7,17 +9,13 @@ import {
   KafkaTracker,
 } from "../../../codec/capture/mod.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../../../codec/capture/packet.ts";
-import { PacketReader } from "../../../codec/capture/files/packet_reader.ts";
 import { PacketTracker } from "../../../codec/capture/packet_tracker.ts";
 import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
-import { SegmentReader } from "../../../codec/capture/link/segment_reader.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 
-/** What a capture file holds. */
 export type Item = Packet | CaptureNote | CaptureProblem;
 
-/** The packets of a file, as far as they can be read. */
-export function itemsOf(file: Uint8Array): Item[] {
+export function readPackets(file: Uint8Array): Item[] {
   const reader = new PacketReader();
   reader.push(file);
   reader.end();
@@ -26,8 +24,8 @@ export function itemsOf(file: Uint8Array): Item[] {
   return items;
 }
 
-/** The events of packets, which are read up to the headers of batches. */
-export function eventsOfItems(
+/** Decodes packets without opening their record batches. */
+export function decodePackets(
   items: readonly Item[],
   options: CaptureOptions = {},
 ): CaptureEvent[] {
@@ -36,8 +34,8 @@ export function eventsOfItems(
   return [...items.flatMap((item) => packets.push(item)), ...packets.end()];
 }
 
-/** Captured bytes of TCP streams by connection, each counted once. */
-export function capturedBytes(items: readonly Item[]): Map<number, number> {
+/** Returns the captured payload bytes of each connection, excluding retransmissions. */
+export function countCapturedBytes(items: readonly Item[]): Map<number, number> {
   const bytes = new Map<number, number>();
   const segments = new SegmentReader();
   const tcp = new TcpTracker();
@@ -51,25 +49,25 @@ export function capturedBytes(items: readonly Item[]): Map<number, number> {
   return bytes;
 }
 
-/** The same by what the events say. */
-export function toldBytes(events: readonly CaptureEvent[]): Map<number, number> {
+/** Returns the captured bytes that the events of each connection account for. */
+export function countEventBytes(events: readonly CaptureEvent[]): Map<number, number> {
   const bytes = new Map<number, number>();
   for (const event of events) {
-    const n = bytesOf(event);
+    const n = countBytes(event);
     if (n === 0 || !("connection" in event) || event.connection === undefined) continue;
     bytes.set(event.connection, (bytes.get(event.connection) ?? 0) + n);
   }
   return bytes;
 }
 
-function bytesOf(event: CaptureEvent): number {
-  const range = rangeOf(event);
+function countBytes(event: CaptureEvent): number {
+  const range = findOwnRange(event);
   if (range) return range.length - range.missing;
   return event.kind === "warning" && "bytes" in event ? event.bytes! : 0;
 }
 
-/** Where the bytes lie that the event alone accounts for. */
-function rangeOf(event: CaptureEvent): ByteRange | undefined {
+/** Returns an event's range, unless it is part of an enclosing Envelope's range. */
+function findOwnRange(event: CaptureEvent): ByteRange | undefined {
   switch (event.kind) {
     case "message":
     case "undecodable":
@@ -83,31 +81,34 @@ function rangeOf(event: CaptureEvent): ByteRange | undefined {
   }
 }
 
-/** Where events and packets differ: "connection 3: 120 of 140 bytes". What is not Kafka's is accounted for by nobody. */
-export function missingBytes(items: readonly Item[], events: readonly CaptureEvent[]): string[] {
-  const captured = capturedBytes(items);
-  const told = toldBytes(events);
-  const foreign = new Set(
+/** Lists the Kafka connections whose events do not add up to their captured bytes. */
+export function findUnaccountedBytes(
+  items: readonly Item[],
+  events: readonly CaptureEvent[],
+): string[] {
+  const captured = countCapturedBytes(items);
+  const reported = countEventBytes(events);
+  const notKafka = new Set(
     events.flatMap((event) =>
       event.kind === "connection" && event.state === "not-kafka" ? [event.connection] : []
     ),
   );
-  return [...new Set([...captured.keys(), ...told.keys()])].flatMap((connection) => {
-    const all = foreign.has(connection) ? 0 : captured.get(connection) ?? 0;
-    const some = told.get(connection) ?? 0;
-    return all === some ? [] : [`connection ${connection}: ${some} of ${all} bytes`];
+  return [...new Set([...captured.keys(), ...reported.keys()])].flatMap((connection) => {
+    const expected = notKafka.has(connection) ? 0 : captured.get(connection) ?? 0;
+    const actual = reported.get(connection) ?? 0;
+    return expected === actual ? [] : [`connection ${connection}: ${actual} of ${expected} bytes`];
   });
 }
 
-/** What is out of order: ids, the stream of each direction, time. */
-export function disorder(events: readonly CaptureEvent[]): string[] {
+/** Lists the events whose ID does not increase, or whose range overlaps the previous one. */
+export function findOrderViolations(events: readonly CaptureEvent[]): string[] {
   const ends = new Map<string, number>();
   const problems: string[] = [];
   for (const [i, event] of events.entries()) {
     if (i > 0 && event.id <= events[i - 1]!.id) problems.push(`event ${event.id}: id`);
-    const range = rangeOf(event);
+    const range = findOwnRange(event);
     if (!range || !("connection" in event)) continue;
-    const direction = "direction" in event ? event.direction : "request"; // of a PROXY header
+    const direction = "direction" in event ? event.direction : "request"; // Only a PROXY header has no direction.
     const stream = `${event.connection} ${direction}`;
     if (range.stream < (ends.get(stream) ?? 0)) {
       problems.push(`event ${event.id}: stream ${stream}`);

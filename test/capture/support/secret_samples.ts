@@ -1,5 +1,11 @@
-// reliability R-24 for captures: a secret in every field that holds one, on the wire and in logs, and all that is shown.
+// Frames and logs with a known secret in each sensitive field, and every output that could leak it.
 
+import {
+  EventFormatter,
+  exportFrame,
+  formatEventAsJson,
+  formatSummary,
+} from "../../../codec/analysis/mod.ts";
 import { type CaptureSummary, Summary } from "../../../codec/analysis/summary/summary.ts";
 import {
   type CaptureEvent,
@@ -10,25 +16,19 @@ import {
   openBatches,
   type UndecodableEvent,
 } from "../../../codec/capture/mod.ts";
-import { type Side } from "../../../codec/capture/packet.ts";
-import {
-  EventFormatter,
-  exportFrame,
-  formatEventAsJson,
-  formatSummary,
-} from "../../../codec/analysis/mod.ts";
+import type { Side } from "../../../codec/capture/packet.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
 import { formatRequestLog } from "../../../codec/protocol/json/request_log.ts";
-import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { ConfigRecordCodec } from "../../../codec/protocol/messages/config-record.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { UserScramCredentialRecordCodec } from "../../../codec/protocol/messages/user-scram-credential-record.ts";
 import {
   encodeBatch,
+  encodeMetadataRecord,
   encodePlainBatch,
   type RecordInit,
 } from "../../../codec/protocol/records/mod.ts";
-import { encodeMetadataRecord } from "../../../codec/protocol/records/mod.ts";
 import type { Registry } from "../../../codec/protocol/wire/mod.ts";
 import { SECRET } from "../../fuzz/hostile/secrets.ts";
 import { ascii, concat } from "../../support/capture_writer.ts";
@@ -36,20 +36,25 @@ import { fromHex } from "../../support/hex.ts";
 import { getMessageVersion } from "../../support/plan.ts";
 import { createFullMessage, createMinimalMessage } from "../../support/values.ts";
 import { getClientApi, getCodec, getServerApi } from "../../support/vectors.ts";
-import { framed, handshakeRequest, handshakeResponse } from "./frames.ts";
-import { fetchRequest, fetchResponse, produceRecords } from "../made_captures.ts";
+import {
+  fetchRequest,
+  fetchResponse,
+  framed,
+  handshakeRequest,
+  handshakeResponse,
+  produceRecordsRequest,
+} from "./frames.ts";
 
-/** A frame of one side. */
-export type Said = readonly [direction: Direction, frame: Uint8Array];
+export type DirectedFrame = readonly [direction: Direction, frame: Uint8Array];
 
-/** Frames of a connection, the last of which has the secret. */
+/** The frames of one connection. The last frame contains the secret. */
 export interface Sample {
   readonly name: string;
-  readonly said: readonly Said[];
+  readonly frames: readonly DirectedFrame[];
 }
 
-// reliability.md 4.5, written down once more.
-const FIELDS: readonly (readonly [message: string, ...path: string[]])[] = [
+// This list is deliberately independent of the library's table of secret fields.
+const SECRET_FIELDS: readonly (readonly [message: string, ...path: string[]])[] = [
   ["SaslAuthenticateRequest", "authBytes"],
   ["SaslAuthenticateResponse", "authBytes"],
   ["AlterUserScramCredentialsRequest", "upsertions", "salt"],
@@ -71,64 +76,67 @@ const FIELDS: readonly (readonly [message: string, ...path: string[]])[] = [
   ["FetchSnapshotResponse", "topics", "partitions", "unalignedRecords"],
 ];
 
-/** Samples of these messages in all their versions. */
+/** Returns a sample for each secret field in each version that has it. */
 function messageSamples(secret: string): Sample[] {
-  return FIELDS.flatMap(([name, ...path]) => {
+  return SECRET_FIELDS.flatMap(([name, ...path]) => {
     const { minVersion, maxVersion } = getCodec(name);
     const versions = Array.from({ length: maxVersion - minVersion + 1 }, (_, i) => minVersion + i);
     return versions.flatMap((version) => {
-      const message = fullAt(name, version);
-      if (!put(message, path, valueOf(path.at(-1)!, secret))) return [];
-      return { name: `${name} v${version} ${path.at(-1)}`, said: saidOf(name, version, message) };
+      const message = createMessage(name, version);
+      if (!setField(message, path, createSecretValue(path.at(-1)!, secret))) return [];
+      return {
+        name: `${name} v${version} ${path.at(-1)}`,
+        frames: encodeExchange(name, version, message),
+      };
     });
   });
 }
 
 type Message = Record<string, unknown>;
 
-function fullAt(name: string, version: number): Message {
+function createMessage(name: string, version: number): Message {
   return createFullMessage(getMessageVersion(getCodec(name), version).plan) as Message;
 }
 
-/** Sets a field in all structs that have it; false if none does. */
-function put(struct: Message, [field, ...rest]: readonly string[], value: unknown): boolean {
+/** Sets a field in every struct on its path. Returns false if the version lacks the field. */
+function setField(struct: Message, [field, ...rest]: readonly string[], value: unknown): boolean {
   if (!(field! in struct)) return false;
   if (rest.length === 0) {
     struct[field!] = value;
     return true;
   }
-  return (struct[field!] as Message[]).every((inner) => put(inner, rest, value));
+  return (struct[field!] as Message[]).every((inner) => setField(inner, rest, value));
 }
 
-/** What stands in a secret field of that name. */
-function valueOf(field: string, secret: string): unknown {
+function createSecretValue(field: string, secret: string): unknown {
   switch (field) {
     case "records":
     case "unalignedRecords":
-      return encodePlainBatch({ records: [recordWith(secret)] });
+      return encodePlainBatch({ records: [createSecretRecord(secret)] });
     case "value":
       return secret;
     case "requestData":
-      return requestOf("AlterConfigs", 2, withSecret("AlterConfigsRequest", 2, secret)).subarray(4);
+      return encodeRequest("AlterConfigs", 2, createSecretMessage("AlterConfigsRequest", 2, secret))
+        .subarray(4);
     case "responseData":
-      return responseOf(
+      return encodeResponse(
         "CreateDelegationToken",
         3,
-        withSecret("CreateDelegationTokenResponse", 3, secret),
+        createSecretMessage("CreateDelegationTokenResponse", 3, secret),
       ).subarray(4);
     default:
       return ascii(secret);
   }
 }
 
-function withSecret(name: string, version: number, secret: string): Message {
-  const message = fullAt(name, version);
-  const [, ...path] = FIELDS.find(([message]) => message === name)!;
-  put(message, path, valueOf(path.at(-1)!, secret));
+function createSecretMessage(name: string, version: number, secret: string): Message {
+  const message = createMessage(name, version);
+  const [, ...path] = SECRET_FIELDS.find(([message]) => message === name)!;
+  setField(message, path, createSecretValue(path.at(-1)!, secret));
   return message;
 }
 
-function recordWith(secret: string): RecordInit {
+function createSecretRecord(secret: string): RecordInit {
   const bytes = ascii(secret);
   return {
     timestamp: 1n,
@@ -138,72 +146,74 @@ function recordWith(secret: string): RecordInit {
   };
 }
 
-function saidOf(name: string, version: number, message: Message): Said[] {
+function encodeExchange(name: string, version: number, message: Message): DirectedFrame[] {
   const api = name.replace(/Request$|Response$/, "");
-  if (name.endsWith("Request")) return [["request", requestOf(api, version, message)]];
-  const asked = createMinimalMessage(
+  if (name.endsWith("Request")) return [["request", encodeRequest(api, version, message)]];
+  const request = createMinimalMessage(
     getMessageVersion(getCodec(`${api}Request`), version).plan,
   ) as Message;
-  if (api === "Envelope") asked["requestData"] = requestOf("CreateDelegationToken", 3).subarray(4);
-  const answer = responseOf(api, version, message);
-  return [["request", requestOf(api, version, asked)], ["response", answer]];
+  if (api === "Envelope") {
+    request["requestData"] = encodeRequest("CreateDelegationToken", 3).subarray(4);
+  }
+  const responseFrame = encodeResponse(api, version, message);
+  return [["request", encodeRequest(api, version, request)], ["response", responseFrame]];
 }
 
 const header = { correlationId: 1, clientId: "made" };
 
-function requestOf(
+function encodeRequest(
   api: string,
   version: number,
-  message: Message = fullAt(`${api}Request`, version),
+  message: Message = createMessage(`${api}Request`, version),
 ): Uint8Array {
   return encodeRequestFrame(getClientApi(api), header, message, version);
 }
 
-function responseOf(api: string, version: number, message: Message): Uint8Array {
+function encodeResponse(api: string, version: number, message: Message): Uint8Array {
   return encodeResponseFrame(getServerApi(api), header, message, version);
 }
 
-/** Tokens of SASL outside messages: after SaslHandshake 0, or of old GSSAPI clients without any. */
+/** Returns samples with raw SASL tokens. */
 function tokenSamples(secret: string): Sample[] {
-  const begun = (mechanism: string): Said[] => [
+  const handshake = (mechanism: string): DirectedFrame[] => [
     ["request", handshakeRequest(1, mechanism)],
     ["response", handshakeResponse(1)],
   ];
-  const token = (...parts: Uint8Array[]): Said => ["request", framed(...parts)];
-  const answer = (...parts: Uint8Array[]): Said => ["response", framed(...parts)];
+  const token = (...parts: Uint8Array[]): DirectedFrame => ["request", framed(...parts)];
+  const reply = (...parts: Uint8Array[]): DirectedFrame => ["response", framed(...parts)];
   const first = token(ascii("n,,n=user,r=abcdef"));
   const bytes = ascii(secret);
   return [
-    { name: "PLAIN", said: [...begun("PLAIN"), token(ascii(`\0user\0${secret}`))] },
+    { name: "PLAIN", frames: [...handshake("PLAIN"), token(ascii(`\0user\0${secret}`))] },
     {
       name: "SCRAM server",
-      said: [...begun("SCRAM-SHA-256"), first, answer(ascii("r=abc,s="), bytes)],
+      frames: [...handshake("SCRAM-SHA-256"), first, reply(ascii("r=abc,s="), bytes)],
     },
     {
       name: "SCRAM client",
-      said: [
-        ...begun("SCRAM-SHA-512"),
+      frames: [
+        ...handshake("SCRAM-SHA-512"),
         first,
-        answer(ascii("r=abcdefg,s=c2FsdA==,i=4096")),
+        reply(ascii("r=abcdefg,s=c2FsdA==,i=4096")),
         token(ascii("c=biws,r=abcdefg,p="), bytes),
       ],
     },
     {
       name: "OAUTHBEARER",
-      said: [...begun("OAUTHBEARER"), token(ascii(`n,,\x01auth=Bearer ${secret}\x01\x01`))],
+      frames: [...handshake("OAUTHBEARER"), token(ascii(`n,,\x01auth=Bearer ${secret}\x01\x01`))],
     },
-    { name: "GSSAPI", said: [...begun("GSSAPI"), token(fromHex("6082"), bytes)] },
-    { name: "GSSAPI of old", said: [token(fromHex("6082"), bytes)] },
+    { name: "GSSAPI", frames: [...handshake("GSSAPI"), token(fromHex("6082"), bytes)] },
+    { name: "GSSAPI without a handshake", frames: [token(fromHex("6082"), bytes)] },
     {
-      name: "GSSAPI of old, server",
-      said: [token(fromHex("608200")), answer(fromHex("6f82"), bytes)],
+      name: "GSSAPI without a handshake, server",
+      frames: [token(fromHex("608200")), reply(fromHex("6f82"), bytes)],
     },
   ];
 }
 
-/** Record batches of other kinds than those in the messages above. */
+/** Returns Produce requests with compressed, control and legacy batches. */
 async function batchSamples(secret: string): Promise<Sample[]> {
-  const records = [recordWith(secret)];
+  const records = [createSecretRecord(secret)];
   const old = [{ timestamp: 1n, key: ascii(secret), value: ascii(secret) }];
   const batches = [
     ["gzip", await encodeBatch({ codec: "gzip", records })],
@@ -216,32 +226,34 @@ async function batchSamples(secret: string): Promise<Sample[]> {
   ] as const;
   return batches.map(([name, batch]) => ({
     name: `Produce, ${name}`,
-    said: [["request", produceRecords(1, name.startsWith("magic") ? 2 : 9, batch)]],
+    frames: [["request", produceRecordsRequest(1, name.startsWith("magic") ? 2 : 9, batch)]],
   }));
 }
 
-/** A Fetch of the metadata log. */
+/** Returns Fetch responses with secrets in metadata records. */
 function metadataSamples(secret: string): Sample[] {
   const topic = { topic: "__cluster_metadata" };
   return metadataLogs(secret).map(([name, batch]) => ({
     name: `Fetch, ${name}`,
-    said: [
+    frames: [
       ["request", fetchRequest(1, 12, topic)],
       ["response", fetchResponse(1, 12, topic, batch)],
     ],
   }));
 }
 
-/** Logs with secrets in them, good ones and such as cannot be read to the end. */
-export function logs(secret: string = SECRET): (readonly [name: string, log: Uint8Array])[] {
-  const data = encodePlainBatch({ records: [recordWith(secret)] });
+/** Returns valid and corrupt log segments that contain the secret. */
+export function createSecretLogs(
+  secret: string = SECRET,
+): (readonly [name: string, log: Uint8Array])[] {
+  const data = encodePlainBatch({ records: [createSecretRecord(secret)] });
   const broken = data.slice();
   broken[broken.length - 1]! ^= 1;
   return [
     ["data", data],
     ["a wrong checksum", broken],
-    ["no end", concat(data, data).subarray(0, 2 * data.length - 9)],
-    ["noise in front", concat(data, ascii(`noise ${secret}`), data)],
+    ["a truncated batch", concat(data, data).subarray(0, 2 * data.length - 9)],
+    ["garbage between batches", concat(data, ascii(`noise ${secret}`), data)],
     ...metadataLogs(secret),
   ];
 }
@@ -263,7 +275,10 @@ function metadataLogs(secret: string): (readonly [name: string, batch: Uint8Arra
     ["UserScramCredentialRecord", encodeMetadataRecord(UserScramCredentialRecordCodec, scram, 0)],
     ["a short ConfigRecord", configValue.subarray(0, configValue.length - 4)],
     ["a long ConfigRecord", concat(configValue, bytes)],
-    ["a ConfigRecord to come", Uint8Array.from(configValue, (byte, i) => i === 2 ? 99 : byte)],
+    [
+      "a ConfigRecord of a future version",
+      Uint8Array.from(configValue, (byte, i) => i === 2 ? 99 : byte),
+    ],
   ] as const;
   return values.map(([name, value]) => [
     name,
@@ -271,8 +286,7 @@ function metadataLogs(secret: string): (readonly [name: string, batch: Uint8Arra
   ]);
 }
 
-/** All samples. */
-export async function allSamples(secret: string = SECRET): Promise<Sample[]> {
+export async function createSecretSamples(secret: string = SECRET): Promise<Sample[]> {
   const batches = await batchSamples(secret);
   return [
     ...messageSamples(secret),
@@ -282,40 +296,37 @@ export async function allSamples(secret: string = SECRET): Promise<Sample[]> {
   ];
 }
 
-/** Those of the newest version of each message, and all others. */
-export function newestOf(samples: readonly Sample[]): Sample[] {
+/** Keeps only the newest version of each message. */
+export function selectNewestVersions(samples: readonly Sample[]): Sample[] {
   const byField = new Map(samples.map((sample) => [sample.name.replace(/ v\d+/, ""), sample]));
   return [...byField.values()];
 }
 
-/** What was read. */
-export interface Reading {
+export interface DecodedSample {
   readonly events: readonly CaptureEvent[];
   readonly summary: CaptureSummary;
 }
 
-/** How frames are pushed. */
 export interface PushOptions extends CaptureOptions {
-  readonly known?: Registry;
-  /** The sides of client and broker, where they have to be found. */
+  readonly codecs?: Registry;
+  /** Pushes to these sides instead of naming the direction, so that the client must be detected. */
   readonly sides?: readonly [client: Side, broker: Side];
-  /** Bytes of the last frame that were captured; the rest is a hole. */
+  /** The number of bytes of the last frame to push. The rest becomes a hole. */
   readonly captured?: number;
 }
 
-/** Reads frames, with their batches. */
-export async function readingOf(
-  said: readonly Said[],
-  options: PushOptions = {},
-): Promise<Reading> {
-  const { known = registry, sides, captured } = options;
-  const tracker = new KafkaTracker(known, options);
-  const counts = new Summary(tracker);
+/** Decodes the frames and opens their record batches. */
+export async function decodeSample(
+  frames: readonly DirectedFrame[],
+  { codecs = registry, sides, captured, ...options }: PushOptions = {},
+): Promise<DecodedSample> {
+  const tracker = new KafkaTracker(codecs, options);
+  const summary = new Summary(tracker);
   const events: CaptureEvent[] = [];
-  if (sides) events.push(...tracker.openUnknown(0, undefined, ENDS));
-  for (const [i, [direction, frame]] of said.entries()) {
+  if (sides) events.push(...tracker.openUnknown(0, undefined, ENDPOINTS));
+  for (const [i, [direction, frame]] of frames.entries()) {
     const side = sides?.[direction === "request" ? 0 : 1] ?? direction;
-    const kept = i === said.length - 1 ? captured ?? frame.length : frame.length;
+    const kept = i === frames.length - 1 ? captured ?? frame.length : frame.length;
     events.push(...tracker.push(0, side, undefined, frame.subarray(0, kept)));
     if (kept < frame.length) {
       events.push(...tracker.hole(0, side, undefined, frame.length - kept, "snaplen"));
@@ -323,78 +334,92 @@ export async function readingOf(
   }
   events.push(...tracker.end());
   const opened = events.map((event) =>
-    event.kind === "message" && event.records ? openBatches(event, known, options) : event
+    event.kind === "message" && event.records ? openBatches(event, codecs, options) : event
   );
-  return { events: await Promise.all(opened), summary: counts.read() };
+  return { events: await Promise.all(opened), summary: summary.read() };
 }
 
-const ENDS = [{ address: "10.0.0.1", port: 40_000 }, { address: "10.0.0.2", port: 9092 }] as const;
+const ENDPOINTS = [{ address: "10.0.0.1", port: 40_000 }, {
+  address: "10.0.0.2",
+  port: 9092,
+}] as const;
 
-/** The frames with the last one changed. */
-export function withLast({ said }: Sample, change: (frame: Uint8Array) => Uint8Array): Said[] {
-  const [direction, frame] = said.at(-1)!;
-  return [...said.slice(0, -1), [direction, change(frame)]];
+export function replaceLastFrame(
+  { frames }: Sample,
+  change: (frame: Uint8Array) => Uint8Array,
+): DirectedFrame[] {
+  const [direction, frame] = frames.at(-1)!;
+  return [...frames.slice(0, -1), [direction, change(frame)]];
 }
 
 /**
- * Whether a byte of the secret frame may be damaged without making it another message, of which nobody could know that
- * it has secrets: the numbers of API and version, that of the frame in an Envelope, and what says that a value is none.
+ * Returns whether corrupting a byte leaves the secret identifiable. That is not so for the API key
+ * and version, including those inside an Envelope, or for the `isSensitive` flag of a
+ * configuration.
  */
-export function mayChange({ name, said }: Sample, at: number): boolean {
-  const [direction, frame] = said.at(-1)!;
+export function canCorruptByte({ name, frames }: Sample, at: number): boolean {
+  const [direction, frame] = frames.at(-1)!;
   if (direction === "request" && at >= 4 && at < 8) return false;
   if (name.startsWith("EnvelopeRequest") && at >= 20 && at < 24) return false;
   return !name.startsWith("DescribeConfigsResponse") || frame[at] !== 1;
 }
 
-/** All that is shown of events: the events themselves, and every form that they are printed in. */
-export function formsOf(
-  { events, summary }: Reading,
+/** Returns the events' contents together with every output format, as one string. */
+export function renderAllOutputs(
+  { events, summary }: DecodedSample,
 ): string {
   const byId = new Map(events.map((event) => [event.id, event]));
   return [
-    ...textsIn(events),
+    ...collectStrings(events),
     ...events.map(formatEventAsJson),
-    ...(["all", "errors"] as const).flatMap((details) => textOf(events, details)),
-    ...events.map((event) => formatRequestLog(event, findShape, factsOf(event, byId)) ?? ""),
-    ...textsIn(summary),
+    ...(["all", "errors"] as const).flatMap((details) => formatEvents(events, details)),
+    ...events.map((event) => formatRequestLog(event, findShape, findPair(event, byId)) ?? ""),
+    ...collectStrings(summary),
     ...formatSummary(summary),
-    ...events.flatMap(exportsOf),
+    ...events.flatMap(exportRawBytes),
   ].join("\n");
 }
 
-/** The main ones of these. */
-export function mainFormsOf({ events }: Reading): string {
-  return [...textsIn(events), ...events.map(formatEventAsJson), ...textOf(events, "all")].join(
+/** A faster subset of {@linkcode renderAllOutputs}. */
+export function renderMainOutputs({ events }: DecodedSample): string {
+  return [
+    ...collectStrings(events),
+    ...events.map(formatEventAsJson),
+    ...formatEvents(events, "all"),
+  ].join(
     "\n",
   );
 }
 
-function textOf(events: readonly CaptureEvent[], details: "all" | "errors"): string[] {
+function formatEvents(events: readonly CaptureEvent[], details: "all" | "errors"): string[] {
   const text = new EventFormatter({ details });
   return [...events.flatMap((event) => text.format(event)), ...text.flush()];
 }
 
 type FrameEvent = MessageEvent | UndecodableEvent;
 
-function factsOf(event: CaptureEvent, byId: ReadonlyMap<number, CaptureEvent>) {
+function findPair(event: CaptureEvent, byId: ReadonlyMap<number, CaptureEvent>) {
   const pairedWith = "pairedWith" in event && byId.get(event.pairedWith ?? -1);
   return pairedWith ? { pairedWith: pairedWith as FrameEvent } : {};
 }
 
-function exportsOf(event: CaptureEvent): string[] {
+function exportRawBytes(event: CaptureEvent): string[] {
   const { rawBytes } = event as Partial<MessageEvent>;
   if (!rawBytes) return [];
   return (["hex", "c", "typescript"] as const).map((form) => exportFrame(rawBytes, form));
 }
 
-/** Everything in a value, however deep: texts, and bytes as text and as decimals. Of a view what it shows, not its buffer. */
-function textsIn(value: unknown): string[] {
+/**
+ * Returns all nested keys and values as strings. Bytes appear both as characters and as numbers.
+ */
+function collectStrings(value: unknown): string[] {
   if (typeof value !== "object" || value === null) return [String(value)];
   if (value instanceof Uint8Array) return [String.fromCharCode(...value), value.join(" ")];
   const own = value instanceof Error ? [value.message, `${value.stack}`] : [];
   return [
     ...own,
-    ...Reflect.ownKeys(value).flatMap((key) => [String(key), ...textsIn(Reflect.get(value, key))]),
+    ...Reflect.ownKeys(value).flatMap((
+      key,
+    ) => [String(key), ...collectStrings(Reflect.get(value, key))]),
   ];
 }

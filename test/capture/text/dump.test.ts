@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { LINKTYPE_ETHERNET, LINKTYPE_RAW } from "../../../codec/capture/text/packets.ts";
 import { readText } from "../../../codec/capture/text/read_text.ts";
 import { toHex } from "../../support/hex.ts";
-import { pieces, refusal, REQUEST, RESPONSE } from "./samples.ts";
+import { describeText, getProblem, REQUEST, RESPONSE } from "./samples.ts";
 
-// Each as the program in its name printed it.
+// Real output of the program that each constant is named after.
 const XXD = `00000000: 0000 002a 0012 0005 0000 000d 0001 3100  ...*..........1.
 00000010: 1261 7061 6368 652d 6b61 666b 612d 6a61  .apache-kafka-ja
 00000020: 7661 0634 2e34 2e30 00ff ffff ff00       va.4.4.0......`;
@@ -22,7 +23,7 @@ const HEXDUMP_C = `00000000  00 00 00 2a 00 12 00 05  00 00 00 0d 00 01 31 00  |
 00000010  12 61 70 61 63 68 65 2d  6b 61 66 6b 61 2d 6a 61  |.apache-kafka-ja|
 00000020  76 61 06 34 2e 34 2e 30  00 ff ff ff ff 00        |va.4.4.0......|
 0000002e`;
-const HEXDUMP_SQUEEZED =
+const HEXDUMP_WITH_STAR =
   `00000000  00 00 00 00 00 00 00 00  00 00 00 00 00 00 00 00  |................|
 *
 00000040  00 00 00 0a 00 00 00 0d  00 23 00 00 00 00        |.........#....|
@@ -70,134 +71,124 @@ const TSHARK_X = `0000  ff ff ff ff ff ff 02 00 00 00 00 01 08 06 00 01   ......
 0040  00 00 00 00                                       ....`;
 const ZEROS = "00".repeat(64);
 
-describe("readText() of a dump", () => {
-  it("reads xxd, with groups and lines of any width, and offsets in decimal", () => {
-    expect(pieces(XXD)).toEqual(["xxd, xxd", "0: request"]);
-    expect(pieces(XXD_D)).toEqual(["xxd, xxd", "0: request"]);
-    expect(pieces(XXD_C8)).toEqual(["xxd, xxd", "0: response"]);
-    expect(pieces("00000000: 0000000a0000000d002300000000      .........#...."))
-      .toEqual(["xxd, xxd", "0: response"]);
-    expect(pieces("00000000: 00 00 00 0a 00 00 00 0d 00 23 00 00 00 00        .........#...."))
-      .toEqual(["xxd, xxd", "0: response"]);
+describe("readText with a hex dump", () => {
+  it("reads xxd with any group size and line width, and with decimal offsets", () => {
+    expect(describeText(XXD)).toEqual(["xxd output", "0: request"]);
+    expect(describeText(XXD_D)).toEqual(["xxd output", "0: request"]);
+    expect(describeText(XXD_C8)).toEqual(["xxd output", "0: response"]);
+    expect(describeText("00000000: 0000000a0000000d002300000000      .........#...."))
+      .toEqual(["xxd output", "0: response"]);
+    expect(
+      describeText("00000000: 00 00 00 0a 00 00 00 0d 00 23 00 00 00 00        .........#...."),
+    )
+      .toEqual(["xxd output", "0: response"]);
   });
-  it("reads hexdump -C, and puts in what a * stands for", () => {
-    expect(pieces(HEXDUMP_C)).toEqual(["hexdump, hexdump -C", "0: request"]);
-    expect(pieces(HEXDUMP_SQUEEZED))
-      .toEqual(["hexdump, hexdump -C", `0: ${ZEROS}${toHex(RESPONSE)}`]);
-    expect(readText(HEXDUMP_SQUEEZED).notes)
-      .toEqual(['Line 2: "*" stands for lines like the one before it']);
+  it("reads hexdump -C and expands its * lines", () => {
+    expect(describeText(HEXDUMP_C)).toEqual(["hexdump -C output", "0: request"]);
+    expect(describeText(HEXDUMP_WITH_STAR))
+      .toEqual(["hexdump -C output", `0: ${ZEROS}${toHex(RESPONSE)}`]);
+    expect(readText(HEXDUMP_WITH_STAR).notes)
+      .toEqual(['Line 2: expanded "*" to copies of the previous line']);
   });
-  it("reads od -t x1, with offsets in any base", () => {
-    expect(pieces(OD_Z)).toEqual(["od, od -t x1z", "0: request"]);
-    expect(pieces(OD_OCTAL)).toEqual(["od, od -t x1", `0: ${ZEROS}${toHex(RESPONSE)}`]);
-    expect(pieces(OD_DECIMAL)).toEqual(["od, od -t x1", "0: request"]);
+  it("reads od -t x1 with hexadecimal, octal and decimal offsets", () => {
+    expect(describeText(OD_Z)).toEqual(["od output", "0: request"]);
+    expect(describeText(OD_OCTAL)).toEqual(["od output", `0: ${ZEROS}${toHex(RESPONSE)}`]);
+    expect(describeText(OD_DECIMAL)).toEqual(["od output", "0: request"]);
   });
-  it("reads what Wireshark copies as a hex dump", () => {
+  it("reads a hex dump copied from Wireshark", () => {
     const text = `0000   00 00 00 0a 00 00 00 0d 00 23 00 00 00 00         .........#....`;
-    expect(pieces(text)).toEqual(["hex-dump, a hex dump of Wireshark", "0: response"]);
+    expect(describeText(text)).toEqual(["a Wireshark hex dump", "0: response"]);
   });
-  it("reads the packets of tshark -x as such", () => {
-    const { form, packets, layer, pieces, notes } = readText(TSHARK_X);
-    expect([form, packets, layer]).toEqual(["hex-dump", true, "ethernet"]);
-    expect(pieces.map(({ bytes }) => toHex(bytes.subarray(54))))
+  it("recognises the output of tshark -x as packets", () => {
+    const { format, linkType, chunks, notes } = readText(TSHARK_X);
+    expect([format, linkType]).toEqual(["a Wireshark hex dump", LINKTYPE_ETHERNET]);
+    expect(chunks.map(({ bytes }) => toHex(bytes.subarray(54))))
       .toEqual([toHex(REQUEST), toHex(RESPONSE)]);
-    expect(notes).toEqual(["Passed over because they are no IP packets: 1"]);
+    expect(notes).toEqual(["Skipped 1 non-IP packet"]);
   });
-  it("reads the parts of a packet under their names", () => {
+  it("skips the headings that tshark -x prints", () => {
     const [arp, frame] = TSHARK_X.split("\n\n");
     const text = `Frame (100 bytes):\n${frame}\nReassembled TCP (42 bytes):\n${arp}`;
     expect(readText(text)).toMatchObject({
-      packets: true,
-      layer: "ethernet",
-      pieces: [{ side: 0 }],
+      linkType: LINKTYPE_ETHERNET,
+      chunks: [{ side: 0 }],
     });
   });
-  it("reads several dumps, one behind the other", () => {
-    expect(pieces(`${HEXDUMP_C}\n${OD_Z.replace(/^000/gm, "00000")}`))
-      .toEqual(["hexdump, hexdump -C", "0: request", "0: request"]);
+  it("reads consecutive dumps as separate chunks", () => {
+    expect(describeText(`${HEXDUMP_C}\n${OD_Z.replace(/^000/gm, "00000")}`))
+      .toEqual(["hexdump -C output", "0: request", "0: request"]);
   });
-  it("reads a dump without its text, its end, or with blanks and CRLF as a page gave them", () => {
+  it("accepts a missing ASCII column or last line, non-breaking spaces and CRLF", () => {
     const bare = HEXDUMP_C.replace(/ +\|.*/g, "").replace(/\n0000002e$/, "");
-    expect(pieces(bare)).toEqual(["hex-dump, a hex dump of Wireshark", "0: request"]);
+    expect(describeText(bare)).toEqual(["a Wireshark hex dump", "0: request"]);
     const pasted = `\ufeff${HEXDUMP_C.replaceAll(" ", "\u00a0").replaceAll("\n", "\r\n")}\r\n`;
-    expect(pieces(pasted)).toEqual(["hexdump, hexdump -C", "0: request"]);
+    expect(describeText(pasted)).toEqual(["hexdump -C output", "0: request"]);
   });
-  it("passes over commands and comments, and says so", () => {
+  it("skips shell commands and comments, and adds a note", () => {
     const text = `$ xxd request.bin\n${XXD}\n# the end\nroot@host:/# `;
-    expect(pieces(text)).toEqual(["xxd, xxd", "0: request"]);
+    expect(describeText(text)).toEqual(["xxd output", "0: request"]);
     expect(readText(text).notes)
-      .toEqual(["Lines 1 to 6: a comment or a command was passed over (3 times)"]);
+      .toEqual(["Lines 1 to 6: skipped a comment or shell command (3 times)"]);
   });
-  it("does not take text for bytes", () => {
+  it("does not read an ASCII column that looks like hexadecimal as bytes", () => {
     const text = "00000000: 6162 2063 6420 6566                      ab cd ef";
-    expect(pieces(text)).toEqual(["xxd, xxd", "0: 6162206364206566"]);
+    expect(describeText(text)).toEqual(["xxd output", "0: 6162206364206566"]);
     const half = "00000000  61 62 20 63 64 20 65 66                           |ab cd ef|";
-    expect(pieces(half)).toEqual(["hexdump, hexdump -C", "0: 6162206364206566"]);
+    expect(describeText(half)).toEqual(["hexdump -C output", "0: 6162206364206566"]);
   });
-  it("does not take the text of a full line for the other half of another", () => {
+  it("does not read the ASCII column of a full line as more bytes", () => {
     const text = "61 62 20 63 64 20 65 66  20 61 62 20 63 64 20 65  ab cd ef  ab cd e";
-    expect(pieces(`00000000  ${text}`)[1]).toBe("0: 61622063642065662061622063642065");
+    expect(describeText(`00000000  ${text}`)[1]).toBe("0: 61622063642065662061622063642065");
   });
-  it("does not take bytes for binary digits because their text ends with blanks", () => {
+  it("does not mistake a line whose ASCII column ends in spaces for xxd -b", () => {
     const text = `00000000: 61626364 20202020 20202020 20202020  abcd${" ".repeat(12)}`;
-    expect(pieces(text)[1]).toBe(`0: 61626364${"20".repeat(12)}`);
+    expect(describeText(text)[1]).toBe(`0: 61626364${"20".repeat(12)}`);
   });
-  it("does not take longer bytes for a packet because they begin like one", () => {
+  it("treats bytes as a packet only if the IP length matches", () => {
     const header = "45 00 00 14 00 00 00 00 40 06 00 00 7f 00 00 01";
     const rest = `00000010: 7f 00 00 01 ${"00 ".repeat(64)}`;
-    expect(readText(`00000000: ${header}\n${rest}`).layer).toBe("ip");
-    expect(readText(`00000000: ${header}\n${rest} 00`.replace("  ", " ")).packets).toBeUndefined();
+    expect(readText(`00000000: ${header}\n${rest}`).linkType).toBe(LINKTYPE_RAW);
+    expect(readText(`00000000: ${header}\n${rest} 00`.replace("  ", " ")).linkType).toBeUndefined();
   });
-  it("notes a text that is not that of the bytes", () => {
+  it("adds a note if the ASCII column does not match the bytes", () => {
     const text = XXD.replace(".apache", ".apacha");
-    expect(pieces(text)).toEqual(["xxd, xxd", "0: request"]);
+    expect(describeText(text)).toEqual(["xxd output", "0: request"]);
     expect(readText(text).notes)
-      .toEqual(["Line 2: the text beside the bytes is not that of the bytes"]);
+      .toEqual(["Line 2: the ASCII column does not match the bytes"]);
   });
 });
 
-describe("readText() refuses a dump", () => {
-  const words =
-    'Cannot read the text as a dump, line 1, column 1: expected bytes one by one, as "hexdump -C", ' +
-    '"od -A x -t x1" and "xxd" write them, found words, in which the order of bytes depends on the machine';
+describe("readText rejects a hex dump", () => {
+  const offset = "the offset does not continue from the previous line of the hex dump";
 
-  it("of words, whose order depends on the machine", () => {
-    const half = HEXDUMP.split("\n")[0] + " 00ff\n0000011"; // the last word is one byte
-    for (const text of [HEXDUMP, HEXDUMP_B, OD, OD_X4, half]) expect(refusal(text)).toBe(words);
+  it("that shows words in the machine's byte order", () => {
+    const oddLength = HEXDUMP.split("\n")[0] + " 00ff\n0000011";
+    for (const text of [HEXDUMP, HEXDUMP_B, OD, OD_X4, oddLength]) {
+      expect(getProblem(text)).toContain("line 1, column 1: the dump shows words");
+    }
   });
-  it("of words in reverse, which only its text betrays, or of bits", () => {
-    const begin = "Cannot read the text as a hex dump, line 1, column 1: " +
-      "expected hexadecimal bytes in their order, found ";
-    expect(refusal(XXD_E)).toBe(`${begin}words with their last byte first`);
-    expect(refusal(XXD_B)).toBe(`${begin}binary digits`);
+  it("from xxd -e or xxd -b", () => {
+    expect(getProblem(XXD_E)).toContain("found little-endian words. Run xxd without -e");
+    expect(getProblem(XXD_B)).toContain("found binary digits. Run xxd without -b");
   });
-  it("with a line that is missing, doubled or damaged, instead of taking offsets for bytes", () => {
-    const at = (line: number, column: number, expected: string) =>
-      `Cannot read the text as a hex dump, line ${line}, column ${column}: expected ${expected}, found something else`;
-    const offset = "the offset that follows from the lines before";
+  it("with a missing, repeated or corrupt line, instead of reading offsets as bytes", () => {
     const bare = HEXDUMP_C.replace(/ +\|.*/g, "");
-    expect(refusal(bare.replace(/00000010.*\n/, ""))).toBe(at(2, 1, offset));
-    expect(refusal(bare.replace(/(00000010.*\n)/, "$1$1"))).toBe(at(3, 1, offset));
-    expect(refusal(XXD.replace("6368", "63g8"))).toBe(
-      at(2, 21, "two hexadecimal digits for each byte"),
-    );
-    expect(refusal(XXD.replace("00000010:", "000000l0:"))).toBe(at(2, 1, "an offset and bytes"));
-    expect(refusal(`${HEXDUMP_C}\nhello`)).toBe(at(5, 1, "an offset and bytes"));
+    const noOffset = "column 1: expected an offset followed by bytes";
+    expect(getProblem(bare.replace(/00000010.*\n/, ""))).toBe(`line 2, column 1: ${offset}`);
+    expect(getProblem(bare.replace(/(00000010.*\n)/, "$1$1"))).toBe(`line 3, column 1: ${offset}`);
+    expect(getProblem(XXD.replace("6368", "63g8")))
+      .toBe("line 2, column 21: expected two hexadecimal digits per byte");
+    expect(getProblem(XXD.replace("00000010:", "000000l0:"))).toBe(`line 2, ${noOffset}`);
+    expect(getProblem(XXD.replace("00000010:", "0x000010"))).toContain("expected a colon");
+    expect(getProblem(`${HEXDUMP_C}\nhello`)).toBe(`line 5, ${noOffset}`);
   });
-  it("whose * stands for nothing, for a part of a line, or for more than 16 MiB", () => {
-    expect(refusal(HEXDUMP_SQUEEZED.replace(/\n0[^]*$/, ""))).toBe(
-      'Cannot read the text as a hex dump, line 2, column 1: expected a line behind the "*", ' +
-        "found the end of the text",
-    );
-    expect(refusal(HEXDUMP_SQUEEZED.replaceAll("00000040", "00000048"))).toBe(
-      "Cannot read the text as a hex dump, line 3, column 1: " +
-        "expected the offset that follows from the lines before, found something else",
-    );
-    const line = HEXDUMP_SQUEEZED.split("\n")[0];
-    expect(readText(`${line}\n*\n01000010\n`).pieces[0]!.bytes.length).toBe(16_777_232);
-    expect(refusal(`${line}\n*\n01000020\n`)).toBe(
-      'Cannot read the text as a hex dump, line 3, column 1: expected "*" to stand for at most 16777216 bytes, ' +
-        "found more",
-    );
+  it("whose * is last, covers part of a line or expands to more than 16 MiB", () => {
+    expect(getProblem(HEXDUMP_WITH_STAR.replace(/\n0[^]*$/, "")))
+      .toBe('line 2, column 1: expected a line after "*"');
+    expect(getProblem(HEXDUMP_WITH_STAR.replaceAll("00000040", "00000048")))
+      .toBe(`line 3, column 1: ${offset}`);
+    const line = HEXDUMP_WITH_STAR.split("\n")[0];
+    expect(readText(`${line}\n*\n01000010\n`).chunks[0]!.bytes.length).toBe(16_777_232);
+    expect(getProblem(`${line}\n*\n01000020\n`)).toContain("more than 16 MiB");
   });
 });

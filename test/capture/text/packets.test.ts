@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { LINKTYPE_ETHERNET, LINKTYPE_RAW } from "../../../codec/capture/text/packets.ts";
 import { readText } from "../../../codec/capture/text/read_text.ts";
 import { toHex } from "../../support/hex.ts";
 import { REQUEST, RESPONSE } from "./samples.ts";
 
-// Each as tcpdump 4.99.3 printed it.
+// Real output of tcpdump 4.99.3.
 const X =
   `22:13:20.000000 IP 10.0.0.1.40000 > 10.0.0.2.9092: Flags [P.], seq 101:147, ack 301, win 8192, length 46
 \t0x0000:  4500 0056 0004 4000 4006 269c 0a00 0001  E..V..@.@.&.....
@@ -80,31 +81,33 @@ const COOKED_2 =
 \t0x0030:  0000 0093 5018 2000 b9fd 0000 0000 000a  ....P...........
 \t0x0040:  0000 000d 0023 0000 0000                 .....#....`;
 
-describe("readText() of tcpdump", () => {
-  it("-X gives packets that begin with IP", () => {
-    const { form, what, packets, layer, notes } = readText(X);
-    expect([form, what, packets, layer, notes]).toEqual(["tcpdump", "tcpdump -x", true, "ip", []]);
+describe("readText with tcpdump output", () => {
+  it("reads -X as IP packets", () => {
+    expect(readText(X)).toMatchObject({
+      format: "tcpdump output",
+      linkType: LINKTYPE_RAW,
+      notes: [],
+    });
     expect(payloads(X, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     expect(payloads(X, 0)[1]!.slice(0, 40)).toBe("4500003600054000400626bb0a0000020a000001");
   });
-  it("-x gives the same without its text", () => {
+  it("reads -x, which has no ASCII column, like -X", () => {
     expect(readText(X.replace(/(\t.{49}).*/g, "$1"))).toEqual(readText(X));
   });
-  it("-xx gives packets that begin with Ethernet", () => {
-    const { what, packets, layer } = readText(XX);
-    expect([what, packets, layer]).toEqual(["tcpdump -xx", true, "ethernet"]);
+  it("reads -xx as Ethernet frames", () => {
+    expect(readText(XX).linkType).toBe(LINKTYPE_ETHERNET);
     expect(payloads(XX, 54)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
   });
-  it("-xx of -i any gives packets without the cooked header, which is noted", () => {
+  it("removes the Linux cooked header of -xx -i any, and adds a note", () => {
     for (const [text, size] of [[COOKED, 16], [COOKED_2, 20]] as const) {
       expect(readText(text)).toMatchObject({
-        layer: "ip",
-        notes: [`Passed over before each IP header: ${size} bytes of the link layer`],
+        linkType: LINKTYPE_RAW,
+        notes: [`Removed a link-layer header of ${size} bytes from each packet`],
       });
       expect(payloads(text, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     }
   });
-  it("-xx of a loopback of BSD gives packets without its header", () => {
+  it("removes the BSD loopback header of -xx", () => {
     expect(payloads(
       XX.replace(/0200 0000 000[12] 0200 0000 000[12] 0800 4500/g, "0200 0000 4500")
         .replace(
@@ -115,30 +118,35 @@ describe("readText() of tcpdump", () => {
     ))
       .toEqual([toHex(REQUEST), toHex(RESPONSE)]);
   });
-  it("packets without an IP header are passed over, and counted", () => {
+  it("skips and counts packets that are not IP", () => {
     expect(payloads(ARP, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
-    expect(readText(ARP).notes).toEqual(["Passed over because they are no IP packets: 1"]);
+    expect(readText(ARP).notes).toEqual(["Skipped 1 non-IP packet"]);
   });
-  it("IPv6 and VLAN tags are known", () => {
+  it("recognises IPv6 packets and VLAN tags", () => {
     const six = "6000 0000 0004 0640 " + "0000 ".repeat(16) + "0102 0304";
-    expect(readText(`\t0x0000:  ${six}`)).toMatchObject({ form: "tcpdump", layer: "ip" });
+    expect(readText(`\t0x0000:  ${six}`)).toMatchObject({
+      format: "tcpdump output",
+      linkType: LINKTYPE_RAW,
+    });
     const tagged = XX.replace(/0800 4500/g, "8100 0005 0800 4500").replace(
       /0x00([1-6]0)/g,
       (_, low) => `0x00${(Number.parseInt(low, 16) + 4).toString(16)}`,
     );
-    expect(readText(tagged)).toMatchObject({ packets: true, layer: "ethernet" });
+    expect(readText(tagged)).toMatchObject({ linkType: LINKTYPE_ETHERNET });
   });
-  it("a packet of which a line is missing is refused", () => {
+  it("rejects a packet with a missing line", () => {
     expect(() => readText(X.replace(/.*0x0010.*\n/, ""))).toThrow(
-      "Cannot read the text as a hex dump, line 3, column 1: " +
-        "expected the offset that follows from the lines before, found something else",
+      "line 3, column 1: the offset does not continue",
     );
   });
-  it("bytes that are no packets are a dump", () => {
-    expect(readText("0x0000: 00 00 00 0a")).toMatchObject({ form: "xxd", pieces: [{ side: 0 }] });
+  it("falls back to a plain dump if the bytes are not packets", () => {
+    expect(readText("0x0000: 00 00 00 0a")).toMatchObject({
+      format: "xxd output",
+      chunks: [{ side: 0 }],
+    });
   });
 });
 
 function payloads(text: string, headers: number): readonly string[] {
-  return readText(text).pieces.map(({ bytes }) => toHex(bytes.subarray(headers)));
+  return readText(text).chunks.map(({ bytes }) => toHex(bytes.subarray(headers)));
 }

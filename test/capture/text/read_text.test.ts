@@ -1,219 +1,226 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readText } from "../../../codec/capture/text/read_text.ts";
-import { UnknownTextError } from "../../codec/capture/text/unknown_text.ts";
+import { looksLikeText, readText } from "../../../codec/capture/text/read_text.ts";
+import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
-import { base64, dumps, followed, literals, type Printer } from "./printers.ts";
-import { refusal, REQUEST, RESPONSE } from "./samples.ts";
+import { dumpFormats, followFormats, plainFormats, type Printer } from "./printers.ts";
+import { getProblem, REQUEST, RESPONSE } from "./samples.ts";
 
-// With rows that are alike, and text that looks like digits.
+// Includes repeated rows, and bytes whose ASCII column looks like hexadecimal.
 const anyBytes = fc.oneof(
   fc.uint8Array({ minLength: 1, maxLength: 100 }),
   fc.tuple(fc.nat(255), fc.integer({ min: 1, max: 90 })).map(([byte, n]) =>
     new Uint8Array(n).fill(byte)
   ),
-  fc.array(fc.constantFrom(...Array.from("abcdef 019*|><.", (sign) => sign.charCodeAt(0))), {
-    minLength: 1,
-    maxLength: 70,
-  }).map((codes) => Uint8Array.from(codes)),
+  fc.array(
+    fc.constantFrom(...Array.from("abcdef 019*|><.", (character) => character.charCodeAt(0))),
+    {
+      minLength: 1,
+      maxLength: 70,
+    },
+  ).map((codes) => Uint8Array.from(codes)),
 );
-// A message of Kafka begins with a zero: so there is an escape with a number, and a decimal of one digit.
+// A Kafka frame starts with a zero byte.
 const messages = anyBytes.map((bytes) => Uint8Array.of(0, ...bytes));
-const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
-const ALPHABETS = { "base64": `${ALPHABET}+/=`, "base64url": `${ALPHABET}-_` };
 const RUNS = { numRuns: 40 };
 
-describe("readText() reads back what is printed", () => {
-  for (const [name, printed] of Object.entries({ ...dumps, ...literals })) {
-    it(`as ${name}`, () => {
+describe("readText recovers random bytes", () => {
+  for (const [name, print] of Object.entries({ ...dumpFormats, ...plainFormats })) {
+    it(`from the format "${name}"`, () => {
       fc.assert(
         fc.property(messages, (bytes) => {
-          expect(sides(printed(bytes))[0]).toBe(toHex(bytes));
+          expect(readSides(print(bytes))[0]).toBe(toHex(bytes));
         }),
         RUNS,
       );
     });
   }
-  for (const [name, printed] of Object.entries(followed)) {
-    it(`of both sides, as ${name}`, () => {
+  for (const [name, print] of Object.entries(followFormats)) {
+    it(`from both sides of a stream followed as ${name}`, () => {
       const segments = fc.array(fc.record({ side: fc.constantFrom(0, 1), bytes: messages }), {
         minLength: 1,
         maxLength: 5,
       });
       fc.assert(
         fc.property(segments, (sent) => {
-          const of = (side: number) =>
+          const join = (side: number) =>
             sent.filter((one) => one.side === side).map(({ bytes }) => toHex(bytes)).join("");
-          expect(sides(printed(sent))).toEqual([of(0), of(1)]);
+          expect(readSides(print(sent))).toEqual([join(0), join(1)]);
         }),
         RUNS,
       );
     });
   }
-  for (const [name, alphabet] of Object.entries(ALPHABETS)) {
-    it(`as ${name}, unless it is nearly hexadecimal`, () => {
+  for (const name of ["base64", "base64url"]) {
+    it(`from ${name} that does not resemble hexadecimal`, () => {
       const long = fc.uint8Array({ minLength: 9, maxLength: 60 });
       fc.assert(
         fc.property(long, (bytes) => {
-          const text = base64(bytes, alphabet);
+          const standard = btoa(String.fromCharCode(...bytes));
+          const urlSafe = standard.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+          const text = name === "base64" ? standard : urlSafe;
           fc.pre(text.replace(/[^g-z]/gi, "").length * 16 >= text.length);
-          expect(sides(text)[0]).toBe(toHex(bytes));
+          expect(readSides(text)[0]).toBe(toHex(bytes));
         }),
         RUNS,
       );
     });
   }
-  it("as base64 with what elsewhere begins a comment", () => {
+  it('from base64 that contains "//" or "--"', () => {
     for (
       const [text, hex] of [["Db//AAAAAAAAAAAG", "0dbfff000000000000000006"], [
         "Db--AAAAAAAAAAAG",
         "0dbfbe000000000000000006",
       ]]
     ) {
-      expect(sides(text!)[0]).toBe(hex);
+      expect(readSides(text!)[0]).toBe(hex);
     }
-  });
-  it("as decimals without brackets", () => {
-    fc.assert(
-      fc.property(messages, (bytes) => {
-        expect(sides(bytes.join(" "))[0]).toBe(toHex(bytes));
-        expect(sides(Int8Array.from(bytes).join(","))[0]).toBe(toHex(bytes));
-      }),
-      RUNS,
-    );
   });
 });
 
-describe("readText() refuses what has lost a part", () => {
-  for (const [name, printed] of Object.entries(dumps)) {
-    it(`a dump of ${name} without one of its lines`, () => {
+describe("readText rejects incomplete text", () => {
+  for (const [name, print] of Object.entries(dumpFormats)) {
+    it(`from ${name} with a missing line`, () => {
       const long = fc.uint8Array({ minLength: 60, maxLength: 100 });
       fc.assert(
         fc.property(long, fc.nat(), (bytes, n) => {
-          const lines = printed(bytes).trimEnd().split("\n");
-          lines.splice(1 + n % (lines.length - 2), 1); // neither the first, nor the last
-          expect(refusal(lines.join("\n"))).toContain("the offset that follows");
+          const lines = print(bytes).trimEnd().split("\n");
+          lines.splice(1 + n % (lines.length - 2), 1); // Never the first or last line.
+          expect(getProblem(lines.join("\n"))).toContain("the offset does not continue");
         }),
         RUNS,
       );
     });
   }
-  it("a text of pairs without one of its digits", () => {
+  it("in hexadecimal with a missing digit", () => {
     fc.assert(
       fc.property(messages, fc.nat(), (bytes, n) => {
-        const text = literals["pairs"]!(Uint8Array.of(0, ...bytes)); // one zero will stay whole
+        const text = plainFormats["pairs"]!(Uint8Array.of(0, ...bytes)); // One zero byte stays intact.
         const at = n % (bytes.length + 1) * 3;
-        expect(refusal(text.slice(0, at) + text.slice(at + 1))).toContain("expected");
+        expect(getProblem(text.slice(0, at) + text.slice(at + 1))).toContain("expected");
       }),
       RUNS,
     );
   });
 });
 
-describe("reliability R-09: readText()", () => {
-  const all: readonly Printer[] = [...Object.values(dumps), ...Object.values(literals)];
-  const samples = [REQUEST, RESPONSE].flatMap((bytes) => all.map((printed) => printed(bytes)))
+describe("readText with untrusted text", () => {
+  const all: readonly Printer[] = [...Object.values(dumpFormats), ...Object.values(plainFormats)];
+  const samples = [REQUEST, RESPONSE].flatMap((bytes) => all.map((print) => print(bytes)))
     .concat(
-      Object.values(followed).map((printed) =>
-        printed([{ side: 0, bytes: REQUEST }, { side: 1, bytes: RESPONSE }])
+      Object.values(followFormats).map((print) =>
+        print([{ side: 0, bytes: REQUEST }, { side: 1, bytes: RESPONSE }])
       ),
     );
-  const scraps = [
-    "0",
+  const fragments = [
+    ..."0g \n\t*\\\"'[]{>,:-#=\u00e9\ufffd\ud800\0",
     "00",
-    "g",
-    " ",
-    "\n",
-    "\t",
-    "*",
-    "\\",
-    "\\x",
-    '"',
-    "'",
-    "[",
-    "]",
-    "{",
-    "<Buffer ",
-    ">",
-    ",",
-    ":",
-    "-",
     "0x",
-    "...",
-    "#",
     "/*",
-    "=",
-    "====================",
-    "\u00e9",
-    "\ufffd",
-    "\ud800",
-    "\0",
+    "=".repeat(20),
   ];
 
-  it("of any text gives bytes or an UnknownTextError", () => {
+  it("returns bytes or throws a DecodeError for random text", () => {
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
-      fc.array(fc.constantFrom(...scraps)).map((list) => list.join("")),
+      fc.array(fc.constantFrom(...fragments)).map((list) => list.join("")),
     );
     fc.assert(
       fc.property(text, (text) => {
-        expect(outcome(text)).toMatch(/^(read|refused)$/);
+        expect(tryRead(text)).toMatch(/^(read|rejected)$/);
       }),
       {
         numRuns: 500,
       },
     );
   });
-  it("of a damaged sample gives bytes or an UnknownTextError", () => {
-    const change = fc.tuple(fc.nat(), fc.nat(3), fc.constantFrom(...scraps));
+  it("returns bytes or throws a DecodeError for a corrupted sample", () => {
+    const change = fc.tuple(fc.nat(), fc.nat(3), fc.constantFrom(...fragments));
     fc.assert(
       fc.property(
         fc.constantFrom(...samples),
         fc.array(change, { minLength: 1, maxLength: 3 }),
         (sample, changes) => {
-          const text = changes.reduce((text, [n, cut, scrap]) => {
+          const text = changes.reduce((text, [n, removed, fragment]) => {
             const at = n % (text.length + 1);
-            return text.slice(0, at) + scrap + text.slice(at + cut);
+            return text.slice(0, at) + fragment + text.slice(at + removed);
           }, sample);
-          expect(outcome(text)).toMatch(/^(read|refused)$/);
+          expect(tryRead(text)).toMatch(/^(read|rejected)$/);
         },
       ),
       { numRuns: 1_000 },
     );
   });
-  it("reliability R-24: no error and no note says what is in the text", () => {
+  it("never quotes the text in an error or a note", () => {
     const secret = "hunter2-Hunter2";
     for (const sample of samples) {
       for (
         const text of [sample + secret, secret + sample, sample.replace("\n", `\n${secret}\n`)]
       ) {
-        expect(said(text)).not.toMatch(/hunter2/i);
+        expect(collectMessages(text)).not.toMatch(/hunter2/i);
       }
     }
   });
 });
 
-/** The digits of each side. */
-function sides(text: string): readonly [string, string] {
-  const { pieces } = readText(text);
-  const of = (side: number) =>
-    pieces.filter((piece) => piece.side === side).map(({ bytes }) => toHex(bytes)).join("");
-  return [of(0), of(1)];
+describe("looksLikeText", () => {
+  const looks = (text: string) => looksLikeText(new TextEncoder().encode(text));
+
+  it("accepts every supported format", () => {
+    const both = [{ side: 0, bytes: REQUEST }, { side: 1, bytes: RESPONSE }] as const;
+    const texts = [
+      ...Object.values({ ...dumpFormats, ...plainFormats }).map((print) => print(REQUEST)),
+      ...Object.values(followFormats).map((print) => print(both)),
+      "00 12  // request_api_key: ApiVersions\n00 03  // request_api_version: the third one\n",
+      "AAAAKgASAAUAAAANAAExABJhcGFjaGUta2Fm\n",
+      "b'AAAAKgASAAUAAAANAAExABJhcGFjaGUta2Fm'\n",
+      "\ufeff00000014\r\n",
+      "00 00 00 12\t\n\v\f\r",
+    ];
+    expect(texts.filter((text) => !looks(text))).toEqual([]);
+    expect(looksLikeText(new TextEncoder().encode("00 00 00 12 # é").subarray(0, -1))).toBe(true);
+  });
+  it("rejects binary data, prose, JSON, source code and empty input", () => {
+    expect([REQUEST, RESPONSE].filter(looksLikeText)).toEqual([]);
+    const texts = [
+      "",
+      "\n\n",
+      "00 00 00 12\u0000",
+      "00 00 00 12\u007f",
+      "Dear all, please find attached the feedback of Ada and Bea about the cafe.\n",
+      '{"name": "kafka-wire", "type": "module", "version": "0.1.0"}\n',
+      "export function sum(a: number, b: number): number {\n  return a + b;\n}\n",
+      "[2024-01-01 00:00:00,000] INFO Registered signal handlers for TERM, INT, HUP\n",
+    ];
+    expect(texts.filter(looks)).toEqual([]);
+  });
+  it("checks only the first 4,096 bytes", () => {
+    const zeroAt = (at: number) => new Uint8Array(5_000).fill(48).fill(0, at, at + 1);
+    expect([zeroAt(4_095), zeroAt(4_096)].map(looksLikeText)).toEqual([false, true]);
+  });
+});
+
+/** Returns the bytes of each side in hexadecimal. */
+function readSides(text: string): readonly [string, string] {
+  const { chunks } = readText(text);
+  const join = (side: number) =>
+    chunks.filter((chunk) => chunk.side === side).map(({ bytes }) => toHex(bytes)).join("");
+  return [join(0), join(1)];
 }
 
-function outcome(text: string): string {
+function tryRead(text: string): string {
   try {
-    return readText(text).pieces.length > 0 ? "read" : "nothing";
+    return readText(text).chunks.length > 0 ? "read" : "nothing";
   } catch (error) {
-    if (!(error instanceof UnknownTextError)) return String(error);
-    return error.line >= 1 && error.column >= 1 ? "refused" : "nowhere";
+    if (!(error instanceof DecodeError)) return String(error);
+    return error.offset >= 0 && error.offset <= text.length ? "rejected" : "bad offset";
   }
 }
 
-function said(text: string): string {
+function collectMessages(text: string): string {
   try {
-    const { what, notes } = readText(text);
-    return [what, ...notes].join("\n");
+    const { format, notes } = readText(text);
+    return [format, ...notes].join("\n");
   } catch (error) {
     return String(error);
   }

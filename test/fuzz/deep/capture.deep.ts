@@ -1,8 +1,19 @@
 import { describe, expect, it } from "vitest";
-import { disorder, eventsOfItems, itemsOf, missingBytes } from "../../capture/support/invariants.ts";
-import { allSamples, mainFormsOf, mayChange, readingOf, withLast } from "../../capture/support/secret_samples.ts";
-import { lossy } from "../../capture/support/corruption.ts";
-import { targets } from "../../capture/support/fuzz_targets.ts";
+import {
+  decodePackets,
+  findOrderViolations,
+  findUnaccountedBytes,
+  readPackets,
+} from "../../capture/support/invariants.ts";
+import {
+  canCorruptByte,
+  createSecretSamples,
+  decodeSample,
+  renderMainOutputs,
+  replaceLastFrame,
+} from "../../capture/support/secret_samples.ts";
+import { degradeCapture } from "../../capture/support/corruption.ts";
+import { fuzzTargets } from "../../capture/support/fuzz_targets.ts";
 import { recordingBytes, recordings } from "../../capture/recordings.ts";
 import { leaks } from "../hostile/secrets.ts";
 import { Progress } from "../../support/progress.ts";
@@ -12,7 +23,7 @@ const SECONDS = 30; // of computing, for each target
 const EACH_SECOND = 5_000;
 
 describe("reliability R-09, deep: captures", () => {
-  for (const target of targets) {
+  for (const target of fuzzTargets) {
     it(`${target.name}: ${EACH_SECOND} inputs a second, and none throws`, async () => {
       const engine = Error as { stackTraceLimit?: number };
       engine.stackTraceLimit = 0; // what decoders throw is caught at once
@@ -32,7 +43,7 @@ describe("reliability R-09, deep: captures", () => {
   }
 });
 
-async function failureOf(target: (typeof targets)[number], seed: number): Promise<string[]> {
+async function failureOf(target: (typeof fuzzTargets)[number], seed: number): Promise<string[]> {
   try {
     await target.run(new Random(seed));
     return [];
@@ -50,12 +61,12 @@ function secondsSince(start: NodeJS.CpuUsage): number {
 describe("capture.md 5.2 (b) (c), deep: packets are lost, cut and moved", () => {
   for (const name of recordings) {
     it(name, async () => {
-      const items = itemsOf(await recordingBytes(name));
+      const items = readPackets(await recordingBytes(name));
       for (let seed = 0; seed < 200; seed++) {
-        const some = lossy(items, new Random(seedOf(`deep ${name}`) + seed));
-        const events = eventsOfItems(some);
-        expect(missingBytes(some, events), `seed ${seed}`).toEqual([]);
-        expect(disorder(events), `seed ${seed}`).toEqual([]);
+        const some = degradeCapture(items, new Random(seedOf(`deep ${name}`) + seed));
+        const events = decodePackets(some);
+        expect(findUnaccountedBytes(some, events), `seed ${seed}`).toEqual([]);
+        expect(findOrderViolations(events), `seed ${seed}`).toEqual([]);
       }
     });
   }
@@ -68,13 +79,16 @@ describe("reliability R-24, deep: the secret of a capture", () => {
     const progress = new Progress("R-24");
     const found: string[] = [];
     let runs = 0;
-    for (const sample of await allSamples()) {
-      const [, frame] = sample.said.at(-1)!;
+    for (const sample of await createSecretSamples()) {
+      const [, frame] = sample.frames.at(-1)!;
       for (let at = 0; at < frame.length; at++) {
-        if (!mayChange(sample, at)) continue;
+        if (!canCorruptByte(sample, at)) continue;
         for (const value of [...VALUES, frame[at]! ^ 1, frame[at]! ^ 16, frame[at]! + 17 & 255]) {
-          const said = withLast(sample, () => frame.map((byte, i) => i === at ? value : byte));
-          const text = mainFormsOf(await readingOf(said, { keepRaw: "always" }));
+          const frames = replaceLastFrame(
+            sample,
+            () => frame.map((byte, i) => i === at ? value : byte),
+          );
+          const text = renderMainOutputs(await decodeSample(frames, { keepRaw: "always" }));
           if (leaks(text)) found.push(`${sample.name}, byte ${at} is ${value}`);
           progress.at(++runs);
         }

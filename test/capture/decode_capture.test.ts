@@ -1,0 +1,410 @@
+import {
+  createCapture,
+  decodeAll,
+  describeCapture,
+  describeEvent,
+  selectFrames,
+  selectMessages,
+} from "./support/events.ts";
+import { fromHex, toHex } from "../support/hex.ts";
+import { describe, expect, it } from "vitest";
+import { Summary } from "../../codec/analysis/summary/summary.ts";
+import {
+  decodeCapture,
+  type MessageEvent,
+  type UndecodableEvent,
+} from "../../codec/capture/mod.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
+import { encodeMetadataRecord, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import {
+  ascii,
+  concat,
+  conversation,
+  type ConversationOptions,
+  exportedPdu,
+  pack,
+  pcapFile,
+  timeAt,
+} from "../support/capture_writer.ts";
+import { recordingBytes } from "./recordings.ts";
+import {
+  apiVersionsRequest,
+  apiVersionsResponse,
+  heartbeatRequest,
+  metadataRequest,
+  metadataResponse,
+  topicId,
+} from "./support/frames.ts";
+import { decodePackets, readPackets } from "./support/invariants.ts";
+
+const TWO_EXCHANGES: ConversationOptions = {
+  requests: [metadataRequest(1), metadataRequest(2)],
+  responses: [metadataResponse(1), metadataResponse(2)],
+};
+
+const TWO_EXCHANGES_EVENTS = [
+  "1 0 open",
+  "2 0 > Metadata 12 #1",
+  "3 0 < Metadata 12 #1 of 2",
+  "4 0 > Metadata 12 #2",
+  "5 0 < Metadata 12 #2 of 4",
+  "6 0 closed fin by client",
+];
+
+/** Returns a capture whose data packets are in the order that `order` returns. */
+function reorderDataPackets(
+  options: ConversationOptions,
+  order: (data: number[]) => readonly number[],
+) {
+  const packets = conversation(options);
+  const data = packets.flatMap(({ what }, i) => what === "data" ? [i] : []);
+  const rest = (i: number) => packets[i]!.what !== "data";
+  const [before, after] = [data[0]!, data.at(-1)! + 1];
+  const middle = order(data).map((i) => packets[i]!);
+  const timed = middle.map((packet, i) => ({ ...packet, t: packets[before + i]?.t ?? packet.t }));
+  return pcapFile([
+    ...packets.slice(0, before).filter((_, i) => rest(i)),
+    ...timed,
+    ...packets.slice(after),
+  ]);
+}
+
+function controlBatch(baseOffset: bigint, type: number, value: Uint8Array): Uint8Array {
+  const key = pack([[2, 0], [2, type]]);
+  return encodePlainBatch({
+    baseOffset,
+    isControl: true,
+    records: [{ timestamp: 1n, key, value }],
+  });
+}
+
+function times<T>(n: number, make: (i: number) => T): T[] {
+  return Array.from({ length: n }, (_, i) => make(i));
+}
+
+/** A stream that the test feeds by hand. */
+class ManualSource {
+  readonly stream: ReadableStream<Uint8Array>;
+  controller!: ReadableStreamDefaultController<Uint8Array>;
+  isCancelled = false;
+
+  constructor() {
+    this.stream = new ReadableStream<Uint8Array>({
+      start: (controller) => void (this.controller = controller),
+      cancel: () => void (this.isCancelled = true),
+    });
+  }
+}
+
+describe("decodeCapture with imperfect packet captures", () => {
+  const requests = [1, 2, 3].map((id) => metadataRequest(id));
+  const responses = [1, 2, 3].map((id) => metadataResponse(id));
+
+  it("decodes frames whose segments are out of order", async () => {
+    const options = { ...TWO_EXCHANGES, segmentBytes: 20 };
+    const source = reorderDataPackets(
+      options,
+      ([a, b, c, d, ...rest]) => [a!, d!, b!, c!, ...rest],
+    );
+    expect(await describeCapture(source)).toEqual(TWO_EXCHANGES_EVENTS);
+  });
+
+  it("ignores a retransmission, and warns about one with different bytes", async () => {
+    const options = { ...TWO_EXCHANGES, segmentBytes: 40 };
+    const packets = conversation(options);
+    const last = packets.map(({ what }) => what).lastIndexOf("data");
+    const again = packets[last]!;
+    const same = { ...again, t: again.t };
+    const other = {
+      ...same,
+      data: again.data.map((byte, i) => i === again.data.length - 1 ? byte ^ 1 : byte),
+    };
+    const source = pcapFile([
+      ...packets.slice(0, last + 1),
+      same,
+      other,
+      ...packets.slice(last + 1),
+    ]);
+    expect(await describeCapture(source)).toEqual([
+      ...TWO_EXCHANGES_EVENTS.slice(0, 5),
+      "6 warning retransmission-conflict 1",
+      "7 0 closed fin by client",
+    ]);
+  });
+
+  it("truncates only the frame that a lost segment belongs to", async () => {
+    const options = { ...TWO_EXCHANGES, segmentBytes: 64 };
+    const packets = conversation(options);
+    const ofServer = packets.filter(({ what, from }) => what === "data" && from === "server");
+    const events = await decodeAll(pcapFile(packets.filter((packet) => packet !== ofServer[1])));
+    const damaged = events.find(({ kind }) => kind === "undecodable") as UndecodableEvent;
+    expect(damaged).toMatchObject({
+      direction: "response",
+      pairedWith: 2,
+      reason: "malformed",
+      flags: ["truncated"],
+      range: { missing: 64 },
+      failedAt: { reason: "truncated" },
+    });
+    expect(damaged.partial).toMatchObject({
+      brokers: [{ host: "broker-1" }, { host: "broker-2" }],
+    });
+    expect(events.filter(({ kind }) => kind === "message").length).toBe(3);
+  });
+
+  it("reports lost frames as gaps, and decodes the frames after them", async () => {
+    const packets = conversation({ requests, responses }).filter((_, i) => i !== 4 && i !== 5);
+    const reading = decodeCapture(pcapFile(packets), registry);
+    const summary = new Summary(reading);
+    const lines: string[] = [];
+    for await (const event of reading) lines.push(describeEvent(event));
+    const [requestBytes, responseBytes] = [requests[1]!.length, responses[0]!.length];
+    expect(lines).toEqual([
+      "1 0 open",
+      "2 0 > Metadata 12 #1",
+      `3 0 > gap lost-segment ${requestBytes} (${requestBytes} missing), found after 0`,
+      "4 0 > Metadata 12 #3",
+      `5 0 < gap lost-segment ${responseBytes} (${responseBytes} missing), found after 0`,
+      "6 0 < Metadata 12 #2, inferred",
+      "7 0 < Metadata 12 #3 of 4",
+      "8 warning unanswered 1",
+      "9 0 closed fin by client",
+    ]);
+    const { gaps, unanswered } = summary.read();
+    expect(gaps.missing).toBe(requestBytes + responseBytes);
+    expect(unanswered.requests).toBe(1);
+  });
+
+  it("keeps the frame boundaries when the snapshot length truncates packets", async () => {
+    const packets = conversation(TWO_EXCHANGES).map((packet) => ({
+      ...packet,
+      data: packet.data.subarray(0, 96),
+      origLen: packet.data.length,
+    }));
+    const lines = await describeCapture(pcapFile(packets));
+    expect(lines.filter((line) => line.includes("truncated")).length).toBeGreaterThan(1);
+    expect(lines.some((line) => line.includes("gap"))).toBe(false);
+    expect(lines.some((line) => line.includes("#2 of"))).toBe(true);
+  });
+
+  it("starts a new connection when a SYN reuses the same ports", async () => {
+    const first = conversation({ ...TWO_EXCHANGES, fin: false });
+    const again = conversation({
+      ...TWO_EXCHANGES,
+      clientSeq: 90_000,
+      serverSeq: 95_000,
+      start: timeAt(1e6),
+    });
+    expect(await describeCapture(pcapFile([...first, ...again]))).toEqual([
+      ...TWO_EXCHANGES_EVENTS.slice(0, 5),
+      "6 0 closed ports reused",
+      "7 1 open",
+      "8 1 > Metadata 12 #1",
+      "9 1 < Metadata 12 #1 of 8",
+      "10 1 > Metadata 12 #2",
+      "11 1 < Metadata 12 #2 of 10",
+      "12 1 closed fin by client",
+    ]);
+  });
+
+  it("starts a new connection when ports are reused and the SYN was not captured", async () => {
+    const first = conversation(TWO_EXCHANGES);
+    const again = conversation({
+      requests: [apiVersionsRequest(1)],
+      responses: [apiVersionsResponse(1)],
+      handshake: false,
+      clientSeq: 2_000_000_000,
+      serverSeq: 3_000_000_000,
+      start: timeAt(1e6),
+    });
+    expect(await describeCapture(pcapFile([...first, ...again]))).toEqual([
+      ...TWO_EXCHANGES_EVENTS,
+      "7 1 midstream",
+      "8 1 > ApiVersions 3 #1",
+      "9 1 < ApiVersions 3 #1 of 8",
+      "10 1 closed fin by client",
+    ]);
+  });
+
+  it("decodes a file up to a truncated last packet, and warns once", async () => {
+    const whole = createCapture({ ...TWO_EXCHANGES, fin: false });
+    const lines = await describeCapture(whole.subarray(0, whole.length - 30));
+    expect(lines.slice(0, 4)).toEqual(TWO_EXCHANGES_EVENTS.slice(0, 4));
+    expect(lines.filter((line) => line.includes("capture-truncated")).length).toBe(1);
+    expect(lines.at(-1)).toMatch(/closed end of capture$/);
+  });
+
+  it("decodes PDUs that Wireshark exported from a TLS connection", async () => {
+    const [source, destination] = [
+      { address: "10.0.0.1", port: 40_000 },
+      { address: "10.0.0.2", port: 9094 },
+    ];
+    const pairs = [1, 2, 3].flatMap((id) => [
+      exportedPdu(metadataRequest(id), { source, destination }),
+      exportedPdu(metadataResponse(id), { source: destination, destination: source }),
+    ]);
+    const packets = pairs.map((data, i) => ({ data, t: timeAt(100 * i) }));
+    const events = await decodeAll(pcapFile(packets, { linkType: 252 }));
+    const messages = events.filter((event): event is MessageEvent => event.kind === "message");
+    expect(messages.map(({ apiName, header }) => `${apiName} ${header.correlationId}`)).toEqual(
+      [1, 1, 2, 2, 3, 3].map((id) => `Metadata ${id}`),
+    );
+    expect(messages.filter(({ pairedWith }) => pairedWith !== undefined).length).toBe(3);
+    expect(events.some(({ kind }) => kind === "gap" || kind === "undecodable")).toBe(false);
+  });
+
+  it("emits the frames of all connections in timestamp order", async () => {
+    const events = decodePackets(readPackets(await recordingBytes("startup.pcap")));
+    const times = selectFrames(events).map(({ time }) => time!.seconds * 1e9 + time!.nanoseconds);
+    expect(times.length).toBeGreaterThan(250);
+    expect(new Set(selectFrames(events).map(({ connection }) => connection)).size).toBeGreaterThan(
+      5,
+    );
+    expect(times).toEqual([...times].sort((a, b) => a - b));
+  });
+});
+
+describe("decodeCapture with log segments", () => {
+  const createLogBatch = (baseOffset: bigint, ...values: string[]) =>
+    encodePlainBatch({
+      baseOffset,
+      records: values.map((value) => ({ timestamp: 1n, value: ascii(value) })),
+    });
+
+  it("accepts any base offset, gaps between offsets and preallocated zeros", async () => {
+    const log = concat(
+      createLogBatch(40n, "a", "b"),
+      createLogBatch(50n, "c"),
+      new Uint8Array(400),
+    );
+    expect(await describeCapture(log)).toEqual([
+      "1 batch 40",
+      "2 record 40",
+      "3 record 41",
+      "4 batch 50",
+      "5 record 50",
+      "6 warning preallocated 1",
+    ]);
+  });
+
+  it("skips only the records of a batch with a wrong checksum", async () => {
+    const broken = createLogBatch(2n, "c");
+    broken[broken.length - 2]! ^= 1;
+    const events = await decodeAll(
+      concat(createLogBatch(0n, "a", "b"), broken, createLogBatch(3n, "d")),
+    );
+    expect(events.map(describeEvent)).toEqual([
+      "1 batch 0",
+      "2 record 0",
+      "3 record 1",
+      "4 batch 2",
+      "5 batch 3",
+      "6 record 3",
+    ]);
+    expect(events[3]).toMatchObject({ crcOk: false, issues: [{ error: { reason: "corrupt" } }] });
+  });
+
+  it("returns the type, version and bytes of an unknown metadata record", async () => {
+    const topic = encodeMetadataRecord(TopicRecordCodec, { name: "foo", topicId: topicId(0) }, 0);
+    const unknown = Uint8Array.of(1, 99, 3, 7, 7);
+    const values = [topic, unknown].map((value) => ({ timestamp: 1n, value }));
+    const log = concat(
+      controlBatch(0n, 3, fromHex("0000000000000000000100")),
+      encodePlainBatch({
+        baseOffset: 1n,
+        records: values,
+      }),
+      controlBatch(3n, 4, fromHex("000000")),
+    );
+    const records = (await decodeAll(log)).filter(({ kind }) => kind === "record");
+    expect(records).toMatchObject([
+      { control: { name: "SNAPSHOT_HEADER" } },
+      { metadata: { name: "TopicRecord", data: { name: "foo" } } },
+      {
+        metadata: { type: 99, version: 3, body: Uint8Array.of(7, 7) },
+        issues: [{ path: ["value", "type"] }],
+      },
+      { control: { name: "SNAPSHOT_FOOTER" } },
+    ]);
+  });
+});
+
+describe("decodeCapture with an unknown format", () => {
+  for (const bytes of [[], [255, 255, 255, 255]]) {
+    it(`lists the supported formats in the error for ${bytes.length} unrecognised bytes`, async () => {
+      await expect(decodeAll(Uint8Array.from(bytes))).rejects.toThrow(
+        "expected a packet capture, Kafka frames, a log segment or text",
+      );
+    });
+  }
+});
+
+describe("decodeCapture with text", () => {
+  it("reports the detected format, and decodes a string and a text file alike", async () => {
+    const text = `# A request\n${toHex(metadataRequest(1))}`;
+    for (const source of [text, ascii(text)]) {
+      expect(await decodeAll(source)).toMatchObject([
+        { text: "Read the text as hexadecimal. Line 1: skipped a comment or shell command" },
+        { state: "midstream" },
+        { apiName: "Metadata" },
+        { state: "closed" },
+      ]);
+    }
+  });
+
+  it("reassembles the packets in tcpdump output", async () => {
+    const text = conversation(TWO_EXCHANGES).map(({ data }) => `\t0x0000:  ${toHex(data)}`).join(
+      "\n",
+    );
+    expect(selectMessages(await decodeAll(text)).map(({ packets }) => packets))
+      .toEqual([[4], [5], [6], [7]]);
+  });
+});
+
+describe("The iterator of decodeCapture", () => {
+  it("delivers every event when next() is called concurrently", async () => {
+    const frames = concat(...times(600, (i) => heartbeatRequest(i + 1)));
+    const one: unknown[] = [];
+    for await (const event of decodeCapture(frames, registry)) one.push(event);
+    const events = decodeCapture(frames, registry)[Symbol.asyncIterator]();
+    const many: unknown[] = [];
+    for (;;) {
+      const results = await Promise.all(times(7, () => events.next()));
+      many.push(...results.flatMap(({ done, value }) => done ? [] : [value]));
+      if (results.some(({ done }) => done)) break;
+    }
+    expect(many).toEqual(one);
+  });
+
+  it("resolves concurrent next() calls in the order of the calls", async () => {
+    const frames = concat(...times(40, (i) => heartbeatRequest(i + 1)));
+    const events = decodeCapture(frames, registry)[Symbol.asyncIterator]();
+    const first = [events.next(), events.next()];
+    for (let i = 0; i < 200 && first.length < 30; i++) {
+      await null;
+      first.push(events.next());
+    }
+    const ids = (await Promise.all(first)).map(({ value }) => value?.id);
+    expect(ids).toEqual(times(30, (i) => i + 1));
+  });
+
+  it("returns without waiting for a source that is idle", async () => {
+    const live = new ManualSource();
+    live.controller.enqueue(heartbeatRequest(1));
+    const events = decodeCapture(live.stream, registry)[Symbol.asyncIterator]();
+    const pending = events.next();
+    await new Promise((done) => setTimeout(done));
+    expect(await events.return!()).toEqual({ value: undefined, done: true });
+    live.controller.close();
+    await pending;
+  });
+
+  it("throws if it is requested a second time", async () => {
+    const reading = decodeCapture(heartbeatRequest(1), registry);
+    for await (const _ of reading) break;
+    expect(() => reading[Symbol.asyncIterator]()).toThrow(
+      "A capture can be iterated only once",
+    );
+  });
+});

@@ -1,0 +1,306 @@
+import { describe, expect, it } from "vitest";
+import { Summary } from "../../../codec/analysis/summary/summary.ts";
+import { type CaptureOptions, decodeCapture, KafkaTracker } from "../../../codec/capture/mod.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import {
+  ascii,
+  concat,
+  conversation,
+  type ConversationOptions,
+  type ConversationPacket,
+  later,
+  pack,
+  pcapFile,
+  timeAt,
+} from "../../support/capture_writer.ts";
+import { fromHex } from "../../support/hex.ts";
+import {
+  createCapture,
+  decodeAll,
+  describeCapture,
+  describeEvent,
+  selectFrames,
+} from "../support/events.ts";
+import {
+  apiVersionsRequest,
+  apiVersionsResponse,
+  framed,
+  handshakeRequest,
+  handshakeResponse,
+  metadataRequest,
+  metadataResponse,
+  produceRecordsResponse,
+  produceRequest,
+  request,
+} from "../support/frames.ts";
+
+const TWO_EXCHANGES: ConversationOptions = {
+  requests: [metadataRequest(1), metadataRequest(2)],
+  responses: [metadataResponse(1), metadataResponse(2)],
+};
+
+const OTHER_PORT = { address: "10.0.0.2", port: 36_333 };
+
+function createCaptureOnOtherPort(options: ConversationOptions, handshake = true): Uint8Array {
+  return createCapture({ server: OTHER_PORT, handshake, ...options });
+}
+
+describe("Pairing requests with responses", () => {
+  it("pairs in order when all correlation IDs are the same", async () => {
+    const requests = [concat(metadataRequest(0), apiVersionsRequest(0))];
+    const responses = [concat(metadataResponse(0), apiVersionsResponse(0))];
+    expect(await describeCapture(createCapture({ requests, responses }))).toEqual([
+      "1 0 open",
+      "2 0 > Metadata 12 #0",
+      "3 0 > ApiVersions 3 #0",
+      "4 0 < Metadata 12 #0 of 2",
+      "5 0 < ApiVersions 3 #0 of 3",
+      "6 0 closed fin by client",
+    ]);
+  });
+
+  it("pairs responses that are out of order", async () => {
+    const requests = [concat(metadataRequest(1), apiVersionsRequest(2))];
+    const responses = [concat(apiVersionsResponse(2), metadataResponse(1))];
+    expect((await describeCapture(createCapture({ requests, responses }))).slice(3, 5)).toEqual([
+      "4 0 < ApiVersions 3 #2 of 3",
+      "5 0 < Metadata 12 #1 of 2",
+    ]);
+  });
+
+  it("expects no response to Produce with acks=0", async () => {
+    const requests = [produceRequest(1, 0), produceRequest(2, 0), metadataRequest(3)];
+    const responses = [concat(), concat(), metadataResponse(3)];
+    const source = createCapture({ requests, responses });
+    const events = await decodeAll(source);
+    expect(events.some(({ kind }) => kind === "warning")).toBe(false);
+    expect(await describeCapture(source)).toContain("5 0 < Metadata 12 #3 of 4");
+  });
+
+  it("pairs a valid response with a malformed request", async () => {
+    const broken = request(3, 8, 1, pack([[4, 5], [2, 3]]));
+    const lines = await describeCapture(
+      createCapture({ requests: [broken], responses: [metadataResponse(1, 8)] }),
+    );
+    expect(lines.slice(1, 3)).toEqual([
+      "2 0 > Metadata 8 #1 malformed",
+      "3 0 < Metadata 8 #1 of 2",
+    ]);
+  });
+});
+
+describe("Responses without a request", () => {
+  const responses = [1, 2, 3].map((id) => produceRecordsResponse(id, 7));
+
+  it('are inferred from other requests on the connection, unless orphans is "header"', async () => {
+    const packets = conversation({ ...TWO_EXCHANGES, fin: false });
+    const lost = packets.findIndex(({ what }) => what === "data");
+    const source = pcapFile(packets.filter((_, i) => i !== lost));
+    const lines = await describeCapture(source);
+    expect(lines).toEqual([
+      "1 0 open",
+      "2 0 < Metadata 12 #1, inferred",
+      "3 0 < Metadata 12 #2, late-pair",
+      "4 0 > gap lost-segment 23 (23 missing), found after 0",
+      "5 0 > Metadata 12 #2 of 3",
+      "6 0 closed end of capture",
+    ]);
+    const plain = await decodeAll(source, { orphans: "header" });
+    expect(plain).toContainEqual(expect.objectContaining({
+      kind: "undecodable",
+      reason: "orphan",
+      header: { correlationId: 1, headerVersion: 0 },
+    }));
+  });
+
+  it("have their correlation IDs, and are recognised if they are ApiVersions v0", async () => {
+    const events = selectFrames(await decodeAll(createCaptureOnOtherPort({ responses }, false)));
+    expect(events.map(({ direction, header }) => `${direction} ${header.correlationId}`)).toEqual(
+      ["response 1", "response 2", "response 3"],
+    );
+    const apiVersions = [4, 5, 6].map((id) => apiVersionsResponse(id, 0));
+    const lines = await describeCapture(
+      createCaptureOnOtherPort({ responses: apiVersions }, false),
+    );
+    expect(lines[1]).toBe("2 0 < ApiVersions 0 #4, inferred");
+  });
+
+  it("stay orphans if several versions match", async () => {
+    const apiVersions = [4, 5, 6].map((id) => apiVersionsResponse(id, 3));
+    const lines = await describeCapture(
+      createCaptureOnOtherPort({ responses: apiVersions }, false),
+    );
+    expect(lines[1]).toBe("2 0 < ? undefined #4 orphan");
+  });
+});
+
+describe("The warning about requests without a response", () => {
+  /** Appends a packet of another connection 2,000 s later, which advances the capture's clock. */
+  function appendLatePacket(
+    packets: readonly ConversationPacket[],
+    client = { address: "10.0.0.9", port: 5 },
+  ): Uint8Array {
+    const start = { ...packets[0]!.t, seconds: packets[0]!.t.seconds + 2_000 };
+    return pcapFile([...packets, conversation({ client, clientSeq: 9e6, start })[0]!]);
+  }
+  async function collectUnanswered(
+    source: Uint8Array,
+    options: CaptureOptions = {},
+  ): Promise<string[]> {
+    const events = await decodeAll(source, options);
+    return events.flatMap((event) =>
+      "code" in event && event.code === "unanswered" ? [`${event.time!.seconds} ${event.text}`] : []
+    );
+  }
+  const silent = conversation({ requests: [metadataRequest(1)], fin: false });
+
+  it("states the waiting time and who closed the connection", async () => {
+    const packets = conversation({ requests: [apiVersionsRequest(1)] });
+    const late = packets.map((packet) =>
+      packet.what === "fin" || packet === packets.at(-1)
+        ? { ...packet, t: later(packet.t, 10e6) }
+        : packet
+    );
+    const [warning] = (await decodeAll(pcapFile(late))).filter(({ kind }) => kind === "warning");
+    expect((warning as { text: string }).text).toMatch(
+      /^No response after 10\.\d{3} s \(API key 18, version 3, correlation ID 1\)\. The connection was closed by the client$/,
+    );
+  });
+
+  it("states how long an idle connection was idle", async () => {
+    expect(await collectUnanswered(appendLatePacket(silent))).toEqual([
+      "1700002000 No response after 2000.000 s (API key 3, version 12, correlation ID 1). " +
+      "The connection was idle for 2000.000 s",
+    ]);
+    const ack = { ...silent[2]!, t: later(silent[2]!.t, 500e6) };
+    expect(await collectUnanswered(appendLatePacket([...silent, ack]))).toEqual([
+      "1700002000 No response after 2000.000 s (API key 3, version 12, correlation ID 1). " +
+      "The connection was idle for 1500.000 s",
+    ]);
+  });
+
+  it("explains that the ports were reused or the connection was evicted", async () => {
+    const prefix =
+      "1700002000 No response after 2000.000 s (API key 3, version 12, correlation ID 1). ";
+    const limits = { idleMs: 1e9 };
+    const reused = appendLatePacket(silent, { address: "10.0.0.1", port: 40_000 });
+    expect(await collectUnanswered(reused, { limits })).toEqual([
+      `${prefix}The connection was replaced by a new one with the same ports`,
+    ]);
+    expect(
+      await collectUnanswered(appendLatePacket(silent), { limits: { ...limits, connections: 1 } }),
+    )
+      .toEqual([`${prefix}The connection was evicted (limits.connections)`]);
+  });
+
+  it("has the same waiting time as the summary", async () => {
+    const reading = decodeCapture(appendLatePacket(silent), registry);
+    const summary = new Summary(reading);
+    for await (const _ of reading);
+    const [longest] = summary.read().unanswered.longest;
+    expect(longest).toMatchObject({ ended: "idle", waitedMs: 2_000_000 - 0.3 });
+  });
+
+  it("is emitted when KafkaTracker.close reports an idle connection", () => {
+    const texts = [timeAt(6e6), undefined].map((t) => {
+      const tracker = new KafkaTracker(registry);
+      tracker.push(0, "request", t && timeAt(1e6), metadataRequest(1));
+      tracker.push(0, "response", t && timeAt(3.5e6), framed(new Uint8Array(4)));
+      const [warning] = tracker.close(0, t, "idle").filter(({ kind }) => kind === "warning");
+      return (warning as { text: string }).text;
+    });
+    expect(texts).toEqual([
+      "No response after 5.000 s (API key 3, version 12, correlation ID 1). " +
+      "The connection was idle for 2.500 s",
+      "No response (API key 3, version 12, correlation ID 1). The connection was idle",
+    ]);
+  });
+});
+
+describe("Raw SASL tokens", () => {
+  const token = framed(fromHex("6082"), new Uint8Array(40).fill(9));
+  const responseFrame = framed(fromHex("6f20"), new Uint8Array(20));
+
+  it("are recognised and masked after a PLAIN handshake", async () => {
+    const token = framed(ascii("\0user\0secret"));
+    const requests = [handshakeRequest(1, "PLAIN"), token, metadataRequest(2)];
+    const responses = [handshakeResponse(1), framed(), metadataResponse(2)];
+    expect(await describeCapture(createCapture({ requests, responses }))).toEqual([
+      "1 0 open",
+      "2 0 > SaslHandshake 0 #1",
+      "3 0 < SaslHandshake 0 #1 of 2",
+      "4 0 > PLAIN token 1 «12 bytes»",
+      "5 0 < PLAIN token 1 «0 bytes»",
+      "6 0 > Metadata 12 #2",
+      "7 0 < Metadata 12 #2 of 6",
+      "8 0 closed fin by client",
+    ]);
+  });
+
+  it("are recognised in both rounds of SCRAM", async () => {
+    const tokens = ["n,,n=user,r=abc", "c=biws,r=abcdef,p=proof"].map((text) =>
+      framed(ascii(text))
+    );
+    const replies = ["r=abcdef,s=c2FsdA==,i=4096", "v=signature"].map((text) =>
+      framed(ascii(text))
+    );
+    const requests = [handshakeRequest(1, "SCRAM-SHA-256"), ...tokens, metadataRequest(2)];
+    const responses = [handshakeResponse(1), ...replies, metadataResponse(2)];
+    const lines = await describeCapture(createCapture({ requests, responses }));
+    expect(lines.slice(3, 7)).toEqual([
+      "4 0 > SCRAM-SHA-256 token 1 «15 bytes»",
+      "5 0 < SCRAM-SHA-256 token 1 «26 bytes»",
+      "6 0 > SCRAM-SHA-256 token 2 «23 bytes»",
+      "7 0 < SCRAM-SHA-256 token 2 «11 bytes»",
+    ]);
+    expect(lines).toContain("9 0 < Metadata 12 #2 of 8");
+  });
+
+  it("are recognised when GSSAPI starts without a handshake", async () => {
+    const requests = [token, metadataRequest(1)];
+    const lines = await describeCapture(
+      createCapture({ requests, responses: [responseFrame, metadataResponse(1)] }),
+    );
+    expect(lines.slice(1, 5)).toEqual([
+      "2 0 > GSSAPI token 1 «42 bytes»",
+      "3 0 < GSSAPI token 1 «22 bytes»",
+      "4 0 > Metadata 12 #1",
+      "5 0 < Metadata 12 #1 of 4",
+    ]);
+  });
+
+  it("are recognised when GSSAPI follows ApiVersions without a handshake", async () => {
+    const requests = [apiVersionsRequest(1), apiVersionsRequest(2), token, metadataRequest(3)];
+    const responses = [
+      apiVersionsResponse(1),
+      apiVersionsResponse(2),
+      responseFrame,
+      metadataResponse(3),
+    ];
+    const lines = await describeCapture(createCapture({ requests, responses }));
+    expect(lines.slice(5, 9)).toEqual([
+      "6 0 > GSSAPI token 1 «42 bytes»",
+      "7 0 < GSSAPI token 1 «22 bytes»",
+      "8 0 > Metadata 12 #3",
+      "9 0 < Metadata 12 #3 of 8",
+    ]);
+  });
+
+  it("do not displace the next response when the broker's token is lost", () => {
+    const tracker = new KafkaTracker(registry);
+    const events = [
+      ...tracker.push(0, "request", undefined, handshakeRequest(1, "PLAIN")),
+      ...tracker.push(0, "response", undefined, handshakeResponse(1)),
+      ...tracker.push(0, "request", undefined, framed(ascii("\0user\0word"))),
+      ...tracker.hole(0, "response", undefined, 4, "lost-segment"),
+      ...tracker.push(0, "request", undefined, metadataRequest(2)),
+      ...tracker.push(0, "response", undefined, metadataResponse(2)),
+    ];
+    expect(events.map(describeEvent).slice(3)).toEqual([
+      "4 0 > PLAIN token 1 «10 bytes»",
+      "5 0 > Metadata 12 #2",
+      "6 0 < gap lost-segment 4 (4 missing), found after 0",
+      "7 0 < Metadata 12 #2 of 5",
+    ]);
+  });
+});

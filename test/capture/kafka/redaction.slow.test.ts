@@ -1,0 +1,129 @@
+import { describe, expect, it } from "vitest";
+import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
+import { leaks } from "../../fuzz/hostile/secrets.ts";
+import { Random, seedOf } from "../../support/random.ts";
+import {
+  heartbeatRequest,
+  heartbeatResponse,
+  metadataRequest,
+  metadataResponse,
+} from "../support/frames.ts";
+import {
+  canCorruptByte,
+  createSecretSamples,
+  type DecodedSample,
+  decodeSample,
+  type DirectedFrame,
+  type PushOptions,
+  renderAllOutputs,
+  renderMainOutputs,
+  replaceLastFrame,
+  type Sample,
+  selectNewestVersions,
+} from "../support/secret_samples.ts";
+
+const samples = await createSecretSamples();
+
+const newest = selectNewestVersions(samples);
+
+const METADATA_EXCHANGE: readonly DirectedFrame[] = [["request", metadataRequest(50)], [
+  "response",
+  metadataResponse(50),
+]];
+
+const HEARTBEAT_EXCHANGE: readonly DirectedFrame[] = [["request", heartbeatRequest(51)], [
+  "response",
+  heartbeatResponse(51),
+]];
+
+const KEEP_RAW: PushOptions = { keepRaw: "always" };
+
+/** Returns the names of the samples whose output contains the secret. */
+async function findLeaks(
+  selected: readonly Sample[],
+  read: (sample: Sample) => Promise<DecodedSample>,
+  render: (reading: DecodedSample) => string = renderAllOutputs,
+): Promise<string[]> {
+  const names: string[] = [];
+  for (const sample of selected) if (leaks(render(await read(sample)))) names.push(sample.name);
+  return names;
+}
+
+describe("Redaction of corrupt or unrecognised frames", () => {
+  /** Corrupts one byte at a time, and returns the cases that leak. */
+  async function findLeaksWhenCorrupted(
+    selected: readonly Sample[],
+    damages: (frame: Uint8Array, sample: Sample) => Iterable<readonly [at: number, value: number]>,
+  ): Promise<{ runs: number; found: string[] }> {
+    const result = { runs: 0, found: [] as string[] };
+    for (const sample of selected) {
+      for (const [at, value] of damages(sample.frames.at(-1)![1], sample)) {
+        if (!canCorruptByte(sample, at)) continue;
+        const damage = (frame: Uint8Array) => frame.map((byte, i) => i === at ? value : byte);
+        const reading = await decodeSample([
+          ...replaceLastFrame(sample, damage),
+          ...HEARTBEAT_EXCHANGE,
+        ], KEEP_RAW);
+        if (leaks(renderMainOutputs(reading))) {
+          result.found.push(`${sample.name}, byte ${at} is ${value}`);
+        }
+        result.runs++;
+      }
+    }
+    return result;
+  }
+
+  it("hides secrets when any byte is corrupt", async () => {
+    const { runs, found } = await findLeaksWhenCorrupted(newest, function* (frame, { name }) {
+      const random = new Random(seedOf(name));
+      for (let at = random.below(3); at < frame.length; at += 9) {
+        yield [at, random.one([0, 1, 2, 255, random.below(256)])];
+      }
+    });
+    expect(runs).toBeGreaterThan(200);
+    expect(found).toEqual([]);
+  });
+
+  it("hides secrets that a corrupt length moves into the previous field", async () => {
+    const selected = samples.filter(({ name }) =>
+      /SaslAuthenticateRe\w+ v[01]|ScramCredentialsRequest .* salt$|\bAlterConfigsRequest v2/.test(
+        name,
+      )
+    );
+    const { runs, found } = await findLeaksWhenCorrupted(selected, function* (frame) {
+      for (const [at, byte] of frame.entries()) {
+        if (byte < 20) yield* [-byte, 15, 17, 18, 19].map((more) => [at, byte + more] as const);
+      }
+    });
+    expect(runs).toBeGreaterThan(200);
+    expect(found).toEqual([]);
+  });
+
+  it("hides secrets when the API or version is unknown", async () => {
+    const codecs = createRegistry([]);
+    const read = ({ frames }: Sample) =>
+      decodeSample([...frames, ...METADATA_EXCHANGE], { ...KEEP_RAW, codecs });
+    expect(await findLeaks(newest, read)).toEqual([]);
+    const messages = newest.filter(({ name }) => / v\d/.test(name));
+    for (const [at, value] of [[7, 90], [4, 2]] as const) { // A future version, and a future API.
+      const changed = (frame: Uint8Array) => frame.map((byte, i) => i === at ? value : byte);
+      const later = ({ frames }: Sample) =>
+        decodeSample(
+          frames.map(([side, frame]) => [side, side === "request" ? changed(frame) : frame]),
+          KEEP_RAW,
+        );
+      expect(await findLeaks(messages, later), `byte ${at}`).toEqual([]);
+    }
+  });
+
+  it("hides secrets when the client side has to be detected", async () => {
+    for (const sides of [[0, 1], [1, 0]] as const) {
+      const read = ({ frames }: Sample) =>
+        decodeSample([...frames, ...METADATA_EXCHANGE], { ...KEEP_RAW, sides });
+      expect(await findLeaks(newest, read, renderMainOutputs)).toEqual([]);
+      const alone = ({ frames }: Sample) =>
+        decodeSample([frames.at(-1)!, frames.at(-1)!], { ...KEEP_RAW, sides, ports: [40_000] });
+      expect(await findLeaks(newest, alone, renderMainOutputs)).toEqual([]);
+    }
+  });
+});

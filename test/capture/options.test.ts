@@ -1,0 +1,205 @@
+import { OptionsError } from "../../codec/protocol/options/options_error.ts";
+import { describe, expect, it } from "vitest";
+import { type CaptureLimits, decodeCapture } from "../../codec/capture/mod.ts";
+import { captureLimits } from "../../codec/capture/options.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import {
+  conversation,
+  ethernet,
+  exportedPdu,
+  ipv4Fragments,
+  later,
+  pcapFile,
+  tcp,
+  timeAt,
+} from "../support/capture_writer.ts";
+import { describeCapture } from "./support/events.ts";
+import { metadataRequest, metadataResponse } from "./support/frames.ts";
+
+describe("Capture options", () => {
+  it("have the documented default limits", () => {
+    expect(captureLimits()).toEqual({
+      frameBytes: 104_857_600,
+      pendingBytes: 4 * 2 ** 20,
+      pendingSegments: 1_024,
+      pendingMs: 2_000,
+      totalPendingBytes: 64 * 2 ** 20,
+      connections: 100_000,
+      idleMs: 600_000,
+      fragmentBytes: 65_536,
+      fragments: 64,
+      fragmentMs: 30_000,
+      packetBytes: 256 * 2 ** 20,
+      unpairedMs: 2_000,
+      unpairedFrames: 1_000,
+      eventsPerError: 10,
+    });
+  });
+
+  it("accept 0 as a limit, and use the default for undefined", () => {
+    const { frameBytes, pendingBytes } = captureLimits({ frameBytes: 0, pendingBytes: undefined! });
+    expect([frameBytes, pendingBytes]).toEqual([0, 4 * 2 ** 20]);
+  });
+
+  it("may all be undefined", () => {
+    const names = "ports servers decode orphans records topic decompressors decap userLinkTypes";
+    const options = `${names} redact limits keepRaw`.split(" ").map((name) => [name, undefined]);
+    expect(() => decodeCapture("", registry, Object.fromEntries(options))).not.toThrow();
+  });
+});
+
+describe("decodeCapture validates its arguments", () => {
+  const cases: readonly (readonly [options: object, name: string])[] = [
+    [{ limits: { frameBytes: NaN } }, "limits.frameBytes"],
+    [{ limits: { pendingMs: -1 } }, "limits.pendingMs"],
+    [{ limits: { fragments: "9" } }, "limits.fragments"],
+    [{ limits: { connections: null } }, "limits.connections"],
+    [{ limits: { frameByte: 1 } }, 'Did you mean "limits.frameBytes"?'],
+    [{ limits: null }, "limits"],
+    [{ decode: "header" }, "decode"],
+    [{ orphans: true }, "orphans"],
+    [{ records: "none" }, "records"],
+    [{ keepRaw: null }, "keepRaw"],
+    [{ port: [9092] }, 'Did you mean "ports"?'],
+    [{ ports: 9092 }, "ports"],
+    [{ ports: ["9092"] }, "ports"],
+    [{ servers: "b1:9092" }, "servers"],
+    [{ topic: 5 }, "topic"],
+    [{ decompressors: { zstd: 1 } }, "decompressors.zstd"],
+    [{ decap: ["vlan"] }, "decap"],
+    [{ userLinkTypes: "147" }, "userLinkTypes"],
+    [{ redact: 0 }, "redact"],
+  ];
+  for (const [options, name] of cases) {
+    it(`throws an OptionsError for ${JSON.stringify(options)}`, () => {
+      expect(() => decodeCapture("", registry, options)).toThrow(OptionsError);
+      expect(() => decodeCapture("", registry, options)).toThrow(name);
+    });
+  }
+
+  for (const value of [undefined, {}, []]) {
+    it(`throws an OptionsError for the registry ${JSON.stringify(value)}`, () => {
+      expect(() => decodeCapture("", value as never)).toThrow(OptionsError);
+    });
+  }
+});
+
+describe("decodeCapture passes limits to the lower layers", () => {
+  const twice = {
+    requests: [metadataRequest(1), metadataRequest(2)],
+    responses: [metadataResponse(1), metadataResponse(2)],
+  };
+  const packets = conversation({ ...twice, segmentBytes: 60 });
+  /** Returns the events with and without the limits. */
+  async function decodeWithAndWithout(source: Uint8Array, limits: Partial<CaptureLimits>) {
+    const [bounded, unbounded] = await Promise.all([
+      describeCapture(source, { limits }),
+      describeCapture(source),
+    ]);
+    return [bounded.join("\n"), unbounded.join("\n")] as const;
+  }
+  /** The first segment of the first response arrives after the next two. */
+  const late = [...packets];
+  const at = late.findIndex(({ from, what }) => from === "server" && what === "data");
+  const [first] = late.splice(at, 1);
+  late.splice(at + 2, 0, { ...first!, t: late[at + 1]!.t });
+
+  for (
+    const limits of [
+      { pendingBytes: 70 },
+      { pendingSegments: 1 },
+      { totalPendingBytes: 70 },
+    ]
+  ) {
+    it(`stops waiting for a missing segment at limits.${Object.keys(limits)[0]}`, async () => {
+      const [bounded, unbounded] = await decodeWithAndWithout(pcapFile(late), limits);
+      expect(bounded).toContain("gap lost-segment");
+      expect(unbounded).not.toContain("gap");
+    });
+  }
+
+  it("stops waiting for a missing segment at limits.pendingMs", async () => {
+    const slow = late.map((packet, i) =>
+      i < at + 2 ? packet : { ...packet, t: later(packet.t, 5e4) }
+    );
+    const [bounded, unbounded] = await decodeWithAndWithout(pcapFile(slow), { pendingMs: 20 });
+    expect(bounded).toContain("gap lost-segment");
+    expect(unbounded).not.toContain("gap");
+  });
+
+  it("closes connections at limits.connections and limits.idleMs", async () => {
+    const other = conversation({
+      ...twice,
+      client: { address: "10.0.0.3", port: 50_000 },
+      start: timeAt(450),
+      stepUs: 100_000,
+    });
+    const all = [...packets, ...other].sort((a, b) =>
+      a.t.seconds - b.t.seconds || a.t.nanoseconds - b.t.nanoseconds
+    );
+    const [one, two] = await decodeWithAndWithout(pcapFile(all), { connections: 1 });
+    expect(one).toContain("closed too many connections");
+    expect(two).not.toContain("too many");
+    const unfinished = all.filter(({ what }) => what !== "fin");
+    const [short, long] = await decodeWithAndWithout(pcapFile(unfinished), { idleMs: 300 });
+    expect(short).toMatch(/\d 0 closed idle/);
+    expect(long).not.toContain("idle");
+  });
+
+  it("applies limits.connections to exported PDUs", async () => {
+    const target = { address: "10.0.0.2", port: 9092 };
+    const from = (port: number) =>
+      exportedPdu(metadataRequest(port), {
+        source: { address: "10.0.0.1", port },
+        destination: target,
+      });
+    const ports = [1, 2, 1, 3, 2];
+    const source = pcapFile(ports.map((port, i) => ({ data: from(port), t: timeAt(i) })), {
+      linkType: 252,
+    });
+    const [two, all] = await decodeWithAndWithout(source, { connections: 2 });
+    expect(two.match(/\d \d+ closed too many connections/g)?.map((text) => text.slice(2, 9)))
+      .toEqual([
+        "1000001",
+        "1000000",
+      ]);
+    expect(two.match(/> Metadata/g)!.length).toBe(5);
+    expect(all).not.toContain("too many");
+  });
+
+  it("drops IP fragments at limits.fragmentBytes, fragments and fragmentMs", async () => {
+    const requestFrame = metadataRequest(1);
+    const datagram = (port: number) =>
+      ipv4Fragments(
+        "10.0.0.1",
+        "10.0.0.2",
+        tcp(port, 9092, { seq: 1, payload: requestFrame }),
+        24,
+        { id: port },
+      ).map((ip) => ({ data: ethernet(ip), t: timeAt(port) }));
+    const [[a, b], [c, d]] = [datagram(40_000), datagram(40_001)];
+    const source = pcapFile([a!, c!, d!, b!]);
+    const messages = (text: string) => text.match(/> Metadata/g)?.length ?? 0;
+    for (
+      const [limits, expected] of [
+        [{ fragmentBytes: 40 }, 0],
+        [{ fragments: 1 }, 1],
+        [{ fragmentMs: 0 }, 1],
+      ] as const
+    ) {
+      const [bounded, unbounded] = await decodeWithAndWithout(source, limits);
+      expect([messages(bounded), messages(unbounded)], JSON.stringify(limits)).toEqual([
+        expected,
+        2,
+      ]);
+    }
+  });
+
+  it("warns about a packet that exceeds limits.packetBytes", async () => {
+    const [bounded, unbounded] = await decodeWithAndWithout(pcapFile(packets), {
+      packetBytes: 100,
+    });
+    expect(bounded).toContain("warning");
+    expect(unbounded).not.toContain("warning");
+  });
+});
