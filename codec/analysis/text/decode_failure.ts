@@ -65,7 +65,8 @@ function formatPathToFailure(message: Struct, failure: DecodeFailure, width: num
     struct = toStruct(elements[index]);
   }
   const field = failure.path.length === 0 ? "" : `${formatPath(failure.path)}: `;
-  return [...lines, `${indent}✗ ${field}expected ${failure.expected}, found ${failure.found}`];
+  const problem = failure.problem ?? `expected ${failure.expected}, found ${failure.found}`;
+  return [...lines, `${indent}✗ ${field}${problem}`];
 }
 
 function toStruct(value: unknown): Struct {

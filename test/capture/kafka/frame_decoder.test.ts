@@ -173,7 +173,7 @@ describe("Decoding a frame", () => {
     for await (const event of reading) events.push(event);
     const text = new EventFormatter({ details: "all" });
     const lines = events.flatMap((event) => text.format(event)).join("\n");
-    expect(lines).toContain("no client id");
+    expect(lines).toContain("no client ID");
     expect(events.map(formatEventAsJson).join()).toContain('"clientId":null');
     const [first, second] = selectMessages(events);
     expect(formatRequestLog(second!, findShape, { pairedWith: first! })).toContain('"topics":null');
@@ -296,7 +296,7 @@ describe("An undecodable frame", () => {
     const text = new EventFormatter();
     const lines = events.flatMap((event) => text.format(event)).join("\n");
     expect(lines).toMatch(
-      /✗ topics: expected .*\n.*byte \d+ of the body.*; .*10\.0\.0\.2:9092.* sent it/,
+      /✗ topics: expected .*\n.*byte \d+ of the body.*; sent by the \w+ 10\.0\.0\.2:9092/,
     );
   });
 
