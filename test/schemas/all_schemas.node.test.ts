@@ -8,21 +8,16 @@ import {
   secretPaths,
 } from "../../schemas/generate/overlay.ts";
 import { parseMessage } from "../../schemas/generate/parse.ts";
-import type { FieldSpec, MessageSpec, Module, StructSpec } from "../../schemas/generate/spec.ts";
+import {
+  type FieldSpec,
+  type MessageSpec,
+  type Module,
+  MODULES,
+  type StructSpec,
+} from "../../schemas/generate/spec.ts";
 import { hasVersion, intersect } from "../../schemas/generate/versions.ts";
 import { structName } from "../../schemas/generate/types.ts";
-import { complaint } from "./schema_text.ts";
-
-const MODULES: readonly Module[] = [
-  "clients",
-  "metadata",
-  "group",
-  "share",
-  "transaction",
-  "storage",
-  "raft",
-  "streams",
-];
+import { schemaError } from "./helpers.ts";
 
 function readOverlay(file: string): OverlaySource {
   return { file, text: readFileSync(file, "utf8") };
@@ -48,23 +43,23 @@ const overlays = readOverlays();
 const base = MODULES.flatMap((module) => parseFolder(module, []));
 const specs = MODULES.flatMap((module) => parseFolder(module, overlays));
 
-function structsOf(spec: MessageSpec): StructSpec[] {
+function listStructs(spec: MessageSpec): StructSpec[] {
   return [spec, ...spec.structs.values()];
 }
 
-function fieldsOf(specs: readonly MessageSpec[]): FieldSpec[] {
-  return specs.flatMap((spec) => structsOf(spec).flatMap((struct) => struct.fields));
+function listFields(specs: readonly MessageSpec[]): FieldSpec[] {
+  return specs.flatMap((spec) => listStructs(spec).flatMap((struct) => struct.fields));
 }
 
-/** How many structs stand in each other, the given one not counted. */
-function depthOf(spec: MessageSpec, struct: StructSpec): number {
+/** Returns the deepest nesting of structs below `struct`. */
+function measureDepth(spec: MessageSpec, struct: StructSpec): number {
   const inner = struct.fields
     .map((field) => spec.structs.get(structName(field.type) ?? ""))
     .filter((inner) => inner !== undefined);
-  return Math.max(0, ...inner.map((inner) => 1 + depthOf(spec, inner)));
+  return Math.max(0, ...inner.map((inner) => 1 + measureDepth(spec, inner)));
 }
 
-/** How often an array field is on the wire, each version and each use of its struct counted. */
+/** Counts the matching array fields over all versions and all uses of their structs. */
 function countArrays(spec: MessageSpec, isCounted: (field: FieldSpec) => boolean): number {
   let count = 0;
   const walk = (struct: StructSpec, version: number): void => {
@@ -82,19 +77,19 @@ function countArrays(spec: MessageSpec, isCounted: (field: FieldSpec) => boolean
 const sum = (numbers: number[]) => numbers.reduce((a, b) => a + b, 0);
 
 describe("the schemas", () => {
-  it("are 289 messages with 876 versions, and keep the rules together", () => {
+  it("define 289 messages with 876 versions, and pass the cross-file checks", () => {
     expect(specs.length).toBe(289);
     expect(sum(specs.map(({ validVersions: v }) => v.highest - v.lowest + 1))).toBe(876);
-    expect(complaint(() => checkMessages(specs, overlays))).toBe("nothing");
-    expect(complaint(() => checkMessages(base))).toBe("nothing");
+    expect(schemaError(() => checkMessages(specs, overlays))).toBe("valid");
+    expect(schemaError(() => checkMessages(base))).toBe("valid");
   });
 
-  it("reliability 4.1: have the shape that the limits are made for", () => {
-    const fields = fieldsOf(base);
+  it("have the nesting depth and field counts that the decode limits assume", () => {
+    const fields = listFields(base);
     const tagged = fields.filter((field) => field.tag !== null);
     const structs = fields.filter((field) => field.type.kind === "struct");
     const isNullable = (field: FieldSpec) => field.nullableVersions.highest >= 0;
-    expect(Math.max(...base.map((spec) => depthOf(spec, spec)))).toBe(5);
+    expect(Math.max(...base.map((spec) => measureDepth(spec, spec)))).toBe(5);
     expect(tagged.length).toBe(66);
     expect(tagged.filter((field) => field.type.kind === "struct").length).toBe(8);
     expect(structs.filter(isNullable).length).toBe(11);
@@ -108,9 +103,9 @@ describe("the schemas", () => {
     );
   });
 
-  it("protocol 9.1: have Pod in four messages", () => {
+  it("add Pod to exactly four messages", () => {
     const pods = specs.flatMap((spec) =>
-      structsOf(spec).flatMap((struct) =>
+      listStructs(spec).flatMap((struct) =>
         struct.fields.filter((field) => field.overlay !== "").map((field) => [
           spec.name,
           struct.name,
@@ -126,7 +121,7 @@ describe("the schemas", () => {
       ["MetadataResponse", "MetadataResponseBroker", "Pod", 11, 0],
       ["RegisterBrokerRecord", "RegisterBrokerRecord", "Pod", 0, 2],
     ]);
-    for (const pod of fieldsOf(specs).filter((field) => field.overlay !== "")) {
+    for (const pod of listFields(specs).filter((field) => field.overlay !== "")) {
       expect(pod).toMatchObject({
         type: { kind: "string" },
         nullableVersions: pod.versions,
@@ -139,20 +134,20 @@ describe("the schemas", () => {
     }
   });
 
-  it("protocol 9.3: refuse Pod in a RegisterBrokerRecord that is too old for it", () => {
+  it("reject the Pod overlay on an older RegisterBrokerRecord, where it would leave a gap in the tags", () => {
     const file = "schemas/metadata/RegisterBrokerRecord.json";
     const text = readFileSync(file, "utf8");
     const old = text.replace(/,\s*\{ "name": "CordonedLogDirs"[^}]*\}/, "");
     expect(old).not.toBe(text);
     const parse = (contiguousTags: boolean) => () =>
       parseMessage({ file, module: "metadata", text: old }, { overlays, contiguousTags });
-    expect(complaint(parse(true))).toBe(
-      'schemas/overlays/kip-1095/RegisterBrokerRecord.json:4: Invalid field "Pod": expected tag 1 before any higher one, found 2',
+    expect(schemaError(parse(true))).toBe(
+      'schemas/overlays/kip-1095/RegisterBrokerRecord.json:4: Invalid field "Pod": tags must have no gaps: expected 1, found 2',
     );
-    expect(complaint(parse(false))).toBe("nothing");
+    expect(schemaError(parse(false))).toBe("valid");
   });
 
-  it("reliability 4.5: have these secrets", () => {
+  it("mark the expected fields as secret", () => {
     const paths = secretPaths(specs, overlays).map(({ message, path, when }) =>
       [message, ...path].join(".") + (when ? ` when ${when.join(".")}` : "")
     );
@@ -177,11 +172,11 @@ describe("the schemas", () => {
       "EnvelopeResponse.ResponseData",
       "PushTelemetryRequest.Metrics",
     ]);
-    expect(fieldsOf(specs).filter((field) => field.secret).length).toBe(paths.length);
+    expect(listFields(specs).filter((field) => field.secret).length).toBe(paths.length);
   });
 
-  it("mark every topic name and group id as repeating, and no secret, id or message", () => {
-    const fields = fieldsOf(specs);
+  it("mark all topic names and group IDs as repeating, but no secret or unique value", () => {
+    const fields = listFields(specs);
     const named = fields.filter((field) => ["topicName", "groupId"].includes(field.entityType));
     expect(named.filter((field) => !field.repeating)).toEqual([]);
     const repeating = fields.filter((field) => field.repeating);
@@ -191,9 +186,9 @@ describe("the schemas", () => {
     expect(repeating.filter((field) => unique.test(field.name))).toEqual([]);
   });
 
-  it("give every struct a version in which it is used", () => {
+  it("use every struct in at least one valid version", () => {
     for (const spec of specs) {
-      for (const struct of structsOf(spec)) {
+      for (const struct of listStructs(spec)) {
         const used = intersect(spec.validVersions, struct.versions);
         expect([spec.name, struct.name, used.lowest <= used.highest]).toEqual(
           [spec.name, struct.name, true],

@@ -1,25 +1,25 @@
 import { describe, expect, it } from "vitest";
 import type { Default } from "../../schemas/generate/spec.ts";
-import { complaint, dataText, fieldOf, parse } from "./schema_text.ts";
+import { dataText, parse, parseField, schemaError } from "./helpers.ts";
 
-function defaultOf(type: string, json: string, more = ""): Default {
-  return fieldOf(`"type": "${type}", "default": ${json}${more}`).default;
+function parseDefault(type: string, json: string, more = ""): Default {
+  return parseField(`"type": "${type}", "default": ${json}${more}`).default;
 }
 
-function valueOf(type: string, json: string): unknown {
-  const result = defaultOf(type, json);
+function parseValue(type: string, json: string): unknown {
+  const result = parseDefault(type, json);
   return result.kind === "value" ? result.value : result.kind;
 }
 
-function refused(type: string, json: string, more = ""): string {
-  return complaint(() => defaultOf(type, json, more));
+function errorFor(type: string, json: string, more = ""): string {
+  return schemaError(() => parseDefault(type, json, more));
 }
 
-const F = 'schemas/clients/M.json:2: Invalid field "F": expected';
+const F = 'schemas/clients/M.json:2: Invalid field "F":';
 
 describe("readDefault()", () => {
-  it("gives each type its own default", () => {
-    const none = (type: string) => fieldOf(`"type": "${type}"`).default;
+  it("returns the zero value of each type if there is no default", () => {
+    const none = (type: string) => parseField(`"type": "${type}"`).default;
     expect(none("bool")).toEqual({ kind: "value", value: false });
     for (const type of ["int8", "int16", "uint16", "int32", "uint32", "float64"]) {
       expect(none(type)).toEqual({ kind: "value", value: 0 });
@@ -29,57 +29,57 @@ describe("readDefault()", () => {
     expect(none("string")).toEqual({ kind: "value", value: "" });
     expect(none("bytes")).toEqual({ kind: "empty" });
     expect(none("[]int32")).toEqual({ kind: "empty" });
-    expect(fieldOf('"type": "S", "fields": []').default).toEqual({ kind: "empty" });
+    expect(parseField('"type": "S", "fields": []').default).toEqual({ kind: "empty" });
     expect(none("records")).toEqual({ kind: "null" });
   });
 
-  it("takes empty text for the type's own default, and yet for a default that is named", () => {
-    expect(fieldOf('"type": "int32", "default": ""')).toMatchObject({
+  it("treats an empty string as an explicit zero value", () => {
+    expect(parseField('"type": "int32", "default": ""')).toMatchObject({
       default: { kind: "value", value: 0 },
       hasDefault: true,
     });
-    expect(valueOf("bool", '""')).toBe(false);
-    expect(valueOf("uuid", '""')).toBe("AAAAAAAAAAAAAAAAAAAAAA");
-    expect(valueOf("bytes", '""')).toBe("empty");
+    expect(parseValue("bool", '""')).toBe(false);
+    expect(parseValue("uuid", '""')).toBe("AAAAAAAAAAAAAAAAAAAAAA");
+    expect(parseValue("bytes", '""')).toBe("empty");
   });
 
-  it("turns JSON scalars into text first", () => {
-    expect(valueOf("int32", "-1")).toBe(-1);
-    expect(valueOf("bool", "true")).toBe(true);
-    expect(valueOf("string", "1.50")).toBe("1.50");
-    expect(valueOf("string", "false")).toBe("false");
+  it("converts JSON numbers and booleans to text first", () => {
+    expect(parseValue("int32", "-1")).toBe(-1);
+    expect(parseValue("bool", "true")).toBe(true);
+    expect(parseValue("string", "1.50")).toBe("1.50");
+    expect(parseValue("string", "false")).toBe("false");
   });
 
-  it("protocol 1.7: reads bools in any letter case", () => {
-    expect(valueOf("bool", '"TRUE"')).toBe(true);
-    expect(valueOf("bool", '"False"')).toBe(false);
+  it("reads bools in any letter case", () => {
+    expect(parseValue("bool", '"TRUE"')).toBe(true);
+    expect(parseValue("bool", '"False"')).toBe(false);
     for (const text of ["yes", "1", " true", "null"]) {
-      expect(refused("bool", `"${text}"`)).toBe(
-        `${F} default "true" or "false", found "${text}"`,
+      expect(errorFor("bool", `"${text}"`)).toBe(
+        `${F} default must be "true" or "false", found "${text}"`,
       );
     }
   });
 
-  it("protocol 1.7: reads integers in decimal and in lower-case hex", () => {
-    expect(valueOf("int32", '"+5"')).toBe(5);
-    expect(valueOf("int32", '"-5"')).toBe(-5);
-    expect(valueOf("int32", '"0x7fffffff"')).toBe(2147483647);
-    expect(valueOf("int32", '"0x00Ff"')).toBe(255);
-    expect(valueOf("uint32", '"0xffffffff"')).toBe(4294967295);
-    expect(valueOf("int64", '"9223372036854775807"')).toBe(9223372036854775807n);
-    expect(Object.is(valueOf("int32", '"-0"'), 0)).toBe(true);
+  it("reads integers in decimal and in lower-case hex", () => {
+    expect(parseValue("int32", '"+5"')).toBe(5);
+    expect(parseValue("int32", '"-5"')).toBe(-5);
+    expect(parseValue("int32", '"0x7fffffff"')).toBe(2147483647);
+    expect(parseValue("int32", '"0x00Ff"')).toBe(255);
+    expect(parseValue("uint32", '"0xffffffff"')).toBe(4294967295);
+    expect(parseValue("int64", '"9223372036854775807"')).toBe(9223372036854775807n);
+    expect(Object.is(parseValue("int32", '"-0"'), 0)).toBe(true);
   });
 
-  it("protocol 1.7: refuses other spellings of integers", () => {
+  it("rejects other spellings of integers", () => {
     const texts = ["-0x1", " 5", "1.0", "null", "010", "-01", "00", "0X1", "0x", "1e3", "1_0", "٣"];
     for (const text of texts) {
-      expect(refused("int32", `"${text}"`)).toBe(
-        `${F} default from -2147483648 to 2147483647, found "${text}"`,
+      expect(errorFor("int32", `"${text}"`)).toBe(
+        `${F} default must be an integer from -2147483648 to 2147483647, found "${text}"`,
       );
     }
   });
 
-  it("protocol 1.7: keeps each integer within its type", () => {
+  it("checks the range of each integer type", () => {
     const ranges: Record<string, [lowest: string, highest: string]> = {
       int8: ["-128", "127"],
       int16: ["-32768", "32767"],
@@ -89,20 +89,22 @@ describe("readDefault()", () => {
       int64: ["-9223372036854775808", "9223372036854775807"],
     };
     for (const [type, [lowest, highest]] of Object.entries(ranges)) {
-      for (const text of [lowest, highest]) expect(String(valueOf(type, text))).toBe(text);
+      for (const text of [lowest, highest]) expect(String(parseValue(type, text))).toBe(text);
       for (const text of [BigInt(lowest) - 1n, BigInt(highest) + 1n]) {
-        expect(refused(type, `"${text}"`)).toBe(
-          `${F} default from ${lowest} to ${highest}, found "${text}"`,
+        expect(errorFor(type, `"${text}"`)).toBe(
+          `${F} default must be an integer from ${lowest} to ${highest}, found "${text}"`,
         );
       }
     }
-    expect(refused("int8", '"0xff"')).toBe(`${F} default from -128 to 127, found "0xff"`);
-    expect(refused("int32", '"0xffffffff"')).toBe(
-      `${F} default from -2147483648 to 2147483647, found "0xffffffff"`,
+    expect(errorFor("int8", '"0xff"')).toBe(
+      `${F} default must be an integer from -128 to 127, found "0xff"`,
+    );
+    expect(errorFor("int32", '"0xffffffff"')).toBe(
+      `${F} default must be an integer from -2147483648 to 2147483647, found "0xffffffff"`,
     );
   });
 
-  it("protocol 1.7: reads floats as Java does", () => {
+  it("reads floats as Java does", () => {
     const values: [text: string, value: number][] = [
       ["12.34", 12.34],
       ["1e3", 1000],
@@ -123,24 +125,24 @@ describe("readDefault()", () => {
       ["0x1p99999", Infinity],
       ["0x1p-99999", 0],
     ];
-    for (const [text, value] of values) expect(valueOf("float64", `"${text}"`)).toBe(value);
+    for (const [text, value] of values) expect(parseValue("float64", `"${text}"`)).toBe(value);
   });
 
-  it("protocol 1.7: refuses what Java does not take for a float", () => {
+  it("rejects text that Java does not parse as a double", () => {
     for (const text of ["x", ".", "1e", "0x1", "0x.p1", "infinity", "null", "1dd", "1,5"]) {
-      expect(refused("float64", `"${text}"`)).toBe(
-        `${F} a number as default, found "${text}"`,
+      expect(errorFor("float64", `"${text}"`)).toBe(
+        `${F} default must be a number, found "${text}"`,
       );
     }
   });
 
-  it("protocol 1.7: reads uuids of exactly 16 bytes", () => {
-    expect(valueOf("uuid", '"EBESExQVFhcYGRobHB0eHw"')).toBe("EBESExQVFhcYGRobHB0eHw");
-    expect(valueOf("uuid", '"EBESExQVFhcYGRobHB0eHw=="')).toBe("EBESExQVFhcYGRobHB0eHw");
+  it("reads uuids of exactly 16 bytes", () => {
+    expect(parseValue("uuid", '"EBESExQVFhcYGRobHB0eHw"')).toBe("EBESExQVFhcYGRobHB0eHw");
+    expect(parseValue("uuid", '"EBESExQVFhcYGRobHB0eHw=="')).toBe("EBESExQVFhcYGRobHB0eHw");
     for (const text of ["EBESExQVFhcYGRobHB0eHx", "EBESExQVFhcYGRobHB0eH_"]) {
-      expect(valueOf("uuid", `"${text}"`)).toMatch(/^EBESExQVFhcYGRobHB0eH[w_]$/);
+      expect(parseValue("uuid", `"${text}"`)).toMatch(/^EBESExQVFhcYGRobHB0eH[w_]$/);
     }
-    expect(valueOf("uuid", '"AAAAAAAAAAAAAAAAAAAAAP"')).toBe("AAAAAAAAAAAAAAAAAAAAAA");
+    expect(parseValue("uuid", '"AAAAAAAAAAAAAAAAAAAAAP"')).toBe("AAAAAAAAAAAAAAAAAAAAAA");
     for (
       const text of [
         "EBESExQVFhcYGRobHB0eHxA",
@@ -150,35 +152,38 @@ describe("readDefault()", () => {
         "null",
       ]
     ) {
-      expect(refused("uuid", `"${text}"`)).toBe(
-        `${F} default of 16 bytes in base64url, found "${text}"`,
+      expect(errorFor("uuid", `"${text}"`)).toBe(
+        `${F} default must be 16 bytes in base64url, found "${text}"`,
       );
     }
   });
 
-  it("protocol 1.7: takes any text for a string's default, except null", () => {
+  it('accepts any string default, and treats "null" as null', () => {
     const nullable = ', "nullableVersions": "0+"';
-    expect(defaultOf("string", '" Null "')).toEqual({ kind: "value", value: " Null " });
-    expect(defaultOf("string", '"a\\"; evil()"')).toEqual({ kind: "value", value: 'a"; evil()' });
-    expect(defaultOf("string", '"null"', nullable)).toEqual({ kind: "null" });
+    expect(parseDefault("string", '" Null "')).toEqual({ kind: "value", value: " Null " });
+    expect(parseDefault("string", '"a\\"; evil()"')).toEqual({
+      kind: "value",
+      value: 'a"; evil()',
+    });
+    expect(parseDefault("string", '"null"', nullable)).toEqual({ kind: "null" });
   });
 
-  it("protocol 1.7: knows only null and empty for bytes, arrays and structs", () => {
+  it("allows only null and empty for bytes, arrays and structs", () => {
     const nullable = ', "nullableVersions": "0+"';
     for (const [type, more] of [["bytes", ""], ["[]int8", ""], ["S", ', "fields": []']] as const) {
-      expect(defaultOf(type, '""', more)).toEqual({ kind: "empty" });
-      expect(defaultOf(type, '"null"', nullable + more)).toEqual({ kind: "null" });
-      expect(refused(type, '"x"', more)).toBe(`${F} default "" or "null", found "x"`);
-      expect(refused(type, '" "', more)).toBe(`${F} default "" or "null", found " "`);
+      expect(parseDefault(type, '""', more)).toEqual({ kind: "empty" });
+      expect(parseDefault(type, '"null"', nullable + more)).toEqual({ kind: "null" });
+      expect(errorFor(type, '"x"', more)).toBe(`${F} default must be "" or "null", found "x"`);
+      expect(errorFor(type, '" "', more)).toBe(`${F} default must be "" or "null", found " "`);
     }
   });
 
-  it("protocol 1.7: ignores the default of records", () => {
-    expect(defaultOf("records", '"x"')).toEqual({ kind: "null" });
-    expect(defaultOf("records", '"null"')).toEqual({ kind: "null" });
+  it("ignores the default of records", () => {
+    expect(parseDefault("records", '"x"')).toEqual({ kind: "null" });
+    expect(parseDefault("records", '"null"')).toEqual({ kind: "null" });
   });
 
-  it("protocol 1.7: does not take JSON null for the text null", () => {
+  it('distinguishes JSON null from the string "null"', () => {
     const tagged = '"nullableVersions": "1+", "taggedVersions": "1+", "tag": 0';
     const struct = (json: string) =>
       parse(dataText(
@@ -188,22 +193,25 @@ describe("readDefault()", () => {
     expect(struct('"null"')).toMatchObject({ default: { kind: "null" }, hasDefault: true });
   });
 
-  it("protocol 1.7: does not make null the default of what can be null", () => {
+  it("does not default a nullable field to null", () => {
     const nullable = '"nullableVersions": "0+"';
-    expect(fieldOf(`"type": "string", ${nullable}`).default).toEqual({ kind: "value", value: "" });
-    expect(fieldOf(`"type": "[]string", ${nullable}`).default).toEqual({ kind: "empty" });
+    expect(parseField(`"type": "string", ${nullable}`).default).toEqual({
+      kind: "value",
+      value: "",
+    });
+    expect(parseField(`"type": "[]string", ${nullable}`).default).toEqual({ kind: "empty" });
   });
 
-  it("protocol V21: refuses null unless every version of the field can be null", () => {
-    expect(refused("string", '"null"', ', "nullableVersions": "1+"')).toBe(
-      `${F} nullableVersions with all of 0+ for default "null", found 1+`,
+  it('rejects "null" unless the field is nullable in all its versions', () => {
+    expect(errorFor("string", '"null"', ', "nullableVersions": "1+"')).toBe(
+      `${F} default "null" requires nullableVersions to include 0+, found 1+`,
     );
     // The versions of the message do not matter: 0-3 can be null here.
-    expect(refused("[]int8", '"null"', ', "nullableVersions": "0-3"')).toBe(
-      `${F} nullableVersions with all of 0+ for default "null", found 0-3`,
+    expect(errorFor("[]int8", '"null"', ', "nullableVersions": "0-3"')).toBe(
+      `${F} default "null" requires nullableVersions to include 0+, found 0-3`,
     );
-    expect(refused("bytes", '"null"')).toBe(
-      `${F} nullableVersions with all of 0+ for default "null", found none`,
+    expect(errorFor("bytes", '"null"')).toBe(
+      `${F} default "null" requires nullableVersions to include 0+, found none`,
     );
   });
 });

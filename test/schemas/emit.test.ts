@@ -10,15 +10,15 @@ function message(schema: object, module: Module = "clients"): MessageSpec {
   return parseMessage({ file: "schemas/test/M.json", module, text: JSON.stringify(schema) });
 }
 
-function codeOf(schema: object): string {
+function emitCode(schema: object): string {
   return emitMessageFile(groupIntoFiles([message(schema)])[0]!);
 }
 
 const DATA = { type: "data", validVersions: "0-3", flexibleVersions: "2+" };
 
 describe("emitMessageFile()", () => {
-  it("tests versions as little as it can", () => {
-    const code = codeOf({
+  it("emits only the necessary version checks", () => {
+    const code = emitCode({
       ...DATA,
       name: "M",
       fields: [
@@ -34,8 +34,8 @@ describe("emitMessageFile()", () => {
     expect(code).toContain(`late: version >= 3 ? readNullableString(r, "late", flexible)`);
     expect(code).toContain(`: version >= 2 ? readString(r, "late", flexible)`);
   });
-  it("renames fields that are words of the language or of its own code", () => {
-    const code = codeOf({
+  it("renames locals that would clash with keywords, parameters or imports", () => {
+    const code = emitCode({
       ...DATA,
       name: "M",
       fields: ["Class", "Version", "R", "ReadInt32"]
@@ -46,16 +46,16 @@ describe("emitMessageFile()", () => {
     );
     expect(code).toContain(`putInt32(w, atClass, "class", class_);`);
   });
-  it("renames fields that would hide what the loop over their list needs", () => {
+  it("renames locals that would shadow the variables of an array loop", () => {
     const fields = ["Flexible", "List", "N", "I"]
       .map((name) => ({ name, type: "string", versions: "0+" }));
     const list = { name: "L", type: "[]X", versions: "0+", fields };
-    expect(codeOf({ ...DATA, name: "M", fields: [list] }))
+    expect(emitCode({ ...DATA, name: "M", fields: [list] }))
       .toContain("const { flexible: flexible_, list: list_, n: n_, i: i_,");
   });
-  it("gives a common struct the functions of a field, of a list, or both, as it is used", () => {
+  it("emits field and array functions for a common struct only where they are used", () => {
     const functionsFor = (...types: string[]) =>
-      codeOf({
+      emitCode({
         ...DATA,
         name: "M",
         fields: types.map((type, i) => ({ name: `F${i}`, type, versions: "0+" })),
@@ -67,16 +67,16 @@ describe("emitMessageFile()", () => {
     expect(functionsFor("[]X")).toEqual(["readMXList", "writeMXList"]);
     expect(functionsFor("X", "[]X")).toEqual(["readMX", "readMXList", "writeMX", "writeMXList"]);
   });
-  it("takes the form of a length from a field that has flexible versions of its own", () => {
+  it("uses a field's own flexibleVersions to choose its length encoding", () => {
     const forms = { "none": "CLASSIC", "2+": "flexible", "3+": "version >= 3" };
     for (const [flexibleVersions, form] of Object.entries(forms)) {
       const fields = [{ name: "S", type: "string", versions: "0+", flexibleVersions }];
-      const code = codeOf({ ...DATA, name: "M", fields });
+      const code = emitCode({ ...DATA, name: "M", fields });
       expect(code).toContain(`readString(r, "s", ${form})`);
       expect(code).toContain(`writeString(w, "s", s, ${form})`);
     }
   });
-  it("does not take a tagged field called Version for the version", () => {
+  it("does not confuse a tagged field named Version with the version parameter", () => {
     const fields = [{
       name: "Version",
       type: "int8",
@@ -84,11 +84,11 @@ describe("emitMessageFile()", () => {
       taggedVersions: "0+",
       tag: 0,
     }];
-    expect(codeOf({ ...DATA, flexibleVersions: "0+", name: "M", fields })).toContain(
+    expect(emitCode({ ...DATA, flexibleVersions: "0+", name: "M", fields })).toContain(
       "readTags(r, m, readMTag);",
     );
   });
-  it("is not given a list and a struct whose functions would share a name", () => {
+  it("relies on checkNames() to reject an array of X next to a struct named XList", () => {
     const inner = [{ name: "A", type: "int8", versions: "0+" }];
     const fields = ["[]X", "XList"].map((type, i) => ({
       name: `F${i}`,
@@ -96,10 +96,10 @@ describe("emitMessageFile()", () => {
       versions: "0+",
       fields: inner,
     }));
-    expect(() => checkNames([message({ ...DATA, name: "M", fields })], [""])).toThrow("readMXList");
+    expect(() => checkNames([message({ ...DATA, name: "M", fields })])).toThrow("readMXList");
   });
-  it("gives no dangling else to a nullable struct", () => {
-    const code = codeOf({
+  it("adds braces around a nullable struct to avoid a dangling else", () => {
+    const code = emitCode({
       ...DATA,
       name: "M",
       fields: [{
@@ -119,24 +119,23 @@ describe("emitMessageFile()", () => {
       ].join("\n"),
     );
   });
-  it("refuses a message whose functions would be the runtime's", () => {
+  it("rejects a message whose functions would clash with the runtime's", () => {
     const fields = [{ name: "T", type: "int8", versions: "2+", taggedVersions: "2+", tag: 0 }];
-    expect(() => codeOf({ ...DATA, name: "Tags", fields })).toThrow(
-      "schemas/test/M.json:1: Cannot generate Tags: " +
-        "expected a name free of the runtime, found readTags",
+    expect(() => emitCode({ ...DATA, name: "Tags", fields })).toThrow(
+      "schemas/test/M.json:1: Invalid Tags: its function readTags would clash with the runtime's",
     );
   });
 });
 
 describe("groupIntoFiles()", () => {
-  it("has no unit for a removed API", () => {
+  it("skips a removed API", () => {
     const removed = { type: "request", name: "OldRequest", apiKey: 1, validVersions: "none" };
     expect(groupIntoFiles([message(removed)])).toEqual([]);
   });
 });
 
-describe("emitMessageFile()", () => {
-  it("leaves out what is the default of the type", () => {
+describe("emitShapes()", () => {
+  it("omits a default that equals the type's zero value", () => {
     const spec = message({
       ...DATA,
       name: "M",
@@ -152,7 +151,7 @@ describe("emitMessageFile()", () => {
 });
 
 describe("emitApis()", () => {
-  it("protocol 1.12: passes on the header versions of a schema", () => {
+  it("includes the header versions that a schema lists", () => {
     const api = { name: "PingRequest", apiKey: 9, validVersions: "0-2", flexibleVersions: "2+" };
     const request = { ...api, type: "request", headerVersions: { "0-1": "1", "2+": "2" } };
     const response = { ...api, type: "response", name: "PingResponse" };
@@ -163,7 +162,7 @@ describe("emitApis()", () => {
     expect(text).toContain("requestHeaders: [[0, 1], [2, 2]],");
     expect(text).not.toContain("responseHeaders");
   });
-  it("says what Kafka 4 has kept where it has not kept all", () => {
+  it("emits keptFrom only if Kafka 4 removed some versions", () => {
     const api = { name: "PingRequest", type: "request", apiKey: 9, flexibleVersions: "none" };
     const specs = [message({ ...api, validVersions: "1-3", fields: [] })];
     const head = `{ key: 9, name: "Ping", minVersion: 1, maxVersion: 3, flexibleFrom: null`;
@@ -175,12 +174,12 @@ describe("emitApis()", () => {
 });
 
 describe("wrap()", () => {
-  it("gives braces to a long else, and keeps the test of a long choice in one piece", () => {
+  it("adds braces to a long else, and keeps a compound condition on one line", () => {
     const call = `f(${"x".repeat(93)})`;
     expect(wrap(`else ${call};`, 0)).toEqual(["else {", `  ${call};`, "}"]);
     expect(wrap(`a: b && c ? ${call} : 0,`, 0)).toEqual(["a: b && c", `  ? ${call}`, "  : 0,"]);
   });
-  it("keeps what fits and breaks choices, sums and lists", () => {
+  it("leaves short lines alone and breaks long conditionals, operators and lists", () => {
     const long = "x".repeat(60);
     expect(wrap("f(a, b);", 0)).toEqual(["f(a, b);"]);
     expect(wrap(`f(${long}, ${long});`, 0)).toEqual(["f(", `  ${long},`, `  ${long},`, ");"]);

@@ -3,19 +3,19 @@ import { describe, expect, it } from "vitest";
 import { generate } from "../../schemas/generate/generate.ts";
 
 const sources = new Map(
-  [...filesBelow("schemas"), "deno.json", "package.json"]
+  [...filesBelow("schemas"), "deno.json"]
     .filter((file) => file.endsWith(".json"))
     .map((file) => [file, readFileSync(file, "utf8")]),
 );
 
 describe("generate()", () => {
   const files = generate(sources);
-  it("gives every generated file as it is committed", () => {
+  it("matches the committed files (run npm run generate to update them)", () => {
     const stale = [...files].filter(([file, text]) => readFileSync(file, "utf8") !== text);
     expect(stale.map(([file]) => file)).toEqual([]);
   });
-  it("leaves no other file in the generated folders", () => {
-    const present = ["codec/protocol/messages"].flatMap(filesBelow)
+  it("accounts for every file in the generated folders", () => {
+    const present = ["codec/protocol/messages", "codec/protocol/catalog"].flatMap(filesBelow)
       .filter((file) => file.endsWith(".ts"));
     expect(present.filter((file) => !files.has(file))).toEqual([]);
   });

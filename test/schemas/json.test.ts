@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
 import fc from "fast-check";
 import { type JsonValue, parseJson } from "../../schemas/generate/json.ts";
-import { complaint } from "./schema_text.ts";
+import { schemaError } from "./helpers.ts";
 
 function read(text: string): JsonValue {
   return parseJson("a.json", text).members.get("a")!.value;
 }
 
-function refused(text: string): string {
-  return complaint(() => parseJson("a.json", text));
+function errorFor(text: string): string {
+  return schemaError(() => parseJson("a.json", text));
 }
 
-/** The value as JSON.parse would give it. */
+/** Converts a value to what `JSON.parse` would return. */
 function plain(value: JsonValue): unknown {
   if (value.kind === "array") return value.items.map(plain);
   if (value.kind !== "object") return value.kind === "string" ? value.text : JSON.parse(value.text);
@@ -19,7 +19,7 @@ function plain(value: JsonValue): unknown {
 }
 
 describe("parseJson()", () => {
-  it("reads what JSON.parse reads", () => {
+  it("returns the same values as JSON.parse", () => {
     const texts = [
       "{}",
       ' { "a" : [ ] , "b" : { } } ',
@@ -30,78 +30,78 @@ describe("parseJson()", () => {
     for (const text of texts) expect(plain(parseJson("a.json", text))).toEqual(JSON.parse(text));
   });
 
-  it("keeps numbers as they are written", () => {
+  it("preserves the source text of numbers", () => {
     const text = '{ "a": [-1, 1.0, 1e3, 12345678901234567890] }';
     const texts = ["-1", "1.0", "1e3", "12345678901234567890"];
     expect(read(text)).toMatchObject({ items: texts.map((text) => ({ kind: "number", text })) });
   });
 
-  it("skips comments wherever blanks may stand, also behind the object", () => {
+  it("skips comments wherever white space is allowed", () => {
     const text = '// x\n{/* { */"a"// :\n:/**/1/* "b" */}// }\n/* \n */ // end';
     expect(read(text)).toEqual({ kind: "number", line: 3, text: "1" });
   });
 
-  it("tells on which line keys and values start", () => {
+  it("records the line of each key and value", () => {
     const text = '{ "a": // LF\n "x", /* CRLF \r\n CR \r */\n"b"\n:\n[\n1] }';
     const { members } = parseJson("a.json", text);
     expect(members.get("a")).toEqual({ line: 1, value: { kind: "string", line: 2, text: "x" } });
     expect(members.get("b")).toMatchObject({ line: 5, value: { line: 7 } });
   });
 
-  it("lets the last of equal keys count", () => {
+  it("uses the last of duplicate keys", () => {
     expect(read('{ "a": 1, "b": 2, "a": "3" }')).toMatchObject({ text: "3" });
   });
 
-  it("gives no key a meaning of its own", () => {
+  it("treats __proto__ and constructor as ordinary keys", () => {
     const { members } = parseJson("a.json", '{ "__proto__": { "a": 1 }, "constructor": 2 }');
     expect([...members.keys()]).toEqual(["__proto__", "constructor"]);
     expect(members.get("a")).toBe(undefined);
     expect(members.get("toString")).toBe(undefined);
   });
 
-  it("refuses whatever else JSON forbids", () => {
-    const cannot = "a.json:1: Cannot read JSON: expected";
-    expect(refused("")).toBe(`${cannot} an object, found end of file`);
-    expect(refused("[]")).toBe(`${cannot} an object, found "["`);
-    expect(refused("\ufeff{}")).toBe(`${cannot} an object, found "\ufeff"`);
-    expect(refused("# x\n{}")).toBe(`${cannot} an object, found "#"`);
-    expect(refused("{} {}")).toBe(`${cannot} end of file, found "{"`);
-    expect(refused("{'a':1}")).toBe(`${cannot} a string in double quotes, found "'"`);
-    expect(refused("{a:1}")).toBe(`${cannot} a string in double quotes, found "a"`);
-    expect(refused('{"a":1,}')).toBe(`${cannot} a string in double quotes, found "}"`);
-    expect(refused('{"a":[1,]}')).toBe(`${cannot} a value, found "]"`);
-    expect(refused('{"a":[1 2]}')).toBe(`${cannot} "," or "]", found "2"`);
-    expect(refused('{"a":1')).toBe(`${cannot} "," or "}", found end of file`);
-    expect(refused('{"a" 1}')).toBe(`${cannot} ":", found "1"`);
-    expect(refused('{"a":}')).toBe(`${cannot} a value, found "}"`);
-    expect(refused('{"a":+1}')).toBe(`${cannot} a value, found "+"`);
-    expect(refused('{"a":01}')).toBe(`${cannot} "," or "}", found "1"`);
-    expect(refused('{"a":1.}')).toBe(`${cannot} "," or "}", found "."`);
-    expect(refused('{"a":NaN}')).toBe(`${cannot} a value, found "N"`);
-    expect(refused('{"a":nullx}')).toBe(`${cannot} "," or "}", found "x"`);
-    expect(refused('{"a":"x')).toBe(`${cannot} a closing quote, found end of line`);
-    expect(refused('{"a":"x\ty"}')).toBe(`${cannot} a closing quote, found end of line`);
-    expect(refused(String.raw`{"a":"\x41"}`)).toBe(
-      String.raw`${cannot} a string with valid escapes, found "\\x41"`,
+  it("rejects all other invalid JSON", () => {
+    const prefix = "a.json:1: Invalid JSON: expected";
+    expect(errorFor("")).toBe(`${prefix} an object, found end of file`);
+    expect(errorFor("[]")).toBe(`${prefix} an object, found "["`);
+    expect(errorFor("\ufeff{}")).toBe(`${prefix} an object, found "\ufeff"`);
+    expect(errorFor("# x\n{}")).toBe(`${prefix} an object, found "#"`);
+    expect(errorFor("{} {}")).toBe(`${prefix} end of file, found "{"`);
+    expect(errorFor("{'a':1}")).toBe(`${prefix} a string in double quotes, found "'"`);
+    expect(errorFor("{a:1}")).toBe(`${prefix} a string in double quotes, found "a"`);
+    expect(errorFor('{"a":1,}')).toBe(`${prefix} a string in double quotes, found "}"`);
+    expect(errorFor('{"a":[1,]}')).toBe(`${prefix} a value, found "]"`);
+    expect(errorFor('{"a":[1 2]}')).toBe(`${prefix} "," or "]", found "2"`);
+    expect(errorFor('{"a":1')).toBe(`${prefix} "," or "}", found end of file`);
+    expect(errorFor('{"a" 1}')).toBe(`${prefix} ":", found "1"`);
+    expect(errorFor('{"a":}')).toBe(`${prefix} a value, found "}"`);
+    expect(errorFor('{"a":+1}')).toBe(`${prefix} a value, found "+"`);
+    expect(errorFor('{"a":01}')).toBe(`${prefix} "," or "}", found "1"`);
+    expect(errorFor('{"a":1.}')).toBe(`${prefix} "," or "}", found "."`);
+    expect(errorFor('{"a":NaN}')).toBe(`${prefix} a value, found "N"`);
+    expect(errorFor('{"a":nullx}')).toBe(`${prefix} "," or "}", found "x"`);
+    expect(errorFor('{"a":"x')).toBe(`${prefix} a closing quote, found end of line`);
+    expect(errorFor('{"a":"x\ty"}')).toBe(`${prefix} a closing quote, found end of line`);
+    expect(errorFor(String.raw`{"a":"\x41"}`)).toBe(
+      String.raw`${prefix} a string with valid escapes, found "\\x41"`,
     );
-    expect(refused("{} /* x")).toBe(`${cannot} "*/", found end of file`);
-    expect(refused("{} /")).toBe(`${cannot} end of file, found "/"`);
+    expect(errorFor("{} /* x")).toBe(`${prefix} "*/", found end of file`);
+    expect(errorFor("{} /")).toBe(`${prefix} end of file, found "/"`);
   });
 
-  it("names the line of the complaint", () => {
-    expect(refused('{\n"a": 1\n"b": 2 }')).toBe(
-      'a.json:3: Cannot read JSON: expected "," or "}", found "\\""',
+  it("reports the line of an error", () => {
+    expect(errorFor('{\n"a": 1\n"b": 2 }')).toBe(
+      'a.json:3: Invalid JSON: expected "," or "}", found "\\""',
     );
   });
 
-  it("refuses nesting that would exhaust the stack", () => {
+  it("rejects nesting that would overflow the stack", () => {
     const text = `{"a":${"[".repeat(100_000)}`;
-    expect(refused(text)).toBe(
-      "a.json:1: Cannot read JSON: expected at most 100 levels, found one more",
+    expect(errorFor(text)).toBe(
+      "a.json:1: Invalid JSON: it is nested more than 100 levels deep",
     );
   });
 
-  it("accepts exactly what JSON.parse accepts, comments apart", () => {
+  it("agrees with JSON.parse on randomly corrupted input without comments", () => {
     const broken = fc.tuple(
       fc.json(),
       fc.nat(),
@@ -125,7 +125,7 @@ function compare(text: string): void {
   try {
     expected = JSON.parse(text);
   } catch {
-    expect(refused(text)).toContain("Cannot read JSON: expected");
+    expect(errorFor(text)).toContain("Invalid JSON: expected");
     return;
   }
   if (Object.hasOwn(expected as object, "__proto__")) return;

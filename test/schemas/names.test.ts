@@ -6,13 +6,12 @@ import {
   kebabCase,
   moduleName,
   nestedTypeName,
-  snakeCase,
 } from "../../schemas/generate/names.ts";
 import type { MessageSpec } from "../../schemas/generate/spec.ts";
-import { complaint, parseAll } from "./schema_text.ts";
+import { parseAll, schemaError } from "./helpers.ts";
 
 describe("fieldName()", () => {
-  it("protocol 1.10: lowers the first letter only", () => {
+  it("lowercases only the first letter", () => {
     const names = ["TopicId", "EndPoints", "KRaftVersion", "LastKnownELR", "NSt", "group", "X"];
     expect(names.map(fieldName)).toEqual(
       ["topicId", "endPoints", "kRaftVersion", "lastKnownELR", "nSt", "group", "x"],
@@ -20,23 +19,17 @@ describe("fieldName()", () => {
   });
 });
 
-describe("snakeCase()", () => {
-  it("protocol 1.10: parts words at a capital behind anything but a capital", () => {
+describe("kebabCase()", () => {
+  it("starts a word at each capital that does not follow another capital", () => {
     const names = ["KRaftVersionRecord", "FORTRAN", "DescribeAcls", "V0Host", "AbortedTxn", "a"];
-    expect(names.map(snakeCase)).toEqual(
-      ["kraft_version_record", "fortran", "describe_acls", "v0_host", "aborted_txn", "a"],
+    expect(names.map(kebabCase)).toEqual(
+      ["kraft-version-record", "fortran", "describe-acls", "v0-host", "aborted-txn", "a"],
     );
   });
 });
 
-describe("kebabCase()", () => {
-  it("writes hyphens where snakeCase() writes underscores", () => {
-    expect(kebabCase("KRaftVersionRecord")).toBe("kraft-version-record");
-  });
-});
-
 describe("apiName()", () => {
-  it("drops one suffix, and never the whole name", () => {
+  it("removes a Request or Response suffix unless it is the whole name", () => {
     const names = [
       "MetadataRequest",
       "MetadataResponse",
@@ -51,23 +44,23 @@ describe("apiName()", () => {
 });
 
 describe("nestedTypeName()", () => {
-  it("keeps a name that starts with the message's", () => {
+  it("keeps a name that starts with the message name", () => {
     expect(nestedTypeName("MetadataResponse", "MetadataResponseTopic")).toBe(
       "MetadataResponseTopic",
     );
   });
 
-  it("puts the message's name in place of the API's", () => {
+  it("replaces a leading API name with the message name", () => {
     expect(nestedTypeName("DescribeConfigsResponse", "DescribeConfigsResourceResult"))
       .toBe("DescribeConfigsResponseResourceResult");
   });
 
-  it("puts the message's name in front of any other", () => {
+  it("prefixes any other name with the message name", () => {
     expect(nestedTypeName("VoteRequest", "PartitionData")).toBe("VoteRequestPartitionData");
     expect(nestedTypeName("VotersRecord", "Voter")).toBe("VotersRecordVoter");
   });
 
-  it("takes a prefix for one only where a word ends", () => {
+  it("matches a prefix only at a word boundary", () => {
     expect(nestedTypeName("FetchResponse", "FetchableTopicResponse"))
       .toBe("FetchResponseFetchableTopicResponse");
     expect(nestedTypeName("FetchResponse", "FetchResponses")).toBe("FetchResponseResponses");
@@ -82,57 +75,59 @@ describe("checkNames()", () => {
        "commonStructs": [ ${structs.map(struct).join()} ] }`;
   const request = (name: string, ...structs: string[]) =>
     data(name, ...structs).replace('"data"', '"request", "apiKey": 1');
-  const refused = (...texts: string[]) =>
-    complaint(() => checkNames(parseAll(...texts.map((t): ["clients", string] => ["clients", t]))));
+  const errorFor = (...texts: string[]) =>
+    schemaError(() =>
+      checkNames(parseAll(...texts.map((t): ["clients", string] => ["clients", t])))
+    );
 
-  it("accepts names that stay apart", () => {
-    expect(refused(data("A", "B", "C"), data("D", "B", "C"))).toBe("nothing");
+  it("accepts names that do not collide", () => {
+    expect(errorFor(data("A", "B", "C"), data("D", "B", "C"))).toBe("valid");
   });
 
-  it("refuses two structs that would be one type", () => {
-    expect(refused(request("FetchRequest", "FetchTopic", "Topic"))).toBe(
-      "schemas/clients/FetchRequest.json:1: Cannot name struct Topic of FetchRequest: expected type FetchRequestTopic of its own, found that of struct FetchTopic of FetchRequest",
+  it("rejects two structs with the same generated type name", () => {
+    expect(errorFor(request("FetchRequest", "FetchTopic", "Topic"))).toBe(
+      "schemas/clients/FetchRequest.json:1: Invalid FetchRequest: FetchRequest.FetchTopic and FetchRequest.Topic would both generate type FetchRequestTopic",
     );
   });
 
-  it("refuses a struct that would have the type of its message", () => {
-    expect(refused(request("FetchRequest", "Fetch"))).toBe(
-      "schemas/clients/FetchRequest.json:1: Cannot name struct Fetch of FetchRequest: expected type FetchRequest of its own, found that of FetchRequest",
+  it("rejects a struct whose generated name is that of its message", () => {
+    expect(errorFor(request("FetchRequest", "Fetch"))).toBe(
+      "schemas/clients/FetchRequest.json:1: Invalid FetchRequest: FetchRequest and FetchRequest.Fetch would both generate type FetchRequest",
     );
   });
 
-  it("refuses a struct that would have the type of another message", () => {
-    expect(refused(data("AB"), data("A", "B"))).toBe(
-      "schemas/clients/A.json:1: Cannot name struct B of A: expected type AB of its own, found that of AB",
+  it("rejects a struct whose generated name is that of another message", () => {
+    expect(errorFor(data("AB"), data("A", "B"))).toBe(
+      "schemas/clients/A.json:1: Invalid A: AB and A.B would both generate type AB",
     );
   });
 
-  it("refuses a name that is another's with a suffix of generated types", () => {
-    expect(refused(data("A", "B", "BInit"))).toBe(
-      "schemas/clients/A.json:1: Cannot name struct BInit of A: expected type ABInit of its own, found that of struct B of A",
+  it("rejects a struct whose generated name is another struct's Init type", () => {
+    expect(errorFor(data("A", "B", "BInit"))).toBe(
+      "schemas/clients/A.json:1: Invalid A: A.B and A.BInit would both generate type ABInit",
     );
   });
 
-  it("refuses two messages that would be one module", () => {
-    expect(refused(data("FOO"), data("FOo"))).toBe(
-      "schemas/clients/FOo.json:1: Cannot name FOo: expected module foo of its own, found that of FOO",
+  it("rejects two messages with the same generated file name", () => {
+    expect(errorFor(data("FOO"), data("FOo"))).toBe(
+      "schemas/clients/FOo.json:1: Invalid FOo: FOO and FOo would both generate foo.ts",
     );
   });
 
-  it("refuses a field with the name of the unknown tagged fields", () => {
+  it("rejects a field named UnknownTaggedFields", () => {
     const text = `{ "name": "A", "type": "data", "validVersions": "0", "flexibleVersions": "none",
       "fields": [{ "name": "UnknownTaggedFields", "type": "int8", "versions": "0" }] }`;
-    expect(refused(text)).toBe(
-      "schemas/clients/A.json:1: Cannot name UnknownTaggedFields: expected property unknownTaggedFields of its own, found that of the unknown tagged fields",
+    expect(errorFor(text)).toBe(
+      "schemas/clients/A.json:1: Invalid A: the field name UnknownTaggedFields is reserved",
     );
   });
 
-  it("puts request and response of one API into one module", () => {
+  it("allows a request and its response to share a file", () => {
     const specs = parseAll(
       ["clients", request("FetchRequest")],
       ["clients", request("FetchResponse").replace('"request"', '"response"')],
     ) as [MessageSpec, MessageSpec];
     expect(specs.map(moduleName)).toEqual(["fetch", "fetch"]);
-    expect(complaint(() => checkNames(specs))).toBe("nothing");
+    expect(schemaError(() => checkNames(specs))).toBe("valid");
   });
 });

@@ -6,7 +6,7 @@ import {
   secretPaths,
 } from "../../schemas/generate/overlay.ts";
 import type { MessageSpec } from "../../schemas/generate/spec.ts";
-import { complaint, dataText, parse } from "./schema_text.ts";
+import { dataText, parse, schemaError } from "./helpers.ts";
 
 function overlay(text: string, file = "schemas/overlays/kip-1/M.json"): Overlay[] {
   return parseOverlays([{ file, text }]);
@@ -38,15 +38,15 @@ function read(overlays: Overlay[], text = BASE): MessageSpec {
   return parse(text, { overlays });
 }
 
-function refused(overlays: () => Overlay[], text = BASE): string {
-  return complaint(() => read(overlays(), text)).replace("schemas/overlays/", "");
+function errorFor(overlays: () => Overlay[], text = BASE): string {
+  return schemaError(() => read(overlays(), text)).replace("schemas/overlays/", "");
 }
 
 describe("an overlay with fields", () => {
   const struct = (name: string, field = POD) =>
     overlay(`{ "message": "M", "struct": "${name}",\n"fields": [\n${field} ] }`);
 
-  it("adds them at the end of the message", () => {
+  it("appends them to the message", () => {
     const spec = read(overlay(`{ "message": "M", "fields": ${POD} }`));
     expect(spec.fields.map((field) => field.name)).toEqual(["Names", "IsHidden", "Rows", "Pod"]);
     expect(spec.fields.at(-1)).toMatchObject({
@@ -57,13 +57,13 @@ describe("an overlay with fields", () => {
     expect(spec.fields[0]!.overlay).toBe("");
   });
 
-  it("adds them at the end of a struct, however deep", () => {
+  it("appends them to a nested struct", () => {
     const { structs } = read([...struct("Row"), ...struct("Cell")]);
     expect(structs.get("Row")!.fields.at(-1)!.name).toBe("Pod");
     expect(structs.get("Cell")!.fields.at(-1)!.name).toBe("Pod");
   });
 
-  it("adds them at the end of a common struct", () => {
+  it("appends them to a common struct", () => {
     const text = BASE.replace(
       '"fields"',
       '"commonStructs": { "name": "S", "versions": "0+" }, "fields"',
@@ -71,7 +71,7 @@ describe("an overlay with fields", () => {
     expect(read(struct("S"), text).structs.get("S")!.fields).toMatchObject([{ name: "Pod" }]);
   });
 
-  it("brings structs along, which carry the overlay too", () => {
+  it("can add a struct, whose fields are attributed to the overlay", () => {
     const inner = '{ "name": "X", "type": "int8", "versions": "0+" }';
     const spec = read(
       struct("Row", `{ "name": "New", "type": "New", "versions": "0+", "fields": [ ${inner} ] }`),
@@ -79,7 +79,7 @@ describe("an overlay with fields", () => {
     expect(spec.structs.get("New")!.fields).toMatchObject([{ name: "X", overlay: "kip-1" }]);
   });
 
-  it("gives the same each time it is applied", () => {
+  it("produces the same result each time it is applied", () => {
     const overlays = [
       ...struct("Row", '{ "name": "New", "type": "New", "versions": "0+", "fields": [] }'),
       ...struct("New"),
@@ -87,47 +87,47 @@ describe("an overlay with fields", () => {
     expect(read(overlays)).toEqual(read(overlays));
   });
 
-  it("leaves other messages alone", () => {
+  it("does not affect other messages", () => {
     expect(read(overlay('{ "message": "N", "fields": [] }'))).toEqual(parse(BASE));
   });
 
-  it("is held to the rules of the base, and named when it breaks them", () => {
+  it("is validated like the base schema, with errors that name the overlay file", () => {
     const field = (keys: string) => () => struct("Row", `{ ${keys}, "versions": "0+" }`);
-    expect(refused(field('"name": "Host", "type": "int8"'))).toBe(
-      'kip-1/M.json:3: Invalid field "Host": expected a name of its own, found that of Host',
+    expect(errorFor(field('"name": "Host", "type": "int8"'))).toBe(
+      'kip-1/M.json:3: Invalid field "Host": the name is already used by Host',
     );
-    expect(refused(field('"name": "X", "type": "int9"'))).toBe(
-      'kip-1/M.json:3: Invalid field "X": expected a type, found "int9"',
+    expect(errorFor(field('"name": "X", "type": "int9"'))).toBe(
+      'kip-1/M.json:3: Invalid field "X": unknown type "int9"',
     );
-    expect(refused(field('"name": "X", "type": "int8", "pod": 1'))).toBe(
-      'kip-1/M.json:3: Invalid field "X": expected a known key, found "pod"',
+    expect(errorFor(field('"name": "X", "type": "int8", "pod": 1'))).toBe(
+      'kip-1/M.json:3: Invalid field "X": unknown key "pod"',
     );
-    expect(refused(() => struct("Row", POD.replace('"tag": 0', '"tag": 2')))).toBe(
-      'kip-1/M.json:4: Invalid field "Pod": expected tag 0 before any higher one, found 2',
-    );
-  });
-
-  it("names the file and line where it fits no struct", () => {
-    expect(refused(() => struct("Column"))).toBe(
-      'kip-1/M.json:1: Invalid overlay: expected a struct of M, found "Column"',
+    expect(errorFor(() => struct("Row", POD.replace('"tag": 0', '"tag": 2')))).toBe(
+      'kip-1/M.json:4: Invalid field "Pod": tags must have no gaps: expected 0, found 2',
     );
   });
 
-  it("is refused without message or fields, or with anything else", () => {
-    expect(refused(() => overlay('{ "fields": [] }'))).toBe(
-      "kip-1/M.json:1: Invalid overlay: expected message, found none",
+  it("is rejected if its struct does not exist", () => {
+    expect(errorFor(() => struct("Column"))).toBe(
+      'kip-1/M.json:1: Invalid overlay: M has no struct "Column"',
     );
-    expect(refused(() => overlay('{ "message": "M" }'))).toBe(
-      "kip-1/M.json:1: Invalid overlay: expected fields, found none",
+  });
+
+  it("is rejected if a required key is missing or a key is unknown", () => {
+    expect(errorFor(() => overlay('{ "fields": [] }'))).toBe(
+      "kip-1/M.json:1: Invalid overlay: message is required",
     );
-    expect(refused(() => overlay('{ "message": "M", "fields": [], "tag": 1 }'))).toBe(
-      'kip-1/M.json:1: Invalid overlay: expected a known key, found "tag"',
+    expect(errorFor(() => overlay('{ "message": "M" }'))).toBe(
+      "kip-1/M.json:1: Invalid overlay: fields is required",
+    );
+    expect(errorFor(() => overlay('{ "message": "M", "fields": [], "tag": 1 }'))).toBe(
+      'kip-1/M.json:1: Invalid overlay: unknown key "tag"',
     );
   });
 });
 
 describe("an overlay of secrets", () => {
-  it("marks fields", () => {
+  it("marks the listed fields", () => {
     const spec = read(secrets('{ "path": "M.Rows.Cells.Value" }'));
     expect(spec.structs.get("Cell")!.fields).toMatchObject([{ name: "Value", secret: true }]);
     expect(spec.structs.get("Row")!.fields.map((field) => field.secret)).toEqual(
@@ -135,7 +135,7 @@ describe("an overlay of secrets", () => {
     );
   });
 
-  it("says where they are, and on what they depend", () => {
+  it("resolves to the path of each secret and its condition", () => {
     const overlays = secrets(
       '{ "path": "M.Rows.Host" }',
       '{ "path": "M.Rows.Cells.Value", "when": "IsSecret" }',
@@ -147,7 +147,7 @@ describe("an overlay of secrets", () => {
     ]);
   });
 
-  it("takes the nearest condition", () => {
+  it("finds the condition in the same or an enclosing struct", () => {
     const when = (name: string) => {
       const overlays = secrets(`{ "path": "M.Rows.Host", "when": "${name}" }`);
       return secretPaths([read(overlays)], overlays)[0]!.when;
@@ -156,38 +156,38 @@ describe("an overlay of secrets", () => {
     expect(when("IsHidden")).toEqual(["IsHidden"]);
   });
 
-  it("is refused where it marks nothing, or nothing that can be one", () => {
-    const cannot = (path: string) => `secrets.json:2: Cannot mark "${path}": expected`;
+  it("is rejected if a path, field type or condition is invalid", () => {
+    const prefix = (path: string) => `secrets.json:2: Invalid path "${path}":`;
     const mark = (path: string, more = "") =>
-      refused(() => secrets(`{ "path": "${path}"${more} }`));
+      errorFor(() => secrets(`{ "path": "${path}"${more} }`));
     for (
       const path of ["M.Rows.Hosts", "M.Host", "M.Rows.Host.X", "M.rows.host", "M.constructor"]
     ) {
-      expect(mark(path)).toBe(`${cannot(path)} a field of M, found none`);
+      expect(mark(path)).toBe(`${prefix(path)} M has no such field`);
     }
-    expect(mark("M.Rows")).toBe(`${cannot("M.Rows")} string or bytes, found []Row`);
-    expect(mark("M.IsHidden")).toBe(`${cannot("M.IsHidden")} string or bytes, found bool`);
+    expect(mark("M.Rows")).toBe(`${prefix("M.Rows")} expected string or bytes, found []Row`);
+    expect(mark("M.IsHidden")).toBe(`${prefix("M.IsHidden")} expected string or bytes, found bool`);
     expect(mark("M.Rows.Host", ', "when": "Cells"')).toBe(
-      `${cannot("M.Rows.Host")} a bool field as when, found "Cells"`,
+      `${prefix("M.Rows.Host")} when must name a bool field, found "Cells"`,
     );
     expect(mark("M.Rows.Host", ', "when": "IsX"')).toBe(
-      `${cannot("M.Rows.Host")} a bool field as when, found "IsX"`,
+      `${prefix("M.Rows.Host")} when must name a bool field, found "IsX"`,
     );
     expect(mark("M")).toBe(
-      'secrets.json:2: Invalid overlay: expected a path of message and field, found "M"',
+      'secrets.json:2: Invalid overlay: expected Message.Field, found "M"',
     );
     expect(mark("M.Rows.Host", ', "if": 1')).toBe(
-      'secrets.json:2: Invalid secret: expected a known key, found "if"',
+      'secrets.json:2: Invalid secret: unknown key "if"',
     );
-    expect(refused(() => secrets('{ "path": "M.Rows.Host" }', '{ "path": "M.Rows.Host" }'))).toBe(
-      'secrets.json:3: Cannot mark "M.Rows.Host": expected each path once, found it again',
+    expect(errorFor(() => secrets('{ "path": "M.Rows.Host" }', '{ "path": "M.Rows.Host" }'))).toBe(
+      'secrets.json:3: Invalid path "M.Rows.Host": it is listed twice',
     );
-    expect(refused(() => overlay('{ "secrets": [], "message": "M" }'))).toBe(
-      'kip-1/M.json:1: Invalid overlay: expected a known key, found "message"',
+    expect(errorFor(() => overlay('{ "secrets": [], "message": "M" }'))).toBe(
+      'kip-1/M.json:1: Invalid overlay: unknown key "message"',
     );
   });
 
-  it("is refused where a common struct has the field in a place that is not marked", () => {
+  it("is rejected unless it marks every use of a common struct", () => {
     const text = dataText(
       '{ "name": "A", "type": "S", "versions": "0+" }',
       '{ "name": "B", "type": "[]S", "versions": "0+" }',
@@ -196,8 +196,8 @@ describe("an overlay of secrets", () => {
       `"commonStructs": { "name": "S", "versions": "0+", "fields":
         { "name": "X", "type": "bytes", "versions": "0+" } }, "fields"`,
     );
-    expect(refused(() => secrets('{ "path": "M.A.X" }'), text)).toBe(
-      'secrets.json:2: Cannot mark "M.A.X": expected "M.B.X" marked too, found it is not',
+    expect(errorFor(() => secrets('{ "path": "M.A.X" }'), text)).toBe(
+      'secrets.json:2: Invalid path "M.A.X": "M.B.X" is the same field and must be marked too',
     );
     const both = secrets('{ "path": "M.A.X" }', '{ "path": "M.B.X" }');
     expect(read(both, text).structs.get("S")!.fields[0]!.secret).toBe(true);
@@ -205,13 +205,13 @@ describe("an overlay of secrets", () => {
 });
 
 describe("an overlay of repeating fields", () => {
-  it("marks strings and lists of strings", () => {
+  it("marks strings and arrays of strings", () => {
     const spec = read(repeating("M.Names", "M.Rows.Host"));
     expect(spec.fields.map((field) => field.repeating)).toEqual([true, false, false]);
     expect(spec.structs.get("Row")!.fields[0]).toMatchObject({ repeating: true, secret: false });
   });
 
-  it("marks fields of other overlays", () => {
+  it("can mark a field added by another overlay", () => {
     const overlays = [
       ...repeating("M.Rows.Pod"),
       ...overlay(`{ "message": "M", "struct": "Row", "fields": ${POD} }`),
@@ -219,38 +219,39 @@ describe("an overlay of repeating fields", () => {
     expect(read(overlays).structs.get("Row")!.fields.at(-1)).toMatchObject({ repeating: true });
   });
 
-  it("is refused where it marks nothing, no string, or a secret", () => {
-    const cannot = (path: string) => `repeating.json:2: Cannot mark "${path}": expected`;
-    expect(refused(() => repeating("M.Hosts"))).toBe(
-      `${cannot("M.Hosts")} a field of M, found none`,
+  it("is rejected if a path is unknown, duplicated, not a string or a secret", () => {
+    const prefix = (path: string) => `repeating.json:2: Invalid path "${path}":`;
+    expect(errorFor(() => repeating("M.Hosts"))).toBe(
+      `${prefix("M.Hosts")} M has no such field`,
     );
-    expect(refused(() => repeating("M.Rows.Cells.Value"))).toBe(
-      `${cannot("M.Rows.Cells.Value")} string or []string, found bytes`,
+    expect(errorFor(() => repeating("M.Rows.Cells.Value"))).toBe(
+      `${prefix("M.Rows.Cells.Value")} expected string or []string, found bytes`,
     );
     expect(
-      refused(() => [...repeating("M.Rows.Host"), ...secrets('{ "path": "M.Rows.Host" }')]),
-    ).toBe(`${cannot("M.Rows.Host")} a field that is no secret, found a secret`);
-    expect(refused(() => repeating("M.Names", "M.Names"))).toBe(
-      'repeating.json:3: Cannot mark "M.Names": expected each path once, found it again',
+      errorFor(() => [...repeating("M.Rows.Host"), ...secrets('{ "path": "M.Rows.Host" }')]),
+    ).toBe(`${prefix("M.Rows.Host")} a secret cannot be marked as repeating`);
+    expect(errorFor(() => repeating("M.Names", "M.Names"))).toBe(
+      'repeating.json:3: Invalid path "M.Names": it is listed twice',
     );
-    expect(refused(() => overlay('{ "repeating": [3] }'))).toBe(
-      "kip-1/M.json:1: Invalid overlay: expected a path in repeating, found 3",
+    expect(errorFor(() => overlay('{ "repeating": [3] }'))).toBe(
+      "kip-1/M.json:1: Invalid overlay: expected a path, found 3",
     );
   });
 });
 
 describe("checkOverlays()", () => {
-  it("refuses what is said about messages that do not exist", () => {
-    const check = (overlays: Overlay[]) => complaint(() => checkOverlays([parse(BASE)], overlays));
-    expect(check(overlay('{ "message": "M", "fields": [] }'))).toBe("nothing");
+  it("rejects overlays for unknown messages", () => {
+    const check = (overlays: Overlay[]) =>
+      schemaError(() => checkOverlays([parse(BASE)], overlays));
+    expect(check(overlay('{ "message": "M", "fields": [] }'))).toBe("valid");
     expect(check(overlay('{ "message":\n"N", "fields": [] }'))).toBe(
-      'schemas/overlays/kip-1/M.json:2: Invalid overlay: expected a message of the schemas, found "N"',
+      'schemas/overlays/kip-1/M.json:2: Invalid overlay: unknown message "N"',
     );
     expect(check(secrets('{ "path": "N.X" }'))).toBe(
-      'schemas/overlays/secrets.json:2: Invalid overlay: expected a message of the schemas, found "N"',
+      'schemas/overlays/secrets.json:2: Invalid overlay: unknown message "N"',
     );
     expect(check(repeating("M.Names", "N.X"))).toBe(
-      'schemas/overlays/repeating.json:3: Invalid overlay: expected a message of the schemas, found "N"',
+      'schemas/overlays/repeating.json:3: Invalid overlay: unknown message "N"',
     );
   });
 });

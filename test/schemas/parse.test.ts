@@ -1,14 +1,13 @@
 import { describe, expect, it } from "vitest";
-import fc from "fast-check";
 import { parseMessage } from "../../schemas/generate/parse.ts";
 import type { MessageSpec } from "../../schemas/generate/spec.ts";
-import { dataText, fieldOf, messageText, parse, refusal } from "./schema_text.ts";
+import { dataText, messageText, parse, parseError, parseField } from "./helpers.ts";
 
 const ALL = { lowest: 0, highest: 32767 };
 const NONE = { lowest: 0, highest: -1 };
 
 describe("parseMessage()", () => {
-  it("gives every part of a message", () => {
+  it("parses every key of a message", () => {
     const text = `// A request.
       { "name": "FooRequest", "type": "request", "apiKey": 7, "validVersions": "0-3",
         "deprecatedVersions": "0-1", "flexibleVersions": "2+", "listeners": ["zkBroker", "broker"],
@@ -44,7 +43,7 @@ describe("parseMessage()", () => {
     });
   });
 
-  it("gives every part of a field", () => {
+  it("parses every key of a field", () => {
     const field = `{ "name": "F", "type": " string ", "versions": "0+", "nullableVersions": "1+",
       "taggedVersions": "1+", "tag": 0, "default": "x", "ignorable": true, "entityType": "groupId",
       "about": "Its \\"group\\"." }`;
@@ -69,7 +68,7 @@ describe("parseMessage()", () => {
     }]);
   });
 
-  it("gives what absent keys mean", () => {
+  it("fills in defaults for absent keys", () => {
     const text = '{ "name": "M", "type": "header", "validVersions": "0", "flexibleVersions": "" }';
     expect(parse(text)).toMatchObject({
       apiKey: null,
@@ -78,7 +77,7 @@ describe("parseMessage()", () => {
       latestVersionUnstable: false,
       headerVersions: null,
     });
-    expect(fieldOf('"type": "bytes"')).toMatchObject({
+    expect(parseField('"type": "bytes"')).toMatchObject({
       nullableVersions: NONE,
       taggedVersions: NONE,
       tag: null,
@@ -89,10 +88,10 @@ describe("parseMessage()", () => {
       zeroCopy: false,
       about: "",
     });
-    expect(fieldOf('"type": "bytes", "zeroCopy": true').zeroCopy).toBe(true);
+    expect(parseField('"type": "bytes", "zeroCopy": true').zeroCopy).toBe(true);
   });
 
-  it("protocol 1.1: turns scalars into what a key needs", () => {
+  it("converts between scalar types as Kafka does", () => {
     const text = `{ "name": "M", "type": "data", "apiKey": "5", "validVersions": 0,
       "flexibleVersions": "0+", "latestVersionUnstable": "false", "fields": [
       { "name": "F", "type": "int8", "versions": "0+", "taggedVersions": "0+", "tag": "0",
@@ -108,41 +107,48 @@ describe("parseMessage()", () => {
     ]);
   });
 
-  it("protocol 1.1: refuses what cannot be turned into what a key needs", () => {
-    const cannot = 'line 2: Invalid field "F": expected';
-    const field = (keys: string) => refusal(dataText(`{ "name": "F", "type": "int8", ${keys} }`));
-    expect(field('"versions": {}')).toBe(`${cannot} text as versions, found an object`);
-    expect(field('"versions": ["0+"]')).toBe(`${cannot} text as versions, found a list`);
+  it("rejects values that cannot be converted to the key's type", () => {
+    const prefix = 'line 2: Invalid field "F":';
+    const field = (keys: string) =>
+      parseError(dataText(`{ "name": "F", "type": "int8", ${keys} }`));
+    expect(field('"versions": {}')).toBe(`${prefix} versions must be a string, found an object`);
+    expect(field('"versions": ["0+"]')).toBe(`${prefix} versions must be a string, found an array`);
     expect(field('"versions": "0", "ignorable": "yes"')).toBe(
-      `${cannot} true or false as ignorable, found "yes"`,
+      `${prefix} ignorable must be true or false, found "yes"`,
     );
     for (const tag of ["1.0", '"0x0"', '""', "true", "[0]"]) {
       expect(field(`"versions": "0", "tag": ${tag}`)).toBe(
-        `${cannot} tag from 0 to 2147483647, found ${tag === "[0]" ? "a list" : tag}`,
+        `${prefix} tag must be an integer from 0 to 2147483647, found ${
+          tag === "[0]" ? "an array" : tag
+        }`,
       );
     }
-    expect(refusal('{ "name": "M", "type": ["data"] }')).toContain("type of request,");
-    expect(refusal('{ "name": "M", "type": "data", "apiKey": 32768 }')).toBe(
-      'line 1: Invalid message "M": expected apiKey from 0 to 32767, found 32768',
+    expect(parseError('{ "name": "M", "type": ["data"] }')).toContain(
+      "type must be one of request,",
     );
-    expect(refusal(dataText("3"))).toBe(
+    expect(parseError('{ "name": "M", "type": "data", "apiKey": 32768 }')).toBe(
+      'line 1: Invalid message "M": apiKey must be an integer from 0 to 32767, found 32768',
+    );
+    expect(parseError(dataText("3"))).toBe(
       "line 2: Invalid field: expected an object, found 3",
     );
-    expect(refusal(dataText("null"))).toBe(
+    expect(parseError(dataText("null"))).toBe(
       "line 2: Invalid field: expected an object, found null",
     );
-    expect(refusal("[]")).toBe('line 1: Cannot read JSON: expected an object, found "["');
+    expect(parseError("[]")).toBe('line 1: Invalid JSON: expected an object, found "["');
   });
 
-  it("protocol 1.1: takes null for an absent key", () => {
+  it("treats null as an absent key", () => {
     const keys = '"type": "data", "validVersions": "0", "flexibleVersions": "none"';
     const text = messageText(`${keys}, "apiKey": null, "listeners": null, "headerVersions": null`);
     expect(parse(text)).toEqual(parse(messageText(keys)));
     const nulls = '"nullableVersions": null, "tag": null, "ignorable": null, "fields": null';
-    expect(fieldOf(`"type": "int8", ${nulls}, "default": null`)).toEqual(fieldOf('"type": "int8"'));
+    expect(parseField(`"type": "int8", ${nulls}, "default": null`)).toEqual(
+      parseField('"type": "int8"'),
+    );
   });
 
-  it("protocol 1.1: takes a single value for a list of one", () => {
+  it("treats a single value as an array of one", () => {
     const text =
       `{ "name": "M", "type": "request", "validVersions": "0", "flexibleVersions": "none",
       "listeners": "broker", "commonStructs": { "name": "S", "versions": "0", "fields":
@@ -152,12 +158,12 @@ describe("parseMessage()", () => {
     expect(parse(text).structs.get("S")!.fields).toMatchObject([{ name: "G" }]);
   });
 
-  it("protocol 1.1: lets the last of equal keys count", () => {
-    expect(fieldOf('"type": "S", "type": "int8", "ignorable": "x", "ignorable": true'))
+  it("uses the last of duplicate keys", () => {
+    expect(parseField('"type": "S", "type": "int8", "ignorable": "x", "ignorable": true'))
       .toMatchObject({ type: { kind: "int8" }, ignorable: true });
   });
 
-  it("protocol 1.3: reads every type of message", () => {
+  it("accepts every message type", () => {
     for (const type of ["request", "response", "header", "metadata", "data"]) {
       const keys = `"type": "${type}", "validVersions": "0-1", "flexibleVersions": "1+"`;
       expect(parse(messageText(keys)).type).toBe(type);
@@ -168,16 +174,16 @@ describe("parseMessage()", () => {
     }
   });
 
-  it("protocol 1.3: reads listeners of old and new Kafka, and an empty list anywhere", () => {
+  it("accepts ZooKeeper and KRaft listeners, and an empty list on any message type", () => {
     const keys = '"validVersions": "0", "flexibleVersions": "none"';
     const listeners = '"listeners": ["zkBroker", "broker", "controller"]';
     expect(parse(messageText(`"type": "request", ${keys}, ${listeners}`)).listeners).toEqual(
       ["zkBroker", "broker", "controller"],
     );
-    expect(refusal(messageText(`"type": "data", ${keys}, "listeners": []`))).toBe("nothing");
+    expect(parseError(messageText(`"type": "data", ${keys}, "listeners": []`))).toBe("valid");
   });
 
-  it("protocol 1.5: gives a field without versions those of its tag", () => {
+  it("defaults a field's versions to its taggedVersions", () => {
     const tagged = '{ "name": "F", "type": "int8", "taggedVersions": "1+", "tag": 0 }';
     expect(parse(dataText(tagged)).fields[0]!.versions).toEqual({ lowest: 1, highest: 32767 });
     const blank = tagged.replace('"type"', '"versions": " ", "type"');
@@ -189,16 +195,18 @@ describe("parseMessage()", () => {
     expect(parse(text).fields[0]!.versions).toEqual(ALL);
   });
 
-  it("protocol 1.5: gives a field its own flexible versions, or else the message's", () => {
-    expect(fieldOf('"type": "string"').flexibleVersions).toEqual({ lowest: 1, highest: 32767 });
-    expect(fieldOf('"type": "string", "flexibleVersions": ""').flexibleVersions)
+  it("defaults a field's flexibleVersions to the message's", () => {
+    expect(parseField('"type": "string"').flexibleVersions).toEqual({ lowest: 1, highest: 32767 });
+    expect(parseField('"type": "string", "flexibleVersions": ""').flexibleVersions)
       .toEqual({ lowest: 1, highest: 32767 });
-    expect(fieldOf('"type": "string", "flexibleVersions": "none"').flexibleVersions).toEqual(NONE);
-    expect(fieldOf('"type": "bytes", "flexibleVersions": "2"').flexibleVersions)
+    expect(parseField('"type": "string", "flexibleVersions": "none"').flexibleVersions).toEqual(
+      NONE,
+    );
+    expect(parseField('"type": "bytes", "flexibleVersions": "2"').flexibleVersions)
       .toEqual({ lowest: 2, highest: 2 });
   });
 
-  it("protocol 1.12: keeps the key of a removed API and ignores the rest", () => {
+  it("keeps the key of a removed API and ignores the rest", () => {
     const text = `{ "name": "FooRequest", "type": "request", "apiKey": 4, "validVersions": "none",
       "listeners": ["broker"], "latestVersionUnstable": true, "fields": [
       { "name": "F", "type": "Undefined", "versions": "0-1" } ] }`;
@@ -213,83 +221,35 @@ describe("parseMessage()", () => {
     };
     expect(parse(text)).toMatchObject(expected);
     expect(parse(text.replace('"none"', '"none", "flexibleVersions": "0-1"'))).toEqual(parse(text));
-    expect(refusal(text.replace('"type": "Undefined"', '"kind": 1'))).toContain(
-      'expected a known key, found "kind"',
+    expect(parseError(text.replace('"type": "Undefined"', '"kind": 1'))).toContain(
+      'unknown key "kind"',
     );
   });
 
-  it("has no trouble with names that objects inherit", () => {
+  it("handles names that exist on Object.prototype", () => {
     const fields = ["constructor", "toString", "hasOwnProperty"].map((name) =>
       `{ "name": "${name}", "type": "int8", "versions": "0+" }`
     );
     expect(parse(dataText(...fields)).fields.map((field) => field.name)).toEqual(
       ["constructor", "toString", "hasOwnProperty"],
     );
-    const cannot = 'line 1: Invalid message "M": expected a known key, found';
+    const prefix = 'line 1: Invalid message "M": unknown key';
     for (const key of ["__proto__", "constructor", "toString"]) {
-      expect(refusal(`{ "name": "M", "${key}": {} }`)).toBe(`${cannot} "${key}"`);
+      expect(parseError(`{ "name": "M", "${key}": {} }`)).toBe(`${prefix} "${key}"`);
     }
-    expect(refusal('{ "__proto__": { "name": "M" } }')).toBe(
-      'line 1: Invalid message: expected a known key, found "__proto__"',
+    expect(parseError('{ "__proto__": { "name": "M" } }')).toBe(
+      'line 1: Invalid message: unknown key "__proto__"',
     );
-  });
-});
-
-describe("hostile schemas", () => {
-  const hostile = [
-    "__proto__",
-    "constructor",
-    'a"; evil()',
-    "a`${evil()}`",
-    "*/ evil() /*",
-    "\u2028",
-    "A\u0000",
-    "А", // Cyrillic
-    "[]__proto__",
-    "A",
-    "int8",
-    "0+",
-  ];
-  const text = fc.oneof(fc.constantFrom(...hostile), fc.string({ unit: "binary" }));
-  const isName = (name: string) => /^[A-Za-z][A-Za-z0-9]*$/.test(name);
-
-  it("reliability 7: let no name through that code could not bear", () => {
-    fc.assert(
-      fc.property(text, text, text, text, (message, field, type, struct) => {
-        const schema = {
-          ...{ name: message, type: "data", validVersions: "0", flexibleVersions: "none" },
-          commonStructs: [{ name: struct, versions: "0" }],
-          fields: [{ name: field, type, versions: "0", default: field, about: type }],
-        };
-        const found = refusal(JSON.stringify(schema));
-        expect(found).toMatch(/^(?:nothing|line 1: Invalid [^\n]*)$/);
-        if (found !== "nothing") return;
-        const types = [...type === "int8" ? [] : [type.trim().replace("[]", "")]];
-        expect([message, field, struct, ...types].filter((name) => !isName(name))).toEqual([]);
-      }),
-      { seed: 1, numRuns: 5000 },
-    );
-  });
-
-  it("reliability 7: refuse every word and number they do not know", () => {
-    const keys = ["type", "apiKey", "validVersions", "flexibleVersions", "listeners", "fields"];
-    for (const key of keys) {
-      for (const value of hostile.filter((value) => value !== "0+")) {
-        const schema = { name: "M", type: "request", validVersions: "0", flexibleVersions: "0+" };
-        const hurt = JSON.stringify({ ...schema, [key]: value });
-        expect(refusal(hurt)).toContain(`${JSON.stringify(value)}`);
-      }
-    }
   });
 });
 
 describe("headerVersions", () => {
   const read = (headers: string, keys = '"type": "request", "name": "FooRequest"') =>
     `{ ${keys}, "validVersions": "0-3", "flexibleVersions": "2+", "apiKey": 1,\n"headerVersions": ${headers} }`;
-  const refused = (headers: string) => refusal(read(headers));
-  const cannot = 'line 2: Invalid message "FooRequest": expected';
+  const errorFor = (headers: string) => parseError(read(headers));
+  const prefix = 'line 2: Invalid message "FooRequest":';
 
-  it("protocol 1.12: takes header versions as text or as numbers, and ranges in any order", () => {
+  it("accepts strings or numbers, with ranges in any order", () => {
     const expected = [
       { versions: { lowest: 0, highest: 1 }, header: 1 },
       { versions: { lowest: 2, highest: 32767 }, header: 2 },
@@ -299,44 +259,56 @@ describe("headerVersions", () => {
     expect(parse(read("null")).headerVersions).toBe(null);
   });
 
-  it("protocol 1.12: wants ranges from 0 to the open end, without gap or overlap", () => {
-    expect(refused('{ "1+": 1 }')).toBe(`${cannot} a range that starts at 0, found 1`);
-    expect(refused('{ "0-1": 1, "3+": 2 }')).toBe(`${cannot} a range that starts at 2, found 3`);
-    expect(refused('{ "0-2": 1, "2+": 2 }')).toBe(`${cannot} a range that starts at 3, found 2`);
-    expect(refused('{ "0+": 1, " 0+": 2 }')).toBe(
-      `${cannot} a range that starts at 32768, found 0`,
+  it("must cover all versions from 0 without gaps or overlaps", () => {
+    expect(errorFor('{ "1+": 1 }')).toBe(`${prefix} expected a range that starts at 0, found 1`);
+    expect(errorFor('{ "0-1": 1, "3+": 2 }')).toBe(
+      `${prefix} expected a range that starts at 2, found 3`,
     );
-    expect(refused('{ "0-3": 1 }')).toBe(`${cannot} an open-ended last range, found 0-3`);
-    expect(refused("{}")).toBe(`${cannot} an open-ended last range, found none`);
+    expect(errorFor('{ "0-2": 1, "2+": 2 }')).toBe(
+      `${prefix} expected a range that starts at 3, found 2`,
+    );
+    expect(errorFor('{ "0+": 1, " 0+": 2 }')).toBe(
+      `${prefix} expected a range that starts at 32768, found 0`,
+    );
+    expect(errorFor('{ "0-3": 1 }')).toBe(
+      `${prefix} the last range of headerVersions must be open-ended`,
+    );
+    expect(errorFor("{}")).toBe(`${prefix} the last range of headerVersions must be open-ended`);
   });
 
-  it("protocol 1.12: wants header versions that never decrease", () => {
-    expect(refused('{ "0": 2, "1+": 1 }')).toBe(`${cannot} header version 2 or more, found 1`);
+  it("must not decrease", () => {
+    expect(errorFor('{ "0": 2, "1+": 1 }')).toBe(
+      `${prefix} the header version decreases from 2 to 1`,
+    );
   });
 
-  it("protocol 1.12: wants header version 0 for ApiVersionsResponse", () => {
+  it("must always be 0 for ApiVersionsResponse", () => {
     const keys = '"type": "response", "name": "ApiVersionsResponse"';
-    expect(refusal(read('{ "0+": 0 }', keys))).toBe("nothing");
-    expect(refusal(read('{ "0-2": 0, "3+": 1 }', keys))).toBe(
-      'line 2: Invalid message "ApiVersionsResponse": expected only header version 0, found 1',
+    expect(parseError(read('{ "0+": 0 }', keys))).toBe("valid");
+    expect(parseError(read('{ "0-2": 0, "3+": 1 }', keys))).toBe(
+      'line 2: Invalid message "ApiVersionsResponse": the header version must always be 0, found 1',
     );
   });
 
-  it("protocol 1.12: belongs to requests and responses", () => {
-    expect(refusal(read('{ "0+": 1 }', '"type": "data", "name": "M"'))).toBe(
-      'line 2: Invalid message "M": expected a request or response with headerVersions, found data',
+  it("is allowed only in requests and responses", () => {
+    expect(parseError(read('{ "0+": 1 }', '"type": "data", "name": "M"'))).toBe(
+      'line 2: Invalid message "M": only requests and responses can have headerVersions',
     );
   });
 
-  it("refuses what is no range and no number", () => {
-    const headers = "line 2: Invalid headerVersions: expected";
+  it("rejects malformed ranges and header versions", () => {
+    const headers = "line 2: Invalid headerVersions:";
     for (const range of ["", "none", "2-1", "x", "__proto__"]) {
-      expect(refused(`{ "${range}": 1 }`)).toBe(`${headers} a range of versions, found "${range}"`);
+      expect(errorFor(`{ "${range}": 1 }`)).toBe(
+        `${headers} expected a range of versions, found "${range}"`,
+      );
     }
     for (const header of ["-1", '"x"', "1.5", "32768", "true"]) {
-      expect(refused(`{ "0+": ${header} }`)).toBe(`${headers} a header version, found ${header}`);
+      expect(errorFor(`{ "0+": ${header} }`)).toBe(
+        `${headers} expected a header version, found ${header}`,
+      );
     }
-    expect(refused("[1]")).toBe(`${cannot} an object as headerVersions, found a list`);
-    expect(refused('"1"')).toBe(`${cannot} an object as headerVersions, found "1"`);
+    expect(errorFor("[1]")).toBe(`${prefix} headerVersions must be an object, found an array`);
+    expect(errorFor('"1"')).toBe(`${prefix} headerVersions must be an object, found "1"`);
   });
 });

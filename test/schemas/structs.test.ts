@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { dataText, messageText, parse, refusal } from "./schema_text.ts";
+import { dataText, messageText, parse, parseError } from "./helpers.ts";
 
-/** A message, versions 0-3, whose common structs stand on lines 2, 3, … and whose fields follow. */
+/** Returns a message with versions 0-3, its common structs from line 2 on, and then its fields. */
 function withCommon(structs: string[], fields: string[] = []): string {
   const keys = '"type": "data", "validVersions": "0-3", "flexibleVersions": "none"';
   return messageText(`${keys}, "commonStructs": [\n${structs.join(",\n")}]`, fields);
@@ -23,7 +23,7 @@ describe("collectStructs()", () => {
     expect([...parse(text).structs.keys()]).toEqual(["A", "B", "C", "D", "Unused"]);
   });
 
-  it("gives an inline struct the versions of its field, and a common one its own", () => {
+  it("takes an inline struct's versions from its field, and a common struct's from its declaration", () => {
     const { structs } = parse(withCommon([struct("B", "", "1+")], [
       inline("F", "A", "", "2-7"),
       field("G", "B", "", "2"),
@@ -32,142 +32,141 @@ describe("collectStructs()", () => {
     expect(structs.get("B")!.versions).toEqual({ lowest: 1, highest: 32767 });
   });
 
-  it("protocol 1.4: takes common structs in any order, forward references included", () => {
+  it("accepts common structs in any order, including forward references", () => {
     const text = withCommon([struct("A", field("X", "B")), struct("B")], [field("F", "A")]);
-    expect(refusal(text)).toBe("nothing");
+    expect(parseError(text)).toBe("valid");
   });
 
-  it("protocol 1.8: takes a common struct that nothing uses, whatever its versions", () => {
-    expect(refusal(withCommon([struct("A", field("X", "B"), "7+"), struct("B")]))).toBe("nothing");
-    expect(refusal(withCommon(['{ "name": "A", "versions": "0+" }']))).toBe("nothing");
+  it("accepts an unused common struct with any versions", () => {
+    expect(parseError(withCommon([struct("A", field("X", "B"), "7+"), struct("B")]))).toBe("valid");
+    expect(parseError(withCommon(['{ "name": "A", "versions": "0+" }']))).toBe("valid");
   });
 
-  it("protocol V9: refuses an inline struct that is used twice", () => {
-    const twice = (second: string) => refusal(dataText(inline("F", "S"), second));
-    const found =
-      'line 3: Invalid field "G": expected a struct used once, or a common one, found S again';
+  it("rejects an inline struct that is used twice", () => {
+    const twice = (second: string) => parseError(dataText(inline("F", "S"), second));
+    const found = 'line 3: Invalid field "G": S must be in commonStructs because it is used twice';
     expect(twice(inline("G", "S"))).toBe(found);
     expect(twice(field("G", "[]S"))).toBe(found);
     expect(
-      refusal(
+      parseError(
         dataText(inline("F", "A", inline("X", "S")), inline("G", "B", `\n${inline("Y", "S")}`)),
       ),
     )
       .toBe(
-        'line 4: Invalid field "Y": expected a struct used once, or a common one, found S again',
+        'line 4: Invalid field "Y": S must be in commonStructs because it is used twice',
       );
   });
 
-  it("protocol V9: refuses a common struct twice, again inline, or in lower case", () => {
-    expect(refusal(withCommon([struct("A"), struct("A")]))).toBe(
-      'line 3: Invalid struct "A": expected a name of its own, found that of another common struct',
+  it("rejects a common struct that is defined twice or has a lowercase name", () => {
+    expect(parseError(withCommon([struct("A"), struct("A")]))).toBe(
+      'line 3: Invalid struct "A": the struct is defined twice',
     );
-    expect(refusal(withCommon([struct("A")], [inline("F", "A")]))).toBe(
-      'line 3: Invalid field "F": expected no fields beside common struct A, found fields',
+    expect(parseError(withCommon([struct("A")], [inline("F", "A")]))).toBe(
+      'line 3: Invalid field "F": A is already defined in commonStructs',
     );
-    expect(refusal(withCommon([struct("a")]))).toBe(
-      'line 2: Invalid struct "a": expected a name of letters and digits, the first a capital, found "a"',
-    );
-  });
-
-  it("protocol V9: refuses a struct that nothing defines", () => {
-    expect(refusal(dataText(field("F", "[]S")))).toBe(
-      'line 2: Invalid field "F": expected fields or a common struct S, found neither',
-    );
-    expect(refusal(dataText(field("F", "S", ', "fields": null')))).toBe(
-      'line 2: Invalid field "F": expected fields or a common struct S, found neither',
+    expect(parseError(withCommon([struct("a")]))).toBe(
+      'line 2: Invalid struct "a": name must be alphanumeric and start with a capital, found "a"',
     );
   });
 
-  it("protocol 1.4: refuses an inline struct within a common one", () => {
+  it("rejects an undefined struct", () => {
+    expect(parseError(dataText(field("F", "[]S")))).toBe(
+      'line 2: Invalid field "F": struct S is not defined',
+    );
+    expect(parseError(dataText(field("F", "S", ', "fields": null')))).toBe(
+      'line 2: Invalid field "F": struct S is not defined',
+    );
+  });
+
+  it("rejects an inline struct within a common one", () => {
     const found =
-      'line 2: Invalid field "X": expected a common struct within a common struct, found "B"';
-    expect(refusal(withCommon([struct("A", inline("X", "B"))]))).toBe(found);
-    expect(refusal(withCommon([struct("A", field("X", "B"))], [inline("F", "B")]))).toBe(found);
+      'line 2: Invalid field "X": B must be in commonStructs because a common struct uses it';
+    expect(parseError(withCommon([struct("A", inline("X", "B"))]))).toBe(found);
+    expect(parseError(withCommon([struct("A", field("X", "B"))], [inline("F", "B")]))).toBe(found);
   });
 
-  it("protocol 1.4: refuses a common struct without name or versions", () => {
-    expect(refusal(withCommon(['{ "versions": "0+" }']))).toBe(
-      "line 2: Invalid struct: expected name, found none",
+  it("rejects a common struct without a name or versions", () => {
+    expect(parseError(withCommon(['{ "versions": "0+" }']))).toBe(
+      "line 2: Invalid struct: name is required",
     );
-    expect(refusal(withCommon(['{ "name": "A" }']))).toBe(
-      'line 2: Invalid struct "A": expected versions, found none',
+    expect(parseError(withCommon(['{ "name": "A" }']))).toBe(
+      'line 2: Invalid struct "A": versions is required',
     );
   });
 
-  it("protocol 1.5: refuses fields where versions are only those of the tag", () => {
+  it("rejects an inline struct that has only taggedVersions", () => {
     const text = dataText(
       '{ "name": "F", "type": "S", "taggedVersions": "1+", "tag": 0, "fields": [] }',
     );
-    expect(refusal(text)).toBe(
-      'line 2: Invalid field "F": expected versions beside fields, found only taggedVersions',
+    expect(parseError(text)).toBe(
+      'line 2: Invalid field "F": an inline struct requires versions, even if it is tagged',
     );
   });
 
-  it("protocol V10: refuses a struct within itself", () => {
-    expect(refusal(withCommon([struct("A", field("X", "[]A"))]))).toBe(
-      'line 2: Invalid field "X": expected a struct that is not within itself, found A in A',
+  it("rejects a recursive struct", () => {
+    expect(parseError(withCommon([struct("A", field("X", "[]A"))]))).toBe(
+      'line 2: Invalid field "X": struct A contains itself',
     );
     const mutual = [struct("A", field("X", "B")), struct("B", field("Y", "A"))];
-    expect(refusal(withCommon(mutual, [field("F", "A")]))).toBe(
-      'line 3: Invalid field "Y": expected a struct that is not within itself, found A in A',
+    expect(parseError(withCommon(mutual, [field("F", "A")]))).toBe(
+      'line 3: Invalid field "Y": struct A contains itself',
     );
-    expect(refusal(dataText(field("F", "M")))).toBe(
-      'line 2: Invalid field "F": expected a struct that is not within itself, found M in M',
+    expect(parseError(dataText(field("F", "M")))).toBe(
+      'line 2: Invalid field "F": struct M contains itself',
     );
   });
 
-  it("protocol V10: refuses a common struct in versions that it does not have", () => {
-    expect(refusal(withCommon([struct("A", "", "1+")], [field("F", "A")]))).toBe(
-      'line 3: Invalid field "F": expected only versions 1+ of struct A, found 0-3',
+  it("rejects a common struct in versions that it does not have", () => {
+    expect(parseError(withCommon([struct("A", "", "1+")], [field("F", "A")]))).toBe(
+      'line 3: Invalid field "F": struct A has versions 1+ but is used in 0-3',
     );
     const nested = [struct("A", field("X", "B")), struct("B", "", "0-2")];
-    expect(refusal(withCommon(nested, [field("F", "A")]))).toBe(
-      'line 2: Invalid field "X": expected only versions 0-2 of struct B, found 0-3',
+    expect(parseError(withCommon(nested, [field("F", "A")]))).toBe(
+      'line 2: Invalid field "X": struct B has versions 0-2 but is used in 0-3',
     );
     // Versions that the message itself does not have do not matter.
-    expect(refusal(withCommon([struct("A", "", "0-3")], [field("F", "A")]))).toBe("nothing");
+    expect(parseError(withCommon([struct("A", "", "0-3")], [field("F", "A")]))).toBe("valid");
   });
 
-  it("protocol V10: refuses a struct in no version of what encloses it", () => {
-    expect(refusal(dataText(inline("F", "A", "", "4+")))).toBe(
-      'line 2: Invalid field "F": expected some of the versions 0-3 that enclose it, found 4+',
+  it("rejects a struct whose versions do not overlap its parent's", () => {
+    expect(parseError(dataText(inline("F", "A", "", "4+")))).toBe(
+      `line 2: Invalid field "F": versions must overlap the parent's (0-3), found 4+`,
     );
     const nested = inline("F", "A", `\n${inline("G", "[]B", "", "0-1")}`, "2+");
-    expect(refusal(dataText(nested))).toBe(
-      'line 3: Invalid field "G": expected some of the versions 2-3 that enclose it, found 0-1',
+    expect(parseError(dataText(nested))).toBe(
+      `line 3: Invalid field "G": versions must overlap the parent's (2-3), found 0-1`,
     );
-    expect(refusal(withCommon([struct("A", field("X", "B", "", "0")), struct("B")], [
+    expect(parseError(withCommon([struct("A", field("X", "B", "", "0")), struct("B")], [
       field("F", "A"),
-    ]))).toBe("nothing");
+    ]))).toBe("valid");
     expect(
-      refusal(withCommon([struct("A", field("X", "B", "", "0"), "1+"), struct("B")], [
+      parseError(withCommon([struct("A", field("X", "B", "", "0"), "1+"), struct("B")], [
         field("F", "A", "", "1+"),
       ])),
     ).toBe(
-      'line 2: Invalid field "X": expected some of the versions 1-3 that enclose it, found 0',
+      `line 2: Invalid field "X": versions must overlap the parent's (1-3), found 0`,
     );
   });
 
-  it("limits how deep structs stand in each other", () => {
+  it("limits nesting to 16 levels", () => {
     const nest = (depth: number): string =>
       depth === 0 ? "" : inline("F", `S${depth}`, nest(depth - 1));
-    expect(refusal(dataText(nest(16)))).toBe("nothing");
-    expect(refusal(dataText(nest(17)))).toBe(
-      'line 2: Invalid field "F": expected at most 16 levels of structs, found one more',
+    expect(parseError(dataText(nest(16)))).toBe("valid");
+    expect(parseError(dataText(nest(17)))).toBe(
+      'line 2: Invalid field "F": structs are nested more than 16 levels deep',
     );
   });
 
-  it("finds the limit quickly, however often structs use each other", () => {
+  it("checks nesting quickly even if structs are shared many times", () => {
     const chain = (length: number) =>
       Array.from({ length }, (_, i) => {
         const next = `S${i + 1}`;
         const uses = Array.from({ length: 8 }, (_, use) => field(`X${use}`, next));
         return struct(`S${i}`, i + 1 < length ? uses.join() : "");
       });
-    expect(refusal(withCommon(chain(16), [field("F", "S0")]))).toBe("nothing");
-    expect(refusal(withCommon(chain(17), [field("F", "S0")]))).toContain("at most 16 levels");
+    expect(parseError(withCommon(chain(16), [field("F", "S0")]))).toBe("valid");
+    expect(parseError(withCommon(chain(17), [field("F", "S0")]))).toContain("more than 16 levels");
     // Leaves first, so that no single descent is long.
-    expect(refusal(withCommon(chain(5000).reverse()))).toContain("at most 16 levels");
+    expect(parseError(withCommon(chain(5000).reverse()))).toContain("more than 16 levels");
   });
 });

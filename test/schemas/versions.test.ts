@@ -16,7 +16,7 @@ import {
 } from "../../schemas/generate/versions.ts";
 
 describe("parseVersions()", () => {
-  it("reads each form", () => {
+  it("parses single versions, closed and open ranges, and none", () => {
     expect(parseVersions("7")).toEqual({ lowest: 7, highest: 7 });
     expect(parseVersions("0-4")).toEqual({ lowest: 0, highest: 4 });
     expect(parseVersions("3-3")).toEqual({ lowest: 3, highest: 3 });
@@ -26,21 +26,21 @@ describe("parseVersions()", () => {
     expect(parseVersions("none")).toBe(NONE);
   });
 
-  it("ignores blanks around the range, as Java trims them", () => {
+  it("trims white space as Java does", () => {
     expect(parseVersions(" \t\n0-4\u0001 ")).toEqual({ lowest: 0, highest: 4 });
     expect(parseVersions("\u00a00-4")).toBe("malformed");
   });
 
-  it("takes blank text for unset", () => {
+  it('returns "unset" for blank text', () => {
     expect(parseVersions("")).toBe("unset");
     expect(parseVersions(" \t")).toBe("unset");
   });
 
-  it("takes a range that runs backwards for empty", () => {
+  it("treats a reversed range as empty", () => {
     expect(parseVersions("4-3")).toBe(NONE);
   });
 
-  it("refuses everything else", () => {
+  it('returns "malformed" for any other text', () => {
     const texts = ["-1", "0-", "+", "-", "+1", "0--1", "0 - 4", "0 +", "0-4+", "1.0", "0x1", "٣"];
     texts.push("32768", "32768+", "0-32768", "99999999999999999999", "None", "all", "1,3", "0-1-2");
     for (const text of texts) expect([text, parseVersions(text)]).toEqual([text, "malformed"]);
@@ -48,7 +48,7 @@ describe("parseVersions()", () => {
 });
 
 describe("formatVersions()", () => {
-  it("writes what parseVersions() reads", () => {
+  it("is the inverse of parseVersions()", () => {
     for (const text of ["none", "7", "0-4", "3+", "32766"]) {
       expect(formatVersions(parseVersions(text) as Versions)).toBe(text);
     }
@@ -56,7 +56,7 @@ describe("formatVersions()", () => {
   });
 });
 
-/** Versions up to 9, and the open end, stand for all: more would be more of the same. */
+/** A representative sample of versions, including the open upper bound. */
 const SOME = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, OPEN];
 
 function members(range: Versions): Set<number> {
@@ -74,26 +74,20 @@ function checkAgainstSets(a: Versions, b: Versions): void {
   for (const version of SOME) expect(hasVersion(a, version)).toBe(setA.has(version));
 }
 
-describe("range algebra", () => {
-  it("reliability 6.3-40: agrees with sets for every pair of small ranges", () => {
+describe("version range operations", () => {
+  it("agree with set operations for every pair of small ranges", () => {
     const bounds = [0, 1, 2, 3, OPEN];
     const ranges = bounds.flatMap((lowest) => bounds.map((highest) => ({ lowest, highest })));
     for (const a of ranges) for (const b of ranges) checkAgainstSets(a, b);
   });
 
-  it("reliability 6.3-40: agrees with sets for random ranges", () => {
-    const bound = fc.constantFrom(...SOME);
-    const range = fc.record({ lowest: bound, highest: bound });
-    fc.assert(fc.property(range, range, checkAgainstSets), { seed: 1, numRuns: 2000 });
-  });
-
-  it("gives NONE for every empty range it makes", () => {
+  it("return NONE for every empty result", () => {
     expect(versions(2, 1)).toBe(NONE);
     expect(intersect(versions(0, 1), versions(2, 3))).toBe(NONE);
     expect(intersect(NONE, versions(0, OPEN))).toBe(NONE);
   });
 
-  it("reads back every range it writes", () => {
+  it("round-trip random ranges through formatVersions() and parseVersions()", () => {
     const bound = fc.integer({ min: 0, max: OPEN });
     fc.assert(
       fc.property(bound, bound, (lowest, highest) => {

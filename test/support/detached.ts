@@ -1,4 +1,4 @@
-/** The same bytes after their memory has been transferred, as to a worker: they look like none. */
+/** Detaches the buffer of `bytes`, as a transfer to a worker does, and returns `bytes`. */
 export function detached(bytes: Uint8Array): Uint8Array {
   const buffer = bytes.buffer as ArrayBuffer;
   structuredClone(buffer, { transfer: [buffer] });

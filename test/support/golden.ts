@@ -1,8 +1,8 @@
-// Reads test/fixtures/golden/NAME.jsonl.gz on Node, on Deno and in a page.
+// Loads the golden vectors in test/fixtures/golden on Node, on Deno and in browsers.
 
 import { fromHex } from "./hex.ts";
 
-/** A body that Kafka wrote, and the text its JSON converter gave for it. */
+/** A body written by Kafka, with the output of Kafka's JSON converter for it. */
 export interface BodyLine {
   readonly message: string;
   readonly version: number;
@@ -10,7 +10,7 @@ export interface BodyLine {
   readonly json: string;
 }
 
-/** A whole frame, and the text for its header and its body. */
+/** A frame written by Kafka, with the JSON of its header and body. */
 export interface FrameLine {
   readonly api: string;
   readonly apiKey: number;
@@ -22,7 +22,7 @@ export interface FrameLine {
   readonly body: string;
 }
 
-/** A value of the metadata log, its record frame included. */
+/** A metadata log value written by Kafka, including its type and version prefix. */
 export interface RecordLine {
   readonly record: string;
   readonly version: number;
@@ -30,44 +30,44 @@ export interface RecordLine {
   readonly json: string;
 }
 
-/** The lines of a file of bodies, in order. */
+/** Loads a file of bodies. */
 export async function goldenBodies(name: string): Promise<BodyLine[]> {
   return (await goldenLines(name)).map((line) => {
-    const [facts, json] = cut(line, "json");
-    const { message, version, hex } = JSON.parse(facts);
+    const [fields, json] = splitLastMember(line, "json");
+    const { message, version, hex } = JSON.parse(fields);
     return { message, version, body: fromHex(hex), json };
   });
 }
 
-/** The lines of a file of frames, in order. */
+/** Loads a file of frames. */
 export async function goldenFrames(name: string): Promise<FrameLine[]> {
   return (await goldenLines(name)).map((line) => {
-    const [rest, body] = cut(line, "body");
-    const [facts, header] = cut(rest, "header");
-    const { hex, ...numbers } = JSON.parse(facts);
+    const [rest, body] = splitLastMember(line, "body");
+    const [fields, header] = splitLastMember(rest, "header");
+    const { hex, ...numbers } = JSON.parse(fields);
     return { ...numbers, frame: fromHex(hex), header, body };
   });
 }
 
-/** The lines of a file of metadata log values, in order. */
+/** Loads a file of metadata log values. */
 export async function goldenRecords(name: string): Promise<RecordLine[]> {
   return (await goldenLines(name)).map((line) => {
-    const [facts, json] = cut(line, "json");
-    const { record, version, hex } = JSON.parse(facts);
+    const [fields, json] = splitLastMember(line, "json");
+    const { record, version, hex } = JSON.parse(fields);
     return { record, version, value: fromHex(hex), json };
   });
 }
 
 /**
- * The line without its last member, and the text of that: a value that JSON.parse must not see, for it rounds
- * int64. No quote in a string stands alone, so the first match is the member.
+ * Splits off the last member of a JSON line as text, because `JSON.parse` would round its int64
+ * values. Quotes inside strings are escaped, so the first match is the member's key.
  */
-function cut(line: string, last: string): [rest: string, text: string] {
+function splitLastMember(line: string, last: string): [rest: string, text: string] {
   const at = line.indexOf(`,"${last}":`);
   return [`${line.slice(0, at)}}`, line.slice(at + last.length + 4, -1)];
 }
 
-/** The lines of any file, as text. */
+/** Loads the lines of a golden file as text. */
 export async function goldenLines(name: string): Promise<string[]> {
   const file = await readBytes(new URL(`../fixtures/golden/${name}.jsonl.gz`, here));
   const text = await new Response(isGzip(file) ? gunzip(file) : file).text();
@@ -77,7 +77,9 @@ export async function goldenLines(name: string): Promise<string[]> {
 // A variable, since Vite rewrites `new URL(template, import.meta.url)` into a glob of imports.
 const here = import.meta.url;
 
-/** False where the server of a page has announced the compression, so that `fetch` undid it. */
+/**
+ * A web server may set Content-Encoding, in which case `fetch` has already decompressed the file.
+ */
 function isGzip(file: Uint8Array): boolean {
   return file[0] === 0x1f && file[1] === 0x8b;
 }

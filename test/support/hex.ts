@@ -1,6 +1,4 @@
-// Hexadecimal text, as the vectors are written.
-
-/** The bytes of a hexadecimal text; blanks do not count. */
+/** Parses lowercase hex, ignoring spaces. */
 export function fromHex(hex: string): Uint8Array<ArrayBuffer> {
   const digits = hex.replaceAll(" ", "");
   if (digits.length % 2 > 0 || /[^0-9a-f]/.test(digits)) {
@@ -13,7 +11,7 @@ export function fromHex(hex: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** The hexadecimal text of bytes. */
+/** Formats bytes as lowercase hex. */
 export function toHex(bytes: Uint8Array): string {
   let text = "";
   for (const byte of bytes) text += PAIRS[byte];

@@ -1,9 +1,8 @@
-// JSON as Kafka spells it, out of JSON as any writer spells it. The tools that wrote the golden files differ
-// in what they escape and in how they print large doubles.
+// The tools that wrote the golden files differ in how they escape strings and print large doubles.
 
 /**
- * The same text with Kafka's spelling: in strings only `"`, `\` and control characters are escaped, a number
- * with an exponent has a point. Nothing becomes a number on the way, so every digit stays.
+ * Normalizes JSON text to Kafka's format: minimal escapes in strings, and a decimal point before
+ * each exponent. Numbers are never parsed, so no digits are lost.
  */
 export function kafkaSpelling(json: string): string {
   return json.replace(

@@ -1,11 +1,7 @@
-// What one version of a message consists of, worked out from its shape and protocol.md 1.9, 2 and nothing
-// else: tests that compare the codecs with this model compare two readings of the specification.
+// A model of the wire layout of each message version, derived from its shape and independent of the
+// generated codecs. Tests use it to build messages and to predict their bytes.
 
-import type {
-  FieldShape,
-  Shape,
-  StructShape,
-} from "../../codec/protocol/json/shape.ts";
+import type { FieldShape, Shape, StructShape } from "../../codec/protocol/json/shape.ts";
 import { findShape } from "../../codec/protocol/catalog/shapes.ts";
 import { messages } from "../../codec/protocol/catalog/registry.ts";
 import type { MessageCodec } from "../../codec/protocol/wire/mod.ts";
@@ -20,28 +16,28 @@ import { primShape } from "./synthetic/prim.ts";
 
 /** One version of one message. */
 export interface MessageVersion {
-  /** "MetadataResponse v12". */
+  /** For example, "MetadataResponse v12". */
   readonly name: string;
   readonly codec: MessageCodec;
   readonly version: number;
   readonly plan: Plan;
 }
 
-/** A struct in one version. */
+/** The layout of a struct in one version. */
 export interface Plan {
   /** All fields of all versions, in the order of the schema. */
   readonly fields: readonly PlannedField[];
-  /** Those in the body, in wire order. */
+  /** The untagged fields of this version, in wire order. */
   readonly body: readonly PlannedField[];
-  /** Those in the tagged section, by ascending tag. */
+  /** The tagged fields of this version, by ascending tag. */
   readonly tagged: readonly PlannedField[];
-  /** There is a tagged section. */
+  /** Whether the struct ends in a tagged section. */
   readonly flexible: boolean;
-  /** Bytes of the smallest body. */
+  /** The minimum encoded size in bytes. */
   readonly min: number;
 }
 
-/** A field in one version. */
+/** The layout of a field in one version. */
 export interface PlannedField {
   readonly name: string;
   readonly type: FieldShape["type"];
@@ -49,34 +45,37 @@ export interface PlannedField {
   /** Whether the version has the field. */
   readonly present: boolean;
   readonly nullable: boolean;
-  /** Its length or count is a varint. */
+  /** Whether its length or count is a varint. */
   readonly compact: boolean;
-  /** Its number in the tagged section, −1 where it is in the body. */
+  /** Its tag, or -1 if it is not tagged. */
   readonly tag: number;
-  /** The value where nothing was sent. */
+  /** The default value. */
   readonly default: unknown;
-  /** The schema names a default, so that the field may be left out. */
+  /** Whether the schema declares a default, so that callers may omit the field. */
   readonly optional: boolean;
-  /** Any value may be dropped where the version lacks the field. */
+  /** Whether any value is dropped silently in versions that lack the field. */
   readonly ignorable: boolean;
-  /** Bytes of the smallest element of a list. */
+  /** The minimum encoded size of an array element in bytes. */
   readonly min: number;
   readonly struct: Plan | undefined;
 }
 
-/** Tags that are not the place of the field among the tagged fields of its struct. */
+/**
+ * Shapes have no tags. These are the ones that differ from the field's index among the tagged
+ * fields.
+ */
 const OUT_OF_ORDER: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   PartitionChangeRecord: { directories: 8, eligibleLeaderReplicas: 6, lastKnownElr: 7 },
   TransactionLogValue: { nextProducerEpoch: 3, clientTransactionVersion: 2 },
 };
 
-/** Fields whose schema keeps them as they were when the message became flexible. */
+/** Fields that keep their classic length in flexible versions. */
 const NEVER_COMPACT: Readonly<Record<string, string>> = {
   RequestHeader: "clientId",
   Kitchen: "oldS",
 };
 
-const MADE_UP: readonly [MessageCodec, Shape][] = [
+const SYNTHETIC: readonly [MessageCodec, Shape][] = [
   [AllTagsCodec, allTagsShape],
   [KitchenCodec, kitchenShape],
   [NullableTaggedCodec, nullableTaggedShape],
@@ -97,39 +96,39 @@ const FIXED: Partial<Record<FieldShape["type"], number>> = {
 
 let all: readonly MessageVersion[] | undefined;
 
-/** Every version of every message. */
+/** Returns every version of every Kafka message. */
 export function allMessageVersions(): readonly MessageVersion[] {
-  return all ??= messages.flatMap(placesOf);
+  return all ??= messages.flatMap(listVersions);
 }
 
-/** Every version of the made-up messages, which have what no message of Kafka has. */
+/** Returns every version of the synthetic messages, which cover cases that Kafka's do not. */
 export function syntheticMessageVersions(): MessageVersion[] {
-  return MADE_UP.flatMap(([codec]) => placesOf(codec));
+  return SYNTHETIC.flatMap(([codec]) => listVersions(codec));
 }
 
-function placesOf(codec: MessageCodec): MessageVersion[] {
-  const places: MessageVersion[] = [];
+function listVersions(codec: MessageCodec): MessageVersion[] {
+  const versions: MessageVersion[] = [];
   for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
-    places.push(getMessageVersion(codec, version));
+    versions.push(getMessageVersion(codec, version));
   }
-  return places;
+  return versions;
 }
 
-const kept = new Map<string, MessageVersion>();
+const cache = new Map<string, MessageVersion>();
 
-/** One version of a message. */
+/** Returns the model of one message version. */
 export function getMessageVersion(codec: MessageCodec, version: number): MessageVersion {
   const name = `${codec.name} v${version}`;
-  let place = kept.get(name);
+  let place = cache.get(name);
   if (!place) {
-    place = { name, codec, version, plan: new Planner(codec, version).struct(shapeOf(codec)) };
-    kept.set(name, place);
+    place = { name, codec, version, plan: new Planner(codec, version).struct(getShape(codec)) };
+    cache.set(name, place);
   }
   return place;
 }
 
-function shapeOf({ name }: MessageCodec): Shape {
-  const shape = MADE_UP.find(([codec]) => codec.name === name)?.[1] ?? findShape(name);
+function getShape({ name }: MessageCodec): Shape {
+  const shape = SYNTHETIC.find(([codec]) => codec.name === name)?.[1] ?? findShape(name);
   if (!shape) throw new Error(`Cannot find the shape of ${name}`);
   return shape;
 }
@@ -150,7 +149,7 @@ class Planner {
     const fields = shapes.map((f) => this.#field(f, numbered.indexOf(f)));
     const body = fields.filter((f) => f.present && f.tag < 0);
     const tagged = fields.filter((f) => f.present && f.tag >= 0).sort((a, b) => a.tag - b.tag);
-    const min = body.reduce((sum, f) => sum + minOf(f), this.#flexible ? 1 : 0);
+    const min = body.reduce((sum, f) => sum + minSize(f), this.#flexible ? 1 : 0);
     return { fields, body, tagged, flexible: this.#flexible, min };
   }
 
@@ -162,27 +161,27 @@ class Planner {
       ...element,
       name: f.name,
       list: f.array === true,
-      present: has(f.versions, this.#version),
-      nullable: has(f.nullable, this.#version),
-      tag: has(f.tagged, this.#version) ? findTag(this.#message, f.name, place) : -1,
-      default: defaultOf(f, struct),
+      present: isInRange(f.versions, this.#version),
+      nullable: isInRange(f.nullable, this.#version),
+      tag: isInRange(f.tagged, this.#version) ? findTag(this.#message, f.name, place) : -1,
+      default: getDefault(f, struct),
       optional: f.default !== undefined,
       ignorable: f.ignorable === true,
-      min: f.array ? minOf(element) : 0,
+      min: f.array ? minSize(element) : 0,
     };
   }
 }
 
-/** The tag of a field: its place among the tagged fields, with few exceptions. */
+/** Returns the tag of a field, given its index among the struct's tagged fields. */
 export function findTag(message: string, field: string, place: number): number {
   return OUT_OF_ORDER[message]?.[field] ?? place;
 }
 
-function has(range: FieldShape["versions"] | undefined, version: number): boolean {
+function isInRange(range: FieldShape["versions"] | undefined, version: number): boolean {
   return range !== undefined && range[0] <= version && version <= range[1];
 }
 
-function defaultOf(f: FieldShape, struct: Plan | undefined): unknown {
+function getDefault(f: FieldShape, struct: Plan | undefined): unknown {
   if (f.default === null) return null;
   if (f.array) return [];
   if (f.default !== undefined) return f.type === "int64" ? BigInt(f.default) : f.default;
@@ -208,14 +207,14 @@ function defaultOf(f: FieldShape, struct: Plan | undefined): unknown {
 
 type Sized = Pick<PlannedField, "type" | "list" | "compact" | "nullable" | "struct">;
 
-function minOf({ type, list, compact, nullable, struct }: Sized): number {
+function minSize({ type, list, compact, nullable, struct }: Sized): number {
   if (list) return compact ? 1 : 4;
   if (type === "struct") return nullable ? 1 : struct!.min;
   if (type === "string") return compact ? 1 : 2;
   return FIXED[type] ?? (compact ? 1 : 4);
 }
 
-/** Bytes of a value of fixed size, 0 for all other types. */
+/** Returns the encoded size of a fixed-size type, or 0 for other types. */
 export function fixedSize(type: FieldShape["type"]): number {
   return FIXED[type] ?? 0;
 }

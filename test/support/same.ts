@@ -1,8 +1,8 @@
-// Whether two messages say the same in one version: by value, not by identity of lists and views.
+// Compares messages by value, taking into account what one version can represent.
 
 import type { Plan, PlannedField } from "./plan.ts";
 
-/** A message or one of its structs, seen by the names of its fields. */
+/** A message or struct, indexed by field name. */
 export type Message = Readonly<Record<string, unknown>>;
 
 interface Unknown {
@@ -11,27 +11,27 @@ interface Unknown {
 }
 
 /**
- * Where a decoded message is not what was encoded, as a path; "" where they agree.
+ * Returns the path at which a decoded message differs from the one that was encoded, or "".
  *
- * A field of `given` may be undefined, which stands for its default. What the version cannot carry has to be
- * the default in `decoded`, and so has a tagged −0.0, which is never sent.
+ * An undefined field in `given` means its default. Fields that the version lacks, and a tagged -0,
+ * are expected to decode as their default.
  */
 export function difference(plan: Plan, given: Message, decoded: Message): string {
   const unknown = sorted(given);
-  const place = unknownDifference(unknown, sorted(decoded));
-  if (place !== "") return place;
+  const mismatch = unknownDifference(unknown, sorted(decoded));
+  if (mismatch !== "") return mismatch;
   const keys = Object.keys(decoded);
   const extra = "unknownTaggedFields" in decoded ? 1 : 0;
   if (extra === 1 && unknown.length === 0) return ".unknownTaggedFields is empty, not absent";
   if (keys.length !== plan.fields.length + extra) return ` has the keys ${keys.join()}`;
   for (const f of plan.fields) {
-    const below = fieldDifference(f, expectedOf(f, given[f.name]), decoded[f.name]);
+    const below = fieldDifference(f, getExpectedValue(f, given[f.name]), decoded[f.name]);
     if (below !== undefined) return `.${f.name}${below}`;
   }
   return "";
 }
 
-function expectedOf(f: PlannedField, given: unknown): unknown {
+function getExpectedValue(f: PlannedField, given: unknown): unknown {
   if (given === undefined || !f.present) return f.default;
   return f.tag >= 0 && isDefault(f, given) ? f.default : given;
 }
@@ -62,7 +62,7 @@ function valueDifference(f: PlannedField, given: unknown, decoded: unknown): str
   }
 }
 
-/** Whether a tagged field with this value is left out (protocol.md 2.7). */
+/** Returns whether a tagged field with this value is omitted from the encoding. */
 export function isDefault(f: PlannedField, x: unknown): boolean {
   if (x === undefined) return true;
   if (x === null || f.default === null) return x === f.default;
@@ -88,7 +88,7 @@ function unknownDifference(given: readonly Unknown[], decoded: readonly Unknown[
   return same ? "" : ".unknownTaggedFields";
 }
 
-/** Whether two arrays hold the same bytes. */
+/** Returns whether two arrays hold the same bytes. */
 export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;

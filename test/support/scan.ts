@@ -1,9 +1,9 @@
-// A second reader of the wire format, slow and strict, written from protocol.md 2 and reliability.md 3: it says
-// which bytes are refused, why and where, and which of the accepted ones an encoder would write differently.
+// A slow, independent validator of the wire format, used as an oracle by the fuzz and trace tests.
+// It reports why and where input is invalid, and which non-canonical encodings valid input uses.
 
 import { fixedSize, type Plan, type PlannedField } from "./plan.ts";
 
-/** A form that is read but never written: the rows of reliability.md 3 that are no fixed point. */
+/** An encoding that decoders accept but encoders never produce. */
 export type Form =
   | "over-long varint"
   | "bool byte"
@@ -15,30 +15,30 @@ export type Form =
   | "unknown tag 2147483647"
   | "NaN payload";
 
-/** What stands at a place of the wire where a number decides how much follows. */
+/** The kinds of number that determine what follows them on the wire. */
 export type SiteKind = "array" | "string" | "bytes" | "tag count" | "tag" | "size";
 
-/** Such a place. */
+/** The position of a length, count, tag or size. */
 export interface Site {
   readonly kind: SiteKind;
-  /** A varint; else an int16 (string) or int32. */
+  /** Whether it is a varint. Otherwise it is an int16 for strings and an int32 for the rest. */
   readonly compact: boolean;
   readonly offset: number;
-  /** How many bytes the number takes. */
+  /** The encoded size of the number itself. */
   readonly length: number;
-  /** Bytes of the smallest element of an array. */
+  /** The minimum encoded size of an array element. */
   readonly min: number;
-  /** Names of the fields that lead here, without indexes. */
+  /** The field names that lead here, without array indexes. */
   readonly path: string;
 }
 
-/** What a scan finds in bytes that are a message. */
+/** The result of scanning a valid body. */
 export interface Scan {
   readonly forms: ReadonlySet<Form>;
   readonly sites: readonly Site[];
 }
 
-/** Why bytes are no message. */
+/** Thrown for an invalid body, with the reason and offset that the decoder should report. */
 export class ScanError extends Error {
   readonly reason: string;
   readonly offset: number;
@@ -50,7 +50,7 @@ export class ScanError extends Error {
   }
 }
 
-/** Reads a whole body. Throws a {@linkcode ScanError} where it is not one. */
+/** Scans a body, or throws a {@linkcode ScanError} if it is invalid. */
 export function scan(plan: Plan, bytes: Uint8Array, withSites = false): Scan {
   const scanner = new Scanner(bytes, withSites);
   scanner.struct(plan, "");
@@ -68,7 +68,7 @@ export class Scanner implements Scan {
   readonly #view: DataView;
   readonly #withSites: boolean;
   #end: number;
-  #sizeAt = -1; // of the tagged field that we are in
+  #sizeAt = -1; // The offset of the enclosing tagged field's size.
 
   constructor(bytes: Uint8Array, withSites: boolean) {
     this.#bytes = bytes;
@@ -77,7 +77,9 @@ export class Scanner implements Scan {
     this.#withSites = withSites;
   }
 
-  /** Reads a body; true if every field is at its default and there is no unknown one. */
+  /**
+   * Scans a struct. Returns whether all its fields have their defaults and it has no unknown tags.
+   */
   struct(plan: Plan, path: string): boolean {
     let isDefault = true;
     for (const f of plan.body) {
@@ -93,11 +95,11 @@ export class Scanner implements Scan {
   }
 
   #oneStruct(f: PlannedField, path: string): boolean {
-    if (f.nullable && !this.#isThere(f.tag >= 0)) return f.default === null;
+    if (f.nullable && !this.#readPresence(f.tag >= 0)) return f.default === null;
     return this.struct(f.struct!, path) && f.default !== null;
   }
 
-  #isThere(tagged: boolean): boolean {
+  #readPresence(tagged: boolean): boolean {
     const start = this.position;
     if (tagged) {
       const marker = this.#uvarint();
@@ -199,7 +201,7 @@ export class Scanner implements Scan {
     throw new ScanError("null-not-allowed", start);
   }
 
-  /** Reads a tagged section; true if every field in it is at its default. */
+  /** Scans a tagged section. Returns whether it has only known fields at their defaults. */
   #section(plan: Plan, path: string): boolean {
     const start = this.position;
     const count = this.#uvarint();
@@ -293,31 +295,31 @@ export class Scanner implements Scan {
   }
 }
 
-/** Whether bytes are well-formed UTF-8, by the table of the Unicode standard (3.9, D92). */
+/** Returns whether bytes are valid UTF-8 (Unicode Standard, section 3.9, definition D92). */
 export function isUtf8(bytes: Uint8Array, start: number, end: number): boolean {
   for (let i = start; i < end;) {
     const lead = bytes[i]!;
-    const more = moreAfter(lead);
+    const more = countContinuationBytes(lead);
     if (more < 0 || more >= end - i) return false;
     for (let k = 1; k <= more; k++) {
-      const [least, most] = k > 1 ? [0x80, 0xbf] : secondAfter(lead);
+      const [min, max] = k > 1 ? [0x80, 0xbf] : getSecondByteRange(lead);
       const byte = bytes[i + k]!;
-      if (byte < least || byte > most) return false;
+      if (byte < min || byte > max) return false;
     }
     i += more + 1;
   }
   return true;
 }
 
-/** How many bytes follow a lead byte; −1 for what is none. */
-function moreAfter(lead: number): number {
+/** Returns the number of bytes that follow a lead byte, or -1 if it is not a valid lead byte. */
+function countContinuationBytes(lead: number): number {
   if (lead < 0x80) return 0;
   if (lead < 0xc2 || lead > 0xf4) return -1;
   return lead < 0xe0 ? 1 : lead < 0xf0 ? 2 : 3;
 }
 
-/** The second byte decides about over-long forms, surrogates and code points beyond the last. */
-function secondAfter(lead: number): readonly [least: number, most: number] {
+/** The second byte's range excludes overlong forms, surrogates and code points above U+10FFFF. */
+function getSecondByteRange(lead: number): readonly [min: number, max: number] {
   if (lead === 0xe0) return [0xa0, 0xbf];
   if (lead === 0xed) return [0x80, 0x9f];
   if (lead === 0xf0) return [0x90, 0xbf];

@@ -1,5 +1,5 @@
-// Messages made at random from a seed, with the values that break things more often than chance would have
-// them: every boundary of a type, null, empty, text beyond ASCII, lengths around each size of a varint.
+// Generates test messages. The random ones are biased toward edge cases: integer boundaries, null,
+// empty values, non-ASCII text, and lengths around each varint boundary.
 
 import type { FieldShape } from "../../codec/protocol/json/shape.ts";
 import type { MessageVersion, Plan, PlannedField } from "./plan.ts";
@@ -62,21 +62,23 @@ const TEXTS: readonly string[] = [
   "\u2028\u2029\u007f",
 ];
 
-/** Names that repeat, as they do in clusters; several of one length, so that a cache meets them. */
+/** Recurring names, several of the same length, to exercise the string cache. */
 const NAMES: readonly string[] = ["topic-01", "topic-02", "topic-10", "rack-a", "rack-b", "eu-1a"];
 
 const LENGTHS: readonly number[] = [0, 1, 2, 47, 48, 49, 63, 64, 65, 126, 127, 128, 129, 300];
 const COUNTS: readonly number[] = [3, 4, 5, 6, 17, 18, 126, 127, 128, 300];
 const TAGS: readonly number[] = [0, 1, 2, 9, 100, 127, 128, 16_383, 16_384, 2_147_483_646];
 
-/** The `index`-th message of a version; the same on every engine. */
+/**
+ * Returns the random message number `index` for a version. The result is the same on every engine.
+ */
 export function createRandomMessage(place: MessageVersion, index: number): Message {
-  return new Maker(new Random(seedOf(`${place.name} ${index}`))).struct(place.plan);
+  return new MessageGenerator(new Random(seedOf(`${place.name} ${index}`))).struct(place.plan);
 }
 
-class Maker {
+class MessageGenerator {
   readonly #random: Random;
-  #left: number; // elements, so that lists of lists stay affordable
+  #left: number; // The remaining array elements, which keeps nested arrays small.
 
   constructor(random: Random) {
     this.#random = random;
@@ -152,8 +154,8 @@ class Maker {
 
   #integer(choices: readonly number[]): number {
     if (this.#random.chance(60)) return this.#random.one(choices);
-    const [least, most] = [choices[0]!, choices[1]!];
-    return least + this.#random.below(most - least + 1);
+    const [min, max] = [choices[0]!, choices[1]!];
+    return min + this.#random.below(max - min + 1);
   }
 
   #uuid(): string {
@@ -182,7 +184,7 @@ class Maker {
     return this.#random.one(["k", "~", "0"]).repeat(length);
   }
 
-  /** Text of exactly `length` bytes, mostly of three bytes a character. */
+  /** Returns text of exactly `length` UTF-8 bytes, mostly in three-byte characters. */
   #wide(length: number): string {
     return "中".repeat(Math.floor(length / 3)) + ["", "x", "é"][length % 3];
   }
@@ -195,13 +197,13 @@ class Maker {
   }
 }
 
-/** Least and greatest first, then what is near 0, near each power of two, and near the two. */
-function boundaries(least: number, most: number): number[] {
-  const all = new Set([least, most, 0, 1, -1, least + 1, most - 1]);
+/** Returns `min` and `max`, followed by the values near them, near 0 and near each power of two. */
+function boundaries(min: number, max: number): number[] {
+  const all = new Set([min, max, 0, 1, -1, min + 1, max - 1]);
   for (let power = 2; power <= 2 ** 32; power *= 2) {
     for (const x of [power - 1, power, power + 1]) all.add(x).add(-x);
   }
-  return [...all].filter((x) => x >= least && x <= most);
+  return [...all].filter((x) => x >= min && x <= max);
 }
 
 function boundaries64(): bigint[] {
@@ -212,7 +214,9 @@ function boundaries64(): bigint[] {
   return [...all].filter((x) => BigInt.asIntN(64, x) === x);
 }
 
-/** A message with everything set: one element in each list, each tagged field, an unknown one in each struct. */
+/**
+ * Returns a message with every field set, one element per array and an unknown tag in each struct.
+ */
 export function createFullMessage(plan: Plan): Message {
   const message: Record<string, unknown> = {};
   for (const f of plan.fields) {
@@ -243,19 +247,19 @@ function fullValue(f: PlannedField): unknown {
   }
 }
 
-/** The message of the fewest bytes. */
+/** Returns the message with the shortest encoding. */
 export function createMinimalMessage(plan: Plan): Message {
   const message: Record<string, unknown> = {};
-  for (const f of plan.body) message[f.name] = leastValue(f);
+  for (const f of plan.body) message[f.name] = minimalValue(f);
   return message;
 }
 
-function leastValue(f: PlannedField): unknown {
+function minimalValue(f: PlannedField): unknown {
   if (f.nullable) return null;
   return f.list ? [] : createMinimalElement(f);
 }
 
-/** A list's element of the fewest bytes. */
+/** Returns the array element with the shortest encoding. */
 export function createMinimalElement(f: PlannedField): unknown {
   switch (f.type) {
     case "struct":

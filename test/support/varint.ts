@@ -1,13 +1,13 @@
-// Unsigned varints, written and read without the library, so that tests do not hold it against itself.
+// Unsigned varints, implemented independently of the library so that tests can check it.
 
-/** An unsigned varint of the fewest bytes. */
+/** Encodes an unsigned varint in its shortest form. */
 export function varint(n: number): number[] {
   const bytes: number[] = [];
   for (; n > 127; n = Math.floor(n / 128)) bytes.push(n % 128 + 128);
   return [...bytes, n];
 }
 
-/** The unsigned varint at an offset, and the offset after it. */
+/** Decodes the unsigned varint at `offset`, and returns its value and the offset after it. */
 export function varintAt(bytes: Uint8Array, offset: number): { value: number; end: number } {
   let value = 0;
   for (let i = 0;; i++) {

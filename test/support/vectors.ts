@@ -1,4 +1,4 @@
-// The golden vectors as bodies with the place that each has in the model, and as frames with their decoder.
+// Pairs the golden vectors with their codecs and test models.
 
 import {
   decodeRequestFrame,
@@ -17,27 +17,27 @@ import {
 } from "./golden.ts";
 import { getMessageVersion, type MessageVersion } from "./plan.ts";
 
-/** A body that Kafka wrote. */
+/** A body written by Kafka, with its message version. */
 export interface Vector {
   readonly place: MessageVersion;
   readonly body: Uint8Array;
 }
 
-/** The vectors of a file of bodies. */
+/** Loads a file of bodies. */
 export async function bodyVectors(name: string): Promise<Vector[]> {
-  return (await goldenBodies(name)).map(vectorOf);
+  return (await goldenBodies(name)).map(toVector);
 }
 
-/** The headers and bodies in a file of frames. */
+/** Loads a file of frames as separate headers and bodies. */
 export async function frameVectors(name: string): Promise<Vector[]> {
-  return (await goldenFrames(name)).flatMap(splitFrameLine).map(vectorOf);
+  return (await goldenFrames(name)).flatMap(splitFrameLine).map(toVector);
 }
 
-function vectorOf({ message, version, body }: BodyLine): Vector {
+function toVector({ message, version, body }: BodyLine): Vector {
   return { place: getMessageVersion(getCodec(message), version), body };
 }
 
-/** Header and body of a frame, each as a line of its own. */
+/** Splits a frame into its header and body. */
 export function splitFrameLine(line: FrameLine): [header: BodyLine, body: BodyLine] {
   const { api, apiKey, version, headerVersion, direction, frame } = line;
   const [kind, { body }] = direction === "request"
@@ -50,49 +50,49 @@ export function splitFrameLine(line: FrameLine): [header: BodyLine, body: BodyLi
   ];
 }
 
-/** The bodies in a file of metadata log values: what follows frame version, api key and version. */
+/** Loads a file of metadata log values, without their type and version prefix. */
 export async function recordVectors(name: string): Promise<Vector[]> {
   return (await goldenRecords(name)).map(({ record, version, value }) => ({
     place: getMessageVersion(getCodec(record), version),
-    body: value.subarray(3), // three varints of one byte: no key and no version is above 127
+    body: value.subarray(3), // Each of the three varints takes one byte in these files.
   }));
 }
 
-/** What decodes this frame as a whole. */
+/** Returns a function that decodes frames of the same API, direction and version as `line`. */
 export function createFrameDecoder(line: FrameLine): (frame: Uint8Array) => unknown {
   const { api, direction, version } = line;
   if (direction === "request") return (frame) => decodeRequestFrame(getServerApi(api), frame);
   return (frame) => decodeResponseFrame(getClientApi(api), frame, version);
 }
 
-/** The broker's half of an API, out of its codecs. */
+/** Returns the server side of an API by name. */
 export function getServerApi(api: string): ServerApi<object, object> {
   const request = getCodec(`${api}Request`);
   const response = getCodec(`${api}Response`);
   return {
-    ...numbersOf(api, request),
+    ...describeApi(api, request),
     decodeRequest: request.decode,
     encodeResponse: response.encode,
   };
 }
 
-/** The client's half. */
+/** Returns the client side of an API by name. */
 export function getClientApi(api: string): Api<object, object> {
   const request = getCodec(`${api}Request`);
   const response = getCodec(`${api}Response`);
   return {
-    ...numbersOf(api, request),
+    ...describeApi(api, request),
     encodeRequest: request.encode,
     decodeResponse: response.decode,
   };
 }
 
-function numbersOf(name: string, codec: MessageCodec) {
+function describeApi(name: string, codec: MessageCodec) {
   const { apiKey, minVersion, maxVersion, flexibleFrom } = codec;
   return { name, key: apiKey!, minVersion, maxVersion, flexibleFrom };
 }
 
-/** The codec of that name. */
+/** Returns the codec of a message by name, or throws. */
 export function getCodec(name: string): MessageCodec {
   const codec = findMessage(name);
   if (!codec) throw new Error(`Cannot find the codec of ${name}`);

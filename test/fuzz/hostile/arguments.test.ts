@@ -21,7 +21,7 @@ import {
 } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
 import { createFullMessage, createMinimalMessage } from "../../support/values.ts";
-import { refusal } from "../../protocol/wire/kitchen.ts";
+import { errorMessage } from "../../support/codec_errors.ts";
 
 const SECRET = new TextEncoder().encode("\0alice\0hunter2");
 const places = [...allMessageVersions(), ...syntheticMessageVersions()];
@@ -32,9 +32,9 @@ describe("reliability 4.5: a version that is no number", () => {
   it("is refused by decoders and encoders, and only its type is told", () => {
     for (const version of VERSIONS as never[]) {
       const complaint = `expected version 0 to 13, found version ${typeof version}`;
-      expect(refusal(() => decodeMetadataRequest(new Uint8Array(4), version)))
+      expect(errorMessage(() => decodeMetadataRequest(new Uint8Array(4), version)))
         .toBe(`Cannot decode MetadataRequest at byte 0: ${complaint}`);
-      expect(refusal(() => encodeMetadataRequest({ topics: [] }, version)))
+      expect(errorMessage(() => encodeMetadataRequest({ topics: [] }, version)))
         .toBe(`Cannot encode MetadataRequest: ${complaint}`);
     }
   });
@@ -65,7 +65,7 @@ describe("reliability 4.5: an object that is no struct", () => {
 
   it("is not every object with a name of its own", () => {
     const named = { name: "a", [Symbol.toStringTag]: "Topic" };
-    expect(refusal(() => encodeMetadataRequest({ topics: [named, { name: 5 as never }] }, 1)))
+    expect(errorMessage(() => encodeMetadataRequest({ topics: [named, { name: 5 as never }] }, 1)))
       .toBe("Cannot encode MetadataRequest.topics[1].name: expected string, found number");
   });
   for (const [kind, wrong] of Object.entries(KINDS)) {
@@ -80,14 +80,14 @@ describe("reliability 4.5: an object that is no struct", () => {
         const { name } = place.codec;
         const expected = `Cannot encode ${formatPath([name, ...path])}: ` +
           `expected ${path.length > 0 ? "struct" : name}, found ${kind}`;
-        const found = refusal(() => place.codec.encode(message, place.version));
+        const found = errorMessage(() => place.codec.encode(message, place.version));
         return found === expected ? [] : [`${place.name}: ${found}`];
       });
       expect(cases.length).toBeGreaterThan(2 * places.length);
       expect(unseen).toEqual([]);
     });
     it(`has no JSON: ${kind}`, () => {
-      expect(refusal(() => formatJson(findShape("ApiVersionsRequest")!, wrong, 3)))
+      expect(errorMessage(() => formatJson(findShape("ApiVersionsRequest")!, wrong, 3)))
         .toBe(`Cannot encode ApiVersionsRequest: expected struct, found ${kind}`);
     });
   }
@@ -95,7 +95,7 @@ describe("reliability 4.5: an object that is no struct", () => {
 
 describe("protocol 2.8: unknown tagged fields in a version that is not flexible", () => {
   const complaints: readonly [unknown, string][] = [
-    [[{ tag: 7, data: Uint8Array.of(1) }], "expected none in this version, found some"],
+    [[{ tag: 7, data: Uint8Array.of(1) }], "this version does not support tagged fields"],
     [null, "expected array, found null"],
     ["", "expected array, found string"],
   ];
@@ -117,14 +117,14 @@ describe("protocol 2.8: unknown tagged fields in a version that is not flexible"
     for (const [unknownTaggedFields] of complaints) {
       const message = { ...createMinimalMessage(plan), replicaState: { unknownTaggedFields } };
       const complaint = /^Cannot encode FetchRequest\.replicaState: expected its default/;
-      expect(refusal(() => codec.encode(message, 4))).toMatch(complaint);
-      expect(refusal(() => formatJson(findShape(codec.name)!, message, 4))).toMatch(complaint);
+      expect(errorMessage(() => codec.encode(message, 4))).toMatch(complaint);
+      expect(errorMessage(() => formatJson(findShape(codec.name)!, message, 4))).toMatch(complaint);
     }
   });
 });
 
 function withTags({ codec, version, plan }: MessageVersion, unknownTaggedFields: unknown): string {
-  return refusal(() =>
+  return errorMessage(() =>
     codec.encode({ ...createMinimalMessage(plan), unknownTaggedFields }, version)
   );
 }

@@ -1,21 +1,25 @@
-/** Bytes of hexadecimal text; blanks are for the reader. */
-export function fromHex(text: string): Uint8Array<ArrayBuffer> {
-  const digits = text.replaceAll(" ", "");
-  return Uint8Array.from(digits.match(/../g) ?? [], (pair) => parseInt(pair, 16));
-}
+// Frames and byte helpers shared by the frame tests.
 
-/** Hexadecimal text of bytes. */
-export function toHex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
-}
+import { fromHex } from "../../support/hex.ts";
 
-/** Bytes of ASCII text. */
+/** A DescribeCluster v1 request. */
+export const REQUEST = fromHex("00000010003c0001000000070002636400000100");
+/** A DescribeCluster v1 response with one broker. */
+export const RESPONSE = fromHex(
+  "00000027000000070000000000000000010263000000010200000001026800002384037231008000000000",
+);
+/** A Metadata v1 request for all topics. */
+export const METADATA = fromHex("0000000e0003000100000007ffffffffffff");
+/** An ApiVersions v0 response with the error UNSUPPORTED_VERSION. */
+export const UNSUPPORTED = fromHex("0000001000000001002300000001001200000004");
+
+/** Encodes ASCII text. */
 export function ascii(text: string): Uint8Array<ArrayBuffer> {
   return new TextEncoder().encode(text);
 }
 
-/** One array out of several. */
-export function joined(...parts: Uint8Array[]): Uint8Array<ArrayBuffer> {
+/** Concatenates byte arrays. */
+export function concat(...parts: Uint8Array[]): Uint8Array<ArrayBuffer> {
   const all = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let position = 0;
   for (const part of parts) {
@@ -25,27 +29,17 @@ export function joined(...parts: Uint8Array[]): Uint8Array<ArrayBuffer> {
   return all;
 }
 
-/** A frame with this many bytes after its prefix, all different from their neighbours. */
-export function frameOf(size: number): Uint8Array<ArrayBuffer> {
+/** Returns a frame with `size` bytes after its prefix, in which adjacent bytes differ. */
+export function createFrame(size: number): Uint8Array<ArrayBuffer> {
   const frame = new Uint8Array(4 + size);
   for (let i = 4; i < frame.length; i++) frame[i] = i;
   new DataView(frame.buffer).setInt32(0, size);
   return frame;
 }
 
-/** The prefix alone. */
-export function prefixOf(size: number): Uint8Array<ArrayBuffer> {
+/** Returns a size prefix. */
+export function createPrefix(size: number): Uint8Array<ArrayBuffer> {
   const prefix = new Uint8Array(4);
   new DataView(prefix.buffer).setInt32(0, size);
   return prefix;
-}
-
-/** What `run` throws. */
-export function thrown(run: () => unknown): unknown {
-  try {
-    run();
-  } catch (error) {
-    return error;
-  }
-  throw new Error("Cannot test an error: expected one, found none");
 }

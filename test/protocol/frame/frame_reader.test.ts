@@ -2,97 +2,95 @@ import { describe, expect, it } from "vitest";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { FrameReader } from "../../../codec/protocol/frame/mod.ts";
 import { detached } from "../../support/detached.ts";
-import { ascii, frameOf, fromHex, joined, prefixOf, thrown, toHex } from "./bytes.ts";
+import { ascii, concat, createFrame, createPrefix } from "./bytes.ts";
+import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
+import { METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
+import { catchDecodeError, catchError, errorReason } from "../../support/codec_errors.ts";
 
 const MIB = 1_048_576;
 const DEFAULT = 104_857_600;
-const F8 = fromHex("00000010003c0001000000070002636400000100");
-const F9 = fromHex(
-  "00000027000000070000000000000000010263000000010200000001026800002384037231008000000000",
-);
-const F10 = fromHex("0000000e0003000100000007ffffffffffff");
-const F12 = fromHex("0000001000000001002300000001001200000004");
 
 describe("FrameReader", () => {
-  it("gives whole frames with their prefix, in order", () => {
+  it("returns complete frames in order, including their size prefix", () => {
     const reader = new FrameReader();
-    reader.push(joined(F8, F10, F12));
-    expect(drain(reader).map(toHex)).toEqual([F8, F10, F12].map(toHex));
+    reader.push(concat(REQUEST, METADATA, UNSUPPORTED));
+    expect(drain(reader).map(toHex)).toEqual([REQUEST, METADATA, UNSUPPORTED].map(toHex));
     reader.end();
   });
 
-  it("gives nothing before the last byte", () => {
+  it("returns undefined until the last byte of a frame arrives", () => {
     const reader = new FrameReader();
     expect(reader.next()).toBe(undefined);
-    for (const byte of F9.subarray(0, -1)) {
+    for (const byte of RESPONSE.subarray(0, -1)) {
       reader.push(Uint8Array.of(byte));
       expect(reader.next()).toBe(undefined);
     }
-    reader.push(F9.subarray(-1));
-    expect(toHex(reader.next()!)).toBe(toHex(F9));
+    reader.push(RESPONSE.subarray(-1));
+    expect(toHex(reader.next()!)).toBe(toHex(RESPONSE));
     expect(reader.next()).toBe(undefined);
   });
 
-  it("protocol 3.2: tolerates size 0", () => {
+  it("accepts frames of size 0", () => {
     for (const cut of [1, 2, 3, 4, 5, 7, 8]) {
       const reader = new FrameReader();
-      const stream = joined(prefixOf(0), prefixOf(0), F10);
+      const stream = concat(createPrefix(0), createPrefix(0), METADATA);
       expect(read(reader, [stream.subarray(0, cut), stream.subarray(cut)])).toEqual({
-        frames: ["00000000", "00000000", toHex(F10)],
+        frames: ["00000000", "00000000", toHex(METADATA)],
         end: "",
       });
     }
   });
 
-  it("gives views of a chunk, at whatever offset it stands in its buffer", () => {
+  it("returns frames within one chunk as views, at any buffer offset", () => {
     for (let offset = 0; offset < 8; offset++) {
-      const buffer = joined(new Uint8Array(offset), F8, F10, Uint8Array.of(9, 9));
+      const buffer = concat(new Uint8Array(offset), REQUEST, METADATA, Uint8Array.of(9, 9));
       const reader = new FrameReader();
       reader.push(buffer.subarray(offset, -2));
       const frames = drain(reader);
-      expect(frames.map(toHex)).toEqual([toHex(F8), toHex(F10)]);
+      expect(frames.map(toHex)).toEqual([toHex(REQUEST), toHex(METADATA)]);
       expect(frames.map((frame) => frame.buffer === buffer.buffer)).toEqual([true, true]);
-      expect(frames.map((frame) => frame.byteOffset)).toEqual([offset, offset + F8.length]);
+      expect(frames.map((frame) => frame.byteOffset)).toEqual([offset, offset + REQUEST.length]);
     }
   });
 
-  it("gives a frame out of several chunks a buffer of its own, and the next one as a view", () => {
+  it("copies a frame that spans chunks, and returns the following one as a view", () => {
     const reader = new FrameReader();
-    const second = joined(F8.subarray(2), F10);
-    reader.push(F8.subarray(0, 2));
+    const second = concat(REQUEST.subarray(2), METADATA);
+    reader.push(REQUEST.subarray(0, 2));
     expect(reader.next()).toBe(undefined);
     reader.push(second);
     const [own, view] = drain(reader);
-    expect([own!.byteOffset, own!.buffer.byteLength]).toEqual([0, F8.length]);
-    expect([view!.byteOffset, view!.buffer === second.buffer]).toEqual([F8.length - 2, true]);
+    expect([own!.byteOffset, own!.buffer.byteLength]).toEqual([0, REQUEST.length]);
+    expect([view!.byteOffset, view!.buffer === second.buffer]).toEqual([REQUEST.length - 2, true]);
   });
 
-  it("gives plain arrays for a subclass, too", () => {
+  it("returns plain Uint8Arrays for chunks of a subclass", () => {
     class Special extends Uint8Array {}
     const reader = new FrameReader();
-    reader.push(Special.from(joined(F8, F10)));
+    reader.push(Special.from(concat(REQUEST, METADATA)));
     for (const frame of drain(reader)) expect(frame.constructor).toBe(Uint8Array);
   });
 
-  it("takes chunks that wait, however many", () => {
+  it("queues any number of chunks between calls to next()", () => {
     const reader = new FrameReader();
-    const stream = joined(...Array.from({ length: 50 }, () => joined(F8, F10)));
+    const stream = concat(...Array.from({ length: 50 }, () => concat(REQUEST, METADATA)));
     for (const byte of stream) reader.push(Uint8Array.of(byte));
     expect(reader.buffered).toBe(stream.length);
     expect(drain(reader).length).toBe(100);
     for (const behind of [1, 2, 5]) {
       for (let i = 0; i < 50; i++) {
-        reader.push(frameOf(i));
-        if (i >= behind) expect(toHex(reader.next()!)).toBe(toHex(frameOf(i - behind)));
+        reader.push(createFrame(i));
+        if (i >= behind) expect(toHex(reader.next()!)).toBe(toHex(createFrame(i - behind)));
       }
       expect(drain(reader).length).toBe(behind);
     }
   });
 
-  it("puts pieces of all sizes together", () => {
-    const frame = frameOf(400_000);
+  it("reassembles a frame from chunks of random sizes", () => {
+    const frame = createFrame(400_000);
     for (let i = 0; i < frame.length; i++) frame[i] ||= i >> 8;
-    frame.set(prefixOf(400_000));
+    frame.set(createPrefix(400_000));
     for (let seed = 1; seed <= 20; seed++) {
       const reader = new FrameReader();
       let random = seed;
@@ -109,18 +107,24 @@ describe("FrameReader", () => {
     }
   });
 
-  it("knows how much is buffered", () => {
+  it("reports the number of buffered bytes", () => {
     const reader = new FrameReader();
     const seen: number[] = [reader.buffered];
-    for (const chunk of [F8.subarray(0, 3), F8.subarray(3, 19), joined(F8.subarray(19), F10)]) {
+    for (
+      const chunk of [
+        REQUEST.subarray(0, 3),
+        REQUEST.subarray(3, 19),
+        concat(REQUEST.subarray(19), METADATA),
+      ]
+    ) {
       reader.push(chunk);
       seen.push(reader.buffered);
       while (reader.next()) seen.push(reader.buffered);
     }
-    expect(seen).toEqual([0, 3, 19, 20 + F10.length, F10.length, 0]);
+    expect(seen).toEqual([0, 3, 19, 20 + METADATA.length, METADATA.length, 0]);
   });
 
-  it("refuses what is no Uint8Array", () => {
+  it("rejects a chunk that is not a Uint8Array", () => {
     const reader = new FrameReader();
     const wrong: [unknown, string][] = [
       ["00000000", "string"],
@@ -134,12 +138,12 @@ describe("FrameReader", () => {
       const error = new TypeError(`Cannot read frames: expected Uint8Array, found ${found}`);
       expect(() => reader.push(chunk as Uint8Array)).toThrow(error);
     }
-    reader.push(F8);
+    reader.push(REQUEST);
     expect(drain(reader).length).toBe(1);
   });
 });
 
-describe("reliability R-12: FrameReader gives the same, however the stream is cut", () => {
+describe("FrameReader returns the same result for every split of a stream with", () => {
   for (const [name, stream, end] of streams()) {
     it(name, () => {
       const whole = read(new FrameReader(), [stream]);
@@ -149,7 +153,7 @@ describe("reliability R-12: FrameReader gives the same, however the stream is cu
       const same = (chunks: Uint8Array[]) => {
         runs++;
         if (JSON.stringify(read(new FrameReader(), chunks)) === expected) return;
-        throw new Error(`Cannot match with chunks of ${chunks.map((chunk) => chunk.length)}`);
+        throw new Error(`The result differs with chunks of ${chunks.map((chunk) => chunk.length)}`);
       };
       const empty = new Uint8Array(0);
       const n = stream.length;
@@ -169,8 +173,8 @@ describe("reliability R-12: FrameReader gives the same, however the stream is cu
   }
 });
 
-describe("FrameReader refuses a size on its fourth byte", () => {
-  it("reliability 8: sizes -1, -2^31, 0, limit, limit + 1, 2^31 - 1", () => {
+describe("FrameReader size check", () => {
+  it("rejects negative sizes and sizes above the default limit on the fourth byte", () => {
     expect(sizeError(-1)).toBe(
       "Cannot decode frame at byte 0: expected frame size of at least 0, found -1",
     );
@@ -188,7 +192,7 @@ describe("FrameReader refuses a size on its fourth byte", () => {
     );
   });
 
-  it("reliability 10: the limit is on by default, and exact as an option", () => {
+  it("enforces maxSize exactly, and defaults it to 100 MiB", () => {
     for (const limit of [0, 1, 2, 255, 256, 65_535, 65_536, 16 * MIB]) {
       expect(sizeError(Math.max(0, limit - 1), limit)).toBe("");
       expect(sizeError(limit, limit)).toBe("");
@@ -196,50 +200,57 @@ describe("FrameReader refuses a size on its fourth byte", () => {
     }
     expect(new FrameReader().maxSize).toBe(DEFAULT);
     expect(new FrameReader({}).maxSize).toBe(DEFAULT);
-    const frame = frameOf(64);
+    const frame = createFrame(64);
     expect(read(new FrameReader({ maxSize: 64 }), [frame]).frames).toEqual([toHex(frame)]);
     expect(read(new FrameReader({ maxSize: 63 }), [frame]).end).toMatch(/^limit 0 /);
   });
 
-  it("reliability 9: takes 2^31 - 1 where it is allowed, and waits", () => {
+  it("accepts size 2^31 - 1 without allocating if maxSize allows it", () => {
     const reader = new FrameReader({ maxSize: 2 ** 31 - 1 });
-    const prefix = prefixOf(2 ** 31 - 1);
+    const prefix = createPrefix(2 ** 31 - 1);
     const allocated = allocations(() => {
       reader.push(prefix);
       expect(reader.next()).toBe(undefined);
     });
     expect(allocated).toEqual([]);
-    reader.push(F8);
-    expect([reader.next(), reader.buffered]).toEqual([undefined, 4 + F8.length]);
+    reader.push(REQUEST);
+    expect([reader.next(), reader.buffered]).toEqual([undefined, 4 + REQUEST.length]);
   });
 
-  it("its limit may be raised between two frames of one chunk, and lowered", () => {
+  it("applies a changed maxSize to the next frame of the same chunk", () => {
     const reader = new FrameReader({ maxSize: 16 });
-    reader.push(joined(F8, F9, F8, F9));
-    expect(toHex(reader.next()!)).toBe(toHex(F8));
+    reader.push(concat(REQUEST, RESPONSE, REQUEST, RESPONSE));
+    expect(toHex(reader.next()!)).toBe(toHex(REQUEST));
     reader.maxSize = 39;
-    expect(toHex(reader.next()!)).toBe(toHex(F9));
+    expect(toHex(reader.next()!)).toBe(toHex(RESPONSE));
     reader.maxSize = 16;
-    expect(toHex(reader.next()!)).toBe(toHex(F8));
+    expect(toHex(reader.next()!)).toBe(toHex(REQUEST));
     expect(reader.maxSize).toBe(16);
-    expect(errorOf(() => reader.next())).toMatchObject({ reason: "limit", offset: 83 });
+    expect(catchDecodeError(() => reader.next())).toMatchObject({ reason: "limit", offset: 83 });
   });
 
-  it("a frame begun under one limit is not measured by another", () => {
+  it("does not apply a changed maxSize to a frame whose prefix has been read", () => {
     const reader = new FrameReader();
-    reader.push(F9.subarray(0, 4));
+    reader.push(RESPONSE.subarray(0, 4));
     expect(reader.next()).toBe(undefined);
     reader.maxSize = 0;
-    reader.push(F9.subarray(4));
-    expect(toHex(reader.next()!)).toBe(toHex(F9));
+    reader.push(RESPONSE.subarray(4));
+    expect(toHex(reader.next()!)).toBe(toHex(RESPONSE));
   });
 
-  it("refuses a limit that is none", () => {
+  it("rejects a size below minSize", () => {
+    const reader = new FrameReader();
+    reader.minSize = 4;
+    reader.push(concat(createFrame(4), createPrefix(3)));
+    expect(reader.next()).toEqual(createFrame(4));
+    expect(errorReason(() => reader.next())).toBe("truncated at 8");
+  });
+
+  it("throws an OptionsError for an invalid maxSize", () => {
     for (const maxSize of [-1, 2 ** 31, 1.5, NaN, Infinity]) {
-      const error = new RangeError(
-        `Invalid maxSize: expected 0 to 2147483647, found ${maxSize}`,
-      );
+      const error = `Invalid maxSize: expected an integer from 0 to 2147483647, found ${maxSize}`;
       expect(() => new FrameReader({ maxSize })).toThrow(error);
+      expect(() => new FrameReader({ maxSize })).toThrow(OptionsError);
       const reader = new FrameReader();
       expect(() => reader.maxSize = maxSize).toThrow(error);
       expect(reader.maxSize).toBe(DEFAULT);
@@ -247,37 +258,43 @@ describe("FrameReader refuses a size on its fourth byte", () => {
     expect(new FrameReader({ maxSize: 2 ** 31 - 1 }).maxSize).toBe(2 ** 31 - 1);
   });
 
-  it("reliability 72: aa aa aa aa", () => {
+  it("reads the prefix aaaaaaaa as a negative size", () => {
     const error = errorAfter(fromHex("aa aa aa aa"));
     expect(error).toMatchObject({ reason: "length-out-of-range", offset: 0, path: [] });
     expect(error.found).toBe("-1431655766");
   });
 
-  it("throws after the good frames, and the same error for ever", () => {
+  it("returns the valid frames first, and then keeps throwing the same error", () => {
     const reader = new FrameReader();
-    reader.push(joined(F8, F10, prefixOf(-1), F8));
-    expect([toHex(reader.next()!), toHex(reader.next()!)]).toEqual([toHex(F8), toHex(F10)]);
-    const error = errorOf(() => reader.next());
-    expect(error).toMatchObject({ reason: "length-out-of-range", offset: F8.length + F10.length });
-    reader.push(F8);
-    expect(thrown(() => reader.next())).toBe(error);
-    expect(thrown(() => reader.end())).toBe(error);
+    reader.push(concat(REQUEST, METADATA, createPrefix(-1), REQUEST));
+    expect([toHex(reader.next()!), toHex(reader.next()!)]).toEqual([
+      toHex(REQUEST),
+      toHex(METADATA),
+    ]);
+    const error = catchDecodeError(() => reader.next());
+    expect(error).toMatchObject({
+      reason: "length-out-of-range",
+      offset: REQUEST.length + METADATA.length,
+    });
+    reader.push(REQUEST);
+    expect(catchError(() => reader.next())).toBe(error);
+    expect(catchError(() => reader.end())).toBe(error);
     expect(reader.buffered).toBe(0);
   });
 
-  it("counts offsets from the start of the stream, beyond 2^32", () => {
+  it("reports offsets relative to the stream, even beyond 2^32", () => {
     const reader = new FrameReader();
-    const frame = joined(prefixOf(64 * MIB - 4), new Uint8Array(64 * MIB - 4));
+    const frame = concat(createPrefix(64 * MIB - 4), new Uint8Array(64 * MIB - 4));
     for (let i = 0; i < 65; i++) {
       reader.push(frame);
-      if (reader.next()?.length !== 64 * MIB) throw new Error("Cannot match: expected a frame");
+      expect(reader.next()?.length).toBe(64 * MIB);
     }
-    reader.push(prefixOf(-1));
-    expect(errorOf(() => reader.next()).offset).toBe(65 * 64 * MIB);
+    reader.push(createPrefix(-1));
+    expect(catchDecodeError(() => reader.next()).offset).toBe(65 * 64 * MIB);
   });
 });
 
-const greetings: [name: string, bytes: Uint8Array, found: string][] = [
+const otherProtocols: [name: string, bytes: Uint8Array, found: string][] = [
   ["a TLS alert", fromHex("15 03 03 00 02 02 28"), "a TLS record"],
   ["a TLS 1.0 alert", fromHex("15 03 01 00 02 02 46"), "a TLS record"],
   ["an SSL 3.0 alert", fromHex("15 03 00 00 02 02 28"), "a TLS record"],
@@ -298,113 +315,119 @@ const greetings: [name: string, bytes: Uint8Array, found: string][] = [
   ["PROXY v2", fromHex("0d0a0d0a000d0a515549540a 21 11 000c"), "a PROXY protocol header"],
 ];
 
-describe("reliability 65: FrameReader knows who speaks instead of Kafka", () => {
-  for (const [name, stream, found] of greetings) {
-    it(name, () => {
+describe("FrameReader detection of other protocols", () => {
+  for (const [name, stream, found] of otherProtocols) {
+    it(`recognizes ${name}`, () => {
       const allocated = allocations(() => {
         const reader = new FrameReader();
         reader.push(stream.subarray(0, 3));
         expect(reader.next()).toBe(undefined);
         reader.push(stream.subarray(3, 4));
-        const error = errorOf(() => reader.next());
+        const error = catchDecodeError(() => reader.next());
         expect(error.reason).toBe("not-kafka");
         expect(error.message).toBe(
           `Cannot decode frame at byte 0: expected size of a Kafka frame, found ${found}`,
         );
       });
       expect(allocated).toEqual([]);
-      expect(errorAfter(joined(F8, stream))).toMatchObject({ reason: "not-kafka", offset: 20 });
+      expect(errorAfter(concat(REQUEST, stream))).toMatchObject({
+        reason: "not-kafka",
+        offset: 20,
+      });
     });
   }
 
-  it("whatever the limit is at the start of a stream", () => {
-    for (const [, stream] of greetings) {
+  it("applies at the start of a stream regardless of maxSize", () => {
+    for (const [, stream] of otherProtocols) {
       const reader = new FrameReader({ maxSize: 2 ** 31 - 1 });
       reader.push(stream);
-      expect(errorOf(() => reader.next()).reason).toBe("not-kafka");
+      expect(catchDecodeError(() => reader.next()).reason).toBe("not-kafka");
     }
   });
 
-  it("but a size within the limit is a size, later in the stream", () => {
-    for (const [, stream] of greetings) {
+  it("does not apply later in the stream to a size within maxSize", () => {
+    for (const [, stream] of otherProtocols) {
       const reader = new FrameReader({ maxSize: 2 ** 31 - 1 });
-      reader.push(joined(F8, stream));
+      reader.push(concat(REQUEST, stream));
       expect(drain(reader).length).toBe(1);
     }
     const exact = new FrameReader({ maxSize: 0x15030300 });
-    exact.push(joined(F8, fromHex("15030300 020228")));
+    exact.push(concat(REQUEST, fromHex("15030300 020228")));
     expect(drain(exact).length).toBe(1);
   });
 
-  it("reliability 3: other greetings are typed errors, too", () => {
+  it("reports an unrecognized protocol as an oversized frame", () => {
     for (const text of ["-ERR unknown command\r\n", "E\0\0\0\x8bSFATAL", "220 mail ESMTP\r\n"]) {
       expect(errorAfter(ascii(text)).reason).toBe("limit");
     }
   });
 
-  it("neighbours of TLS are sizes", () => {
+  it("does not mistake sizes close to a TLS header for TLS", () => {
     for (const hex of ["14030300", "15020300", "15031000", "16040100", "17030300"]) {
       expect(errorAfter(fromHex(hex)).reason).toBe("limit");
     }
   });
 });
 
-describe("FrameReader end()", () => {
-  it("says nothing at the end of a frame, or of nothing", () => {
+describe("FrameReader.end()", () => {
+  it("succeeds on an empty stream and at a frame boundary", () => {
     new FrameReader().end();
     const reader = new FrameReader();
-    reader.push(F8);
+    reader.push(REQUEST);
     expect(drain(reader).length).toBe(1);
     reader.end();
     reader.end();
     expect(reader.next()).toBe(undefined);
   });
 
-  it("throws for the frame that is not whole", () => {
-    for (let n = 1; n < F8.length; n++) {
+  it("throws if the stream ends inside a frame", () => {
+    for (let n = 1; n < REQUEST.length; n++) {
       const reader = new FrameReader();
-      reader.push(joined(F10, F8.subarray(0, n)));
+      reader.push(concat(METADATA, REQUEST.subarray(0, n)));
       expect(drain(reader).length).toBe(1);
-      const error = errorOf(() => reader.end());
-      const facts = n < 4
+      const error = catchDecodeError(() => reader.end());
+      const details = n < 4
         ? `frame size (4 bytes), found ${n} byte${n === 1 ? "" : "s"}`
         : `16 bytes after the frame size, found ${n - 4} byte${n === 5 ? "" : "s"}`;
-      expect(error.message).toBe(`Cannot decode frame at byte 18: expected ${facts}`);
+      expect(error.message).toBe(`Cannot decode frame at byte 18: expected ${details}`);
       expect(error).toMatchObject({ reason: "truncated", offset: 18 });
-      expect(thrown(() => reader.next())).toBe(error);
-      expect(thrown(() => reader.end())).toBe(error);
+      expect(catchError(() => reader.next())).toBe(error);
+      expect(catchError(() => reader.end())).toBe(error);
     }
   });
 
-  it("is not held up by an empty chunk", () => {
+  it("detects truncation after an empty chunk", () => {
     const reader = new FrameReader();
-    reader.push(F8.subarray(0, 5));
+    reader.push(REQUEST.subarray(0, 5));
     expect(reader.next()).toBe(undefined);
     reader.push(new Uint8Array(0));
-    expect(errorOf(() => reader.end()).found).toBe("1 byte");
+    expect(catchDecodeError(() => reader.end()).found).toBe("1 byte");
   });
 
-  it("leaves whole frames to next(), which throws after them", () => {
+  it("defers the truncation error until next() has returned the complete frames", () => {
     const reader = new FrameReader();
-    reader.push(joined(F8, F10.subarray(0, 9)));
+    reader.push(concat(REQUEST, METADATA.subarray(0, 9)));
     reader.push(Uint8Array.of(1));
     reader.end();
-    expect(toHex(reader.next()!)).toBe(toHex(F8));
-    expect(errorOf(() => reader.next())).toMatchObject({ reason: "truncated", found: "6 bytes" });
+    expect(toHex(reader.next()!)).toBe(toHex(REQUEST));
+    expect(catchDecodeError(() => reader.next())).toMatchObject({
+      reason: "truncated",
+      found: "6 bytes",
+    });
   });
 
-  it("takes no chunk afterwards", () => {
+  it("makes further calls to push() throw", () => {
     const reader = new FrameReader();
     reader.end();
-    const error = new TypeError("Cannot read frames: expected no chunk after end()");
-    expect(() => reader.push(F8)).toThrow(error);
+    const error = new TypeError("Cannot push a chunk after end()");
+    expect(() => reader.push(REQUEST)).toThrow(error);
   });
 });
 
 describe("FrameReader memory", () => {
-  it("never grows above twice what was received, nor the frame", () => {
+  it("never exceeds twice the received bytes or the frame size", () => {
     for (const step of [1, 2, 3, 7, 64, 100, 1_000]) {
-      const frame = frameOf(20_000);
+      const frame = createFrame(20_000);
       const reader = new FrameReader();
       let received = 0;
       let reserved = 0;
@@ -413,12 +436,12 @@ describe("FrameReader memory", () => {
         const chunk = frame.subarray(i, i + step);
         const grown = allocations(() => {
           reader.push(chunk);
-          if (reader.next()) throw new Error("Cannot match: expected no frame yet");
+          if (reader.next()) throw new Error("The frame is complete too early");
         });
         reserved += sum(grown);
         if (reserved > 2 * received || reserved > 20_000) {
           throw new Error(
-            `Cannot stay small: ${reserved} bytes for ${received} in steps of ${step}`,
+            `Allocated ${reserved} bytes for ${received} received in steps of ${step}`,
           );
         }
       }
@@ -427,10 +450,10 @@ describe("FrameReader memory", () => {
     }
   });
 
-  it("reserves nothing for what is only announced", () => {
+  it("does not depend on the size that a prefix declares", () => {
     const chunks = Array.from(
       { length: 1_000 },
-      (_, i) => joined(prefixOf(DEFAULT), new Uint8Array(i % 100)),
+      (_, i) => concat(createPrefix(DEFAULT), new Uint8Array(i % 100)),
     );
     const received = sum(chunks.map((chunk) => chunk.length));
     const readers: FrameReader[] = [];
@@ -446,20 +469,20 @@ describe("FrameReader memory", () => {
     expect(sum(readers.map((reader) => reader.buffered))).toBe(received);
   });
 
-  it("does not keep a chunk alive for a small rest of it", () => {
-    const whole = frameOf(50_000);
-    const slab = joined(whole, whole.subarray(0, 10));
+  it("does not retain a chunk for a small remainder", () => {
+    const whole = createFrame(50_000);
+    const slab = concat(whole, whole.subarray(0, 10));
     const reader = new FrameReader();
     reader.push(slab);
     expect(drain(reader).length).toBe(1);
-    detached(slab); // a rest that was kept as a view would be gone
+    detached(slab); // This would destroy a remainder that was retained as a view.
     reader.push(whole.subarray(10));
     expect(toHex(reader.next()!)).toBe(toHex(whole));
   });
 
-  it("does not keep a large buffer alive for a chunk that is a small part of it", () => {
-    const frame = frameOf(9_000);
-    const slab = joined(frame.subarray(0, 8_000), new Uint8Array(7_992));
+  it("does not retain a large buffer for a chunk that is a small part of it", () => {
+    const frame = createFrame(9_000);
+    const slab = concat(frame.subarray(0, 8_000), new Uint8Array(7_992));
     const reader = new FrameReader();
     reader.push(slab.subarray(0, 8_000));
     expect(reader.next()).toBe(undefined);
@@ -468,8 +491,8 @@ describe("FrameReader memory", () => {
     expect(toHex(reader.next()!)).toBe(toHex(frame));
   });
 
-  it("peers P-38: a large frame in chunks of 64 KiB is allocated once", () => {
-    const frame = frameOf(8 * MIB);
+  it("is allocated only once for a large frame that arrives in 64 KiB chunks", () => {
+    const frame = createFrame(8 * MIB);
     const reader = new FrameReader();
     const chunks: Uint8Array[] = [];
     for (let i = 0; i < frame.length; i += 65_536) chunks.push(frame.slice(i, i + 65_536));
@@ -483,44 +506,47 @@ describe("FrameReader memory", () => {
     expect(got?.length).toBe(frame.length);
     expect(sum(grown)).toBeLessThanOrEqual(1.1 * frame.length);
   });
+});
 
-  it("reliability 4.3: a chunk that is detached already is refused, not taken for an empty one", () => {
-    expect(() => new FrameReader().push(detached(F8.slice())))
+describe("FrameReader", () => {
+  it("throws a TypeError when a detached chunk is pushed", () => {
+    expect(() => new FrameReader().push(detached(REQUEST.slice())))
       .toThrow(new TypeError("Cannot read frames: expected Uint8Array, found detached Uint8Array"));
   });
 
-  it("goes on after the last frame of a chunk has been transferred", () => {
+  it("stays usable after the last frame of a chunk is transferred", () => {
     const reader = new FrameReader();
-    reader.push(F8.slice());
+    reader.push(REQUEST.slice());
     detached(reader.next()!);
-    reader.push(F10);
-    expect(drain(reader).map(toHex)).toEqual([toHex(F10)]);
+    reader.push(METADATA);
+    expect(drain(reader).map(toHex)).toEqual([toHex(METADATA)]);
   });
 
-  it("refuses a size in the place of its options", () => {
+  it("rejects a number in place of the options", () => {
     expect(() => new FrameReader(1024 as never))
-      .toThrow(new TypeError("Cannot read frames: expected options, found number"));
+      .toThrow("Invalid options: expected an object, found 1024");
   });
 
-  it("reliability 4.3: a detached chunk is a typed error, not a wrong frame", () => {
-    const message = "Cannot read frames: expected chunks that stay, found a detached buffer";
-    const kept = frameOf(20_000);
+  it("throws a TypeError instead of returning a corrupt frame if a chunk is detached later", () => {
+    const message =
+      "Cannot read frames: the buffer of a pushed chunk was detached or shrunk. Push a copy instead.";
+    const kept = createFrame(20_000);
     const cases: ((reader: FrameReader) => void)[] = [
-      (reader) => { // a piece that was kept
-        const piece = kept.slice(0, 15_000);
-        reader.push(piece);
+      (reader) => { // A retained part.
+        const part = kept.slice(0, 15_000);
+        reader.push(part);
         expect(reader.next()).toBe(undefined);
-        detached(piece);
+        detached(part);
         reader.push(kept.slice(15_000));
       },
-      (reader) => { // a chunk that waits
-        const chunk = joined(F8);
+      (reader) => { // A queued chunk.
+        const chunk = concat(REQUEST);
         reader.push(chunk);
-        reader.push(F8);
+        reader.push(REQUEST);
         detached(chunk);
       },
-      (reader) => { // a chunk that has been read in part
-        const chunk = joined(F8, F8);
+      (reader) => { // A partly consumed chunk.
+        const chunk = concat(REQUEST, REQUEST);
         reader.push(chunk);
         reader.next();
         detached(chunk);
@@ -529,32 +555,32 @@ describe("FrameReader memory", () => {
     for (const prepare of cases) {
       const reader = new FrameReader();
       prepare(reader);
-      const error = thrown(() => reader.next());
+      const error = catchError(() => reader.next());
       expect(error).toEqual(new TypeError(message));
-      reader.push(F8);
-      expect(thrown(() => reader.next())).toBe(error);
+      reader.push(REQUEST);
+      expect(catchError(() => reader.next())).toBe(error);
     }
   });
 
-  it("a chunk that has been read may be filled again", () => {
-    const buffer = new Uint8Array(F8.length);
+  it("lets the caller reuse a small chunk once it has been consumed", () => {
+    const buffer = new Uint8Array(REQUEST.length);
     const reader = new FrameReader();
-    for (const frame of [F8, F8, F8]) {
+    for (const frame of [REQUEST, REQUEST, REQUEST]) {
       for (let i = 0; i < frame.length; i += 5) {
         const chunk = buffer.subarray(0, 5);
         chunk.set(frame.subarray(i, i + 5));
         reader.push(chunk);
         const got = reader.next();
-        expect(got && toHex(got)).toBe(i === 15 ? toHex(F8) : undefined);
+        expect(got && toHex(got)).toBe(i === 15 ? toHex(REQUEST) : undefined);
       }
     }
   });
 });
 
-describe("FrameReader time", () => {
+describe("FrameReader takes linear time for", () => {
   // Measured 40 to 180 ms each on two busy cores; quadratic work would take minutes.
   it("10 MB in chunks of 100", () => {
-    const frame = frameOf(10_000_000);
+    const frame = createFrame(10_000_000);
     const reader = new FrameReader();
     const got = timed(() => {
       for (let i = 0; i < frame.length; i += 100) {
@@ -569,7 +595,7 @@ describe("FrameReader time", () => {
   });
 
   it("200 kB in chunks of 1", () => {
-    const frame = frameOf(200_000);
+    const frame = createFrame(200_000);
     const reader = new FrameReader();
     const got = timed(() => {
       for (let i = 0; i < frame.length; i++) {
@@ -588,67 +614,79 @@ describe("FrameReader time", () => {
     expect(timed(() => drain(reader)).length).toBe(100_000);
   });
 
-  it("100,000 chunks that wait", () => {
+  it("100,000 queued chunks", () => {
     const reader = new FrameReader();
     const count = timed(() => {
-      for (let i = 0; i < 100_000; i++) reader.push(F10);
+      for (let i = 0; i < 100_000; i++) reader.push(METADATA);
       return drain(reader).length;
     });
     expect(count).toBe(100_000);
   });
 });
 
-/** Name, bytes, and how it ends: "" or reason, offset and sentence of the error. */
+/** Returns test streams, each with "" or the reason, offset and message of its expected error. */
 function streams(): [name: string, stream: Uint8Array, end: string][] {
-  const short = (offset: number, facts: string) =>
-    `truncated ${offset} Cannot decode frame at byte ${offset}: expected ${facts}`;
+  const short = (offset: number, details: string) =>
+    `truncated ${offset} Cannot decode frame at byte ${offset}: expected ${details}`;
   const size = (offset: number, found: number) =>
     `length-out-of-range ${offset} Cannot decode frame at byte ${offset}: ` +
     `expected frame size of at least 0, found ${found}`;
   const limit = (offset: number, found: number) =>
     `limit ${offset} Cannot decode frame at byte ${offset}: ` +
     `expected frame of at most 104857600 bytes, found ${found}`;
-  const foreign = (offset: number, found: string) =>
+  const notKafka = (offset: number, found: string) =>
     `not-kafka ${offset} Cannot decode frame at byte ${offset}: ` +
     `expected size of a Kafka frame, found ${found}`;
-  const zero = prefixOf(0);
+  const zero = createPrefix(0);
   return [
-    ["nothing", new Uint8Array(0), ""],
-    ["protocol F8", F8, ""],
-    ["protocol F9", F9, ""],
-    ["F8, F10", joined(F8, F10), ""],
-    ["F8, F9, F10, F12", joined(F8, F9, F10, F12), ""],
+    ["no bytes", new Uint8Array(0), ""],
+    ["one request", REQUEST, ""],
+    ["one response", RESPONSE, ""],
+    ["two frames", concat(REQUEST, METADATA), ""],
+    ["four frames", concat(REQUEST, RESPONSE, METADATA, UNSUPPORTED), ""],
     ["size 0", zero, ""],
-    ["six sizes of 0", joined(zero, zero, zero, zero, zero, zero), ""],
-    ["sizes of 0 between frames", joined(zero, F10, zero, zero, F8, zero), ""],
-    ["sizes 1, 2, 3, 4, 5", joined(...[1, 2, 3, 4, 5].map(frameOf)), ""],
-    ["a frame of prefixes", joined(prefixOf(16), zero, zero, F10.subarray(0, 8), F10), ""],
-    ["a frame of size 70", frameOf(70), ""],
+    ["six sizes of 0", concat(zero, zero, zero, zero, zero, zero), ""],
+    ["sizes of 0 between frames", concat(zero, METADATA, zero, zero, REQUEST, zero), ""],
+    ["sizes 1, 2, 3, 4, 5", concat(...[1, 2, 3, 4, 5].map(createFrame)), ""],
+    [
+      "a frame of prefixes",
+      concat(createPrefix(16), zero, zero, METADATA.subarray(0, 8), METADATA),
+      "",
+    ],
+    ["a frame of size 70", createFrame(70), ""],
     ["one byte", fromHex("00"), short(0, "frame size (4 bytes), found 1 byte")],
     ["three bytes", fromHex("000000"), short(0, "frame size (4 bytes), found 3 bytes")],
     [
       "half a prefix after a frame",
-      joined(F8, F10.subarray(0, 2)),
+      concat(REQUEST, METADATA.subarray(0, 2)),
       short(20, "frame size (4 bytes), found 2 bytes"),
     ],
     [
       "a prefix after a frame",
-      joined(F8, F10.subarray(0, 4)),
+      concat(REQUEST, METADATA.subarray(0, 4)),
       short(20, "14 bytes after the frame size, found 0 bytes"),
     ],
     [
       "half a frame after frames",
-      joined(F8, F10, F9.subarray(0, 30)),
+      concat(REQUEST, METADATA, RESPONSE.subarray(0, 30)),
       short(38, "39 bytes after the frame size, found 26 bytes"),
     ],
-    ["size -1", joined(prefixOf(-1), F8), size(0, -1)],
-    ["size -2^31 after frames", joined(F8, F10, prefixOf(-(2 ** 31)), F8), size(38, -(2 ** 31))],
-    ["aa aa aa aa after size 0", joined(zero, fromHex("aaaaaaaaaaaa")), size(4, -1431655766)],
-    ["size 2^31 - 1", joined(prefixOf(2 ** 31 - 1), F8), limit(0, 2 ** 31 - 1)],
-    ["a size above the limit", joined(F10, prefixOf(DEFAULT + 1)), limit(18, DEFAULT + 1)],
-    ["a TLS alert", fromHex("15030300020228"), foreign(0, "a TLS record")],
-    ["HTTP", ascii("HTTP/1.1 400 Bad Request\r\n\r\n"), foreign(0, "an HTTP response")],
-    ["HTTP after a frame", joined(F8, ascii("HTTP/1.1 400")), foreign(20, "an HTTP response")],
+    ["size -1", concat(createPrefix(-1), REQUEST), size(0, -1)],
+    [
+      "size -2^31 after frames",
+      concat(REQUEST, METADATA, createPrefix(-(2 ** 31)), REQUEST),
+      size(38, -(2 ** 31)),
+    ],
+    ["aa aa aa aa after size 0", concat(zero, fromHex("aaaaaaaaaaaa")), size(4, -1431655766)],
+    ["size 2^31 - 1", concat(createPrefix(2 ** 31 - 1), REQUEST), limit(0, 2 ** 31 - 1)],
+    ["a size above the limit", concat(METADATA, createPrefix(DEFAULT + 1)), limit(18, DEFAULT + 1)],
+    ["a TLS alert", fromHex("15030300020228"), notKafka(0, "a TLS record")],
+    ["HTTP", ascii("HTTP/1.1 400 Bad Request\r\n\r\n"), notKafka(0, "an HTTP response")],
+    [
+      "HTTP after a frame",
+      concat(REQUEST, ascii("HTTP/1.1 400")),
+      notKafka(20, "an HTTP response"),
+    ],
   ];
 }
 
@@ -667,11 +705,11 @@ function read(reader: FrameReader, chunks: Uint8Array[]): Outcome {
     reader.end();
     return { frames, end: "" };
   } catch (error) {
-    return { frames, end: endOf(error) };
+    return { frames, end: describeEnd(error) };
   }
 }
 
-/** The same with all chunks pushed before the first frame is taken. */
+/** Like `read`, but pushes all chunks before the first call to `next`. */
 function readLate(reader: FrameReader, chunks: Uint8Array[]): Outcome {
   const frames: string[] = [];
   try {
@@ -680,11 +718,11 @@ function readLate(reader: FrameReader, chunks: Uint8Array[]): Outcome {
     for (let frame; (frame = reader.next()) !== undefined;) frames.push(toHex(frame));
     return { frames, end: "" };
   } catch (error) {
-    return { frames, end: endOf(error) };
+    return { frames, end: describeEnd(error) };
   }
 }
 
-function endOf(error: unknown): string {
+function describeEnd(error: unknown): string {
   if (!(error instanceof DecodeError)) throw error;
   return `${error.reason} ${error.offset} ${error.message}`;
 }
@@ -695,22 +733,16 @@ function drain(reader: FrameReader): Uint8Array[] {
   return frames;
 }
 
-function errorOf(run: () => unknown): DecodeError {
-  const error = thrown(run);
-  if (error instanceof DecodeError) return error;
-  throw error;
-}
-
 function errorAfter(stream: Uint8Array): DecodeError {
   const reader = new FrameReader();
   reader.push(stream);
-  return errorOf(() => drain(reader));
+  return catchDecodeError(() => drain(reader));
 }
 
-/** The error on the fourth byte, and none before. */
+/** Returns the error message for a size, after checking that three bytes do not trigger it. */
 function sizeError(size: number, maxSize?: number): string {
   const reader = maxSize === undefined ? new FrameReader() : new FrameReader({ maxSize });
-  const prefix = prefixOf(size);
+  const prefix = createPrefix(size);
   reader.push(prefix.subarray(0, 3));
   expect(reader.next()).toBe(undefined);
   reader.push(prefix.subarray(3));
@@ -722,7 +754,7 @@ function sizeError(size: number, maxSize?: number): string {
   }
 }
 
-/** Lengths of the byte arrays that `run` makes. */
+/** Returns the lengths of the byte arrays that `run` allocates. */
 function allocations(run: () => void): number[] {
   const Original = globalThis.Uint8Array;
   const lengths: number[] = [];

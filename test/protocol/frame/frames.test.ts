@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import {
-  DecodeError,
   type DecodeOptions,
   EncodeError,
   Reader,
@@ -34,15 +33,12 @@ import {
   decodeResponseHeader,
   encodeResponseHeader,
 } from "../../../codec/protocol/messages/response-header.ts";
-import { fromHex, joined, prefixOf, thrown, toHex } from "./bytes.ts";
+import { concat, createPrefix } from "./bytes.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
+import { METADATA, REQUEST, RESPONSE, UNSUPPORTED } from "./bytes.ts";
+import { catchDecodeError, catchError } from "../../support/codec_errors.ts";
 
-const F8 = fromHex("00000010003c0001000000070002636400000100");
-const F9 = fromHex(
-  "00000027000000070000000000000000010263000000010200000001026800002384037231008000000000",
-);
-const F10 = fromHex("0000000e0003000100000007ffffffffffff");
-const F11 = fromHex("00000012001200030000000100026364000278023100");
-const F12 = fromHex("0000001000000001002300000001001200000004");
+const VERSIONS_REQUEST = fromHex("00000012001200030000000100026364000278023100");
 
 const cluster = {
   throttleTimeMs: 0,
@@ -55,28 +51,28 @@ const cluster = {
   clusterAuthorizedOperations: -2147483648,
 };
 
-describe("headers on the wire", () => {
+describe("header codecs", () => {
   const numbers = { correlationId: 7, clientId: null };
   const describeCluster = { ...numbers, requestApiKey: 60, requestApiVersion: 1 };
   const unknownTaggedFields = [{ tag: 0, data: Uint8Array.of(0xaa) }];
   const requests = [
-    ["F1", 0, "0007 0000 00000926", {
+    [0, "0007 0000 00000926", {
       requestApiKey: 7,
       requestApiVersion: 0,
       correlationId: 2342,
       clientId: "",
     }],
-    ["F2", 1, "0003 0001 00000007 ffff", { ...numbers, requestApiKey: 3, requestApiVersion: 1 }],
-    ["F3", 2, "003c 0001 00000007 0002 6364 00", { ...describeCluster, clientId: "cd" }],
-    ["F4", 2, "003c 0001 00000007 0000 00", { ...describeCluster, clientId: "" }],
-    ["F5", 2, "003c 0001 00000007 ffff 01 00 01 aa", { ...describeCluster, unknownTaggedFields }],
+    [1, "0003 0001 00000007 ffff", { ...numbers, requestApiKey: 3, requestApiVersion: 1 }],
+    [2, "003c 0001 00000007 0002 6364 00", { ...describeCluster, clientId: "cd" }],
+    [2, "003c 0001 00000007 0000 00", { ...describeCluster, clientId: "" }],
+    [2, "003c 0001 00000007 ffff 01 00 01 aa", { ...describeCluster, unknownTaggedFields }],
   ] as const;
-  for (const [id, version, hex, header] of requests) {
-    it(`protocol ${id}: request header v${version}`, () => {
+  for (const [version, hex, header] of requests) {
+    it(`encode, decode, split and peek at request header v${version}: ${hex}`, () => {
       const bytes = fromHex(hex);
       expect(toHex(encodeRequestHeader(header, version))).toBe(toHex(bytes));
       expect(decodeRequestHeader(bytes, version)).toEqual(header);
-      const frame = joined(prefixOf(bytes.length + 3), bytes, Uint8Array.of(1, 2, 3));
+      const frame = concat(createPrefix(bytes.length + 3), bytes, Uint8Array.of(1, 2, 3));
       const split = splitRequestFrame(frame);
       expect(split.header).toEqual(header);
       expect(toHex(split.body)).toBe("010203");
@@ -87,13 +83,13 @@ describe("headers on the wire", () => {
       });
     });
   }
-  const responses = [["F6", 0, "00000007", 8], ["F7", 1, "00000007 00", 9]] as const;
-  for (const [id, version, hex, apiVersion] of responses) {
-    it(`protocol ${id}: response header v${version}`, () => {
+  const responses = [[0, "00000007", 8], [1, "00000007 00", 9]] as const;
+  for (const [version, hex, apiVersion] of responses) {
+    it(`encode, decode, split and peek at response header v${version}`, () => {
       const bytes = fromHex(hex);
       expect(toHex(encodeResponseHeader({ correlationId: 7 }, version))).toBe(toHex(bytes));
       expect(decodeResponseHeader(bytes, version)).toEqual({ correlationId: 7 });
-      const frame = joined(prefixOf(bytes.length + 3), bytes, Uint8Array.of(1, 2, 3));
+      const frame = concat(createPrefix(bytes.length + 3), bytes, Uint8Array.of(1, 2, 3));
       const split = splitResponseFrame(frame, 3, apiVersion);
       expect(split.header).toEqual({ correlationId: 7 });
       expect(toHex(split.body)).toBe("010203");
@@ -102,27 +98,32 @@ describe("headers on the wire", () => {
   }
 });
 
-describe("whole frames", () => {
+describe("frame codecs", () => {
   const header = { correlationId: 7, clientId: "cd" };
 
-  it("protocol F8: DescribeCluster v1 request", () => {
+  it("encode and decode a DescribeCluster v1 request", () => {
     const message = { includeClusterAuthorizedOperations: false, endpointType: 1 };
-    expect(toHex(encodeRequestFrame(DescribeCluster, header, message, 1))).toBe(toHex(F8));
-    const decoded = decodeRequestFrame(DescribeClusterServer, F8);
+    expect(toHex(encodeRequestFrame(DescribeCluster, header, message, 1))).toBe(toHex(REQUEST));
+    const decoded = decodeRequestFrame(DescribeClusterServer, REQUEST);
     expect(decoded.header).toEqual({ ...header, requestApiKey: 60, requestApiVersion: 1 });
     expect(decoded.body).toMatchObject(message);
   });
 
-  it("protocol F9: its response", () => {
-    const answer = encodeResponseFrame(DescribeClusterServer, { correlationId: 7 }, cluster, 1);
-    expect(toHex(answer)).toBe(toHex(F9));
-    const decoded = decodeResponseFrame(DescribeCluster, F9, 1);
+  it("encode and decode a DescribeCluster v1 response", () => {
+    const responseFrame = encodeResponseFrame(
+      DescribeClusterServer,
+      { correlationId: 7 },
+      cluster,
+      1,
+    );
+    expect(toHex(responseFrame)).toBe(toHex(RESPONSE));
+    const decoded = decodeResponseFrame(DescribeCluster, RESPONSE, 1);
     expect(decoded.header).toEqual({ correlationId: 7 });
     expect(decoded.version).toBe(1);
     expect(decoded.body).toMatchObject(cluster);
   });
 
-  it("protocol F10: Metadata v1 request, client null unless given", () => {
+  it("default the client ID to null", () => {
     for (const clientId of [null, undefined]) {
       const frame = encodeRequestFrame(
         Metadata,
@@ -130,45 +131,45 @@ describe("whole frames", () => {
         { topics: null },
         1,
       );
-      expect(toHex(frame)).toBe(toHex(F10));
+      expect(toHex(frame)).toBe(toHex(METADATA));
     }
     const without = encodeRequestFrame(Metadata, { correlationId: 7 }, { topics: null }, 1);
-    expect(toHex(without)).toBe(toHex(F10));
-    const { header, body } = decodeRequestFrame(MetadataServer, F10);
+    expect(toHex(without)).toBe(toHex(METADATA));
+    const { header, body } = decodeRequestFrame(MetadataServer, METADATA);
     expect([header.clientId, body.topics]).toEqual([null, null]);
   });
 
-  it("protocol F11: ApiVersions v3 request", () => {
+  it("encode and decode an ApiVersions v3 request", () => {
     const message = { clientSoftwareName: "x", clientSoftwareVersion: "1" };
     const frame = encodeRequestFrame(ApiVersions, { ...header, correlationId: 1 }, message, 3);
-    expect(toHex(frame)).toBe(toHex(F11));
-    expect(decodeRequestFrame(ApiVersionsServer, F11).body).toMatchObject(message);
+    expect(toHex(frame)).toBe(toHex(VERSIONS_REQUEST));
+    expect(decodeRequestFrame(ApiVersionsServer, VERSIONS_REQUEST).body).toMatchObject(message);
   });
 
-  it("protocol F12: answer to an ApiVersions version that the broker does not know", () => {
+  it("encode and decode the UNSUPPORTED_VERSION response to ApiVersions", () => {
     const message = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 4 }] };
     const frame = encodeResponseFrame(ApiVersionsServer, { correlationId: 1 }, message, 0);
-    expect(toHex(frame)).toBe(toHex(F12));
+    expect(toHex(frame)).toBe(toHex(UNSUPPORTED));
     for (const version of [99, 5, 4, 3, 2, 1, 0]) {
-      const decoded = decodeResponseFrame(ApiVersions, F12, version);
+      const decoded = decodeResponseFrame(ApiVersions, UNSUPPORTED, version);
       expect([decoded.version, decoded.header.correlationId]).toEqual([0, 1]);
       expect(decoded.body).toMatchObject(message);
     }
   });
 
-  it("reads them at every offset of a larger buffer, and gives views", () => {
+  it("decode a frame at any offset of a larger buffer", () => {
     for (let offset = 0; offset < 8; offset++) {
       const at = (frame: Uint8Array) =>
-        joined(new Uint8Array(offset), frame, new Uint8Array(3)).subarray(offset, -3);
-      expect(decodeRequestFrame(DescribeClusterServer, at(F8)).header.clientId).toBe("cd");
-      expect(decodeResponseFrame(DescribeCluster, at(F9), 1).body.clusterId).toBe("c");
-      const frame = at(F8);
+        concat(new Uint8Array(offset), frame, new Uint8Array(3)).subarray(offset, -3);
+      expect(decodeRequestFrame(DescribeClusterServer, at(REQUEST)).header.clientId).toBe("cd");
+      expect(decodeResponseFrame(DescribeCluster, at(RESPONSE), 1).body.clusterId).toBe("c");
+      const frame = at(REQUEST);
       const { body } = splitRequestFrame(frame);
       expect([body.buffer === frame.buffer, body.byteOffset]).toEqual([true, offset + 17]);
     }
   });
 
-  it("ControlledShutdown v0 to v3 in both directions", () => {
+  it("round-trip ControlledShutdown v0 to v3, which use all header versions", () => {
     const lengths = [0, 1, 2, 3].map((version) => {
       const message = { brokerId: 5 };
       const frame = encodeRequestFrame(ControlledShutdown, header, message, version);
@@ -176,81 +177,90 @@ describe("whole frames", () => {
       expect(decoded.body.brokerId).toBe(5);
       expect(decoded.header.clientId).toBe(version === 0 ? "" : "cd");
       const response = { errorCode: 0, remainingPartitions: [] };
-      const answer = encodeResponseFrame(ControlledShutdownServer, header, response, version);
-      expect(decodeResponseFrame(ControlledShutdown, answer, version)).toMatchObject({
+      const responseFrame = encodeResponseFrame(
+        ControlledShutdownServer,
+        header,
+        response,
+        version,
+      );
+      expect(decodeResponseFrame(ControlledShutdown, responseFrame, version)).toMatchObject({
         body: response,
         version,
       });
-      return [frame.length, answer.length];
+      return [frame.length, responseFrame.length];
     });
     expect(lengths).toEqual([[16, 14], [20, 14], [28, 14], [30, 13]]);
   });
 
-  it("takes a decoded header again, with its unknown tags", () => {
+  it("accept a decoded header, including its unknown tags", () => {
     const frame = fromHex("00000013 003c0001 00000007 ffff 01 05 03 aabbcc 00 01 00");
     const { header, body } = decodeRequestFrame(DescribeClusterServer, frame);
     expect(header.unknownTaggedFields).toEqual([{ tag: 5, data: fromHex("aabbcc") }]);
     expect(toHex(encodeRequestFrame(DescribeCluster, header, body, 1))).toBe(toHex(frame));
-    const answer = joined(prefixOf(42), fromHex("00000007 01 05 01 aa"), F9.subarray(9));
-    const response = decodeResponseFrame(DescribeCluster, answer, 1);
+    const responseFrame = concat(
+      createPrefix(42),
+      fromHex("00000007 01 05 01 aa"),
+      RESPONSE.subarray(9),
+    );
+    const response = decodeResponseFrame(DescribeCluster, responseFrame, 1);
     expect(response.header.unknownTaggedFields).toEqual([{ tag: 5, data: fromHex("aa") }]);
     const again = encodeResponseFrame(DescribeClusterServer, response.header, response.body, 1);
-    expect(toHex(again)).toBe(toHex(answer));
+    expect(toHex(again)).toBe(toHex(responseFrame));
   });
 });
 
-describe("frames that are none", () => {
+describe("frame validation", () => {
   const decoders: [string, (frame: Uint8Array) => unknown, Uint8Array][] = [
-    ["decodeRequestFrame()", (f) => decodeRequestFrame(DescribeClusterServer, f), F8],
-    ["decodeResponseFrame()", (f) => decodeResponseFrame(DescribeCluster, f, 1), F9],
-    ["splitRequestFrame()", (f) => splitRequestFrame(f), F8],
-    ["splitResponseFrame()", (f) => splitResponseFrame(f, 60, 1), F9],
-    ["peekRequestFrame()", (f) => peekRequestFrame(f), F8],
-    ["peekResponseFrame()", (f) => peekResponseFrame(f), F9],
+    ["decodeRequestFrame()", (f) => decodeRequestFrame(DescribeClusterServer, f), REQUEST],
+    ["decodeResponseFrame()", (f) => decodeResponseFrame(DescribeCluster, f, 1), RESPONSE],
+    ["splitRequestFrame()", (f) => splitRequestFrame(f), REQUEST],
+    ["splitResponseFrame()", (f) => splitResponseFrame(f, 60, 1), RESPONSE],
+    ["peekRequestFrame()", (f) => peekRequestFrame(f), REQUEST],
+    ["peekResponseFrame()", (f) => peekResponseFrame(f), RESPONSE],
   ];
   for (const [name, decode, good] of decoders) {
     const size = good.length - 4;
 
-    it(`${name} wants all of the frame`, () => {
+    it(`${name} rejects a truncated frame`, () => {
       decode(good);
       for (let n = 0; n < good.length; n++) {
-        const facts = n < 4
+        const details = n < 4
           ? `frame size (4 bytes), found ${n} byte${n === 1 ? "" : "s"}`
           : `${size} bytes after the frame size, found ${n - 4} byte${n === 5 ? "" : "s"}`;
-        const message = `Cannot decode frame at byte 0: expected ${facts}`;
-        expect(factsOf(() => decode(good.subarray(0, n)))).toEqual(["truncated", 0, message]);
+        const message = `Cannot decode frame at byte 0: expected ${details}`;
+        expect(describeError(() => decode(good.subarray(0, n)))).toEqual(["truncated", 0, message]);
       }
     });
 
-    it(`${name} wants nothing behind it`, () => {
+    it(`${name} rejects bytes after the frame`, () => {
       const at = good.length;
       for (const [more, found] of [[1, "1 byte"], [2, "2 bytes"]] as const) {
         const message = `Cannot decode frame at byte ${at}: expected end of frame, found ${found}`;
-        const long = joined(good, new Uint8Array(more));
-        expect(factsOf(() => decode(long))).toEqual(["trailing-bytes", at, message]);
+        const long = concat(good, new Uint8Array(more));
+        expect(describeError(() => decode(long))).toEqual(["trailing-bytes", at, message]);
       }
     });
 
-    it(`${name} knows bad sizes and other protocols`, () => {
-      const placeOf = (hex: string) => factsOf(() => decode(fromHex(hex))).slice(0, 2);
-      expect(placeOf("aaaaaaaa 00")).toEqual(["length-out-of-range", 0]);
-      expect(placeOf("ffffffff")).toEqual(["length-out-of-range", 0]);
-      expect(placeOf("15030300020228")).toEqual(["not-kafka", 0]);
-      expect(placeOf("48545450 2f312e31")).toEqual(["not-kafka", 0]);
-      expect(placeOf("7fffffff")).toEqual(["truncated", 0]);
-      expect(placeOf("00000000 00")).toEqual(["trailing-bytes", 4]);
+    it(`${name} detects invalid sizes and other protocols`, () => {
+      const locateError = (hex: string) => describeError(() => decode(fromHex(hex))).slice(0, 2);
+      expect(locateError("aaaaaaaa 00")).toEqual(["length-out-of-range", 0]);
+      expect(locateError("ffffffff")).toEqual(["length-out-of-range", 0]);
+      expect(locateError("15030300020228")).toEqual(["not-kafka", 0]);
+      expect(locateError("48545450 2f312e31")).toEqual(["not-kafka", 0]);
+      expect(locateError("7fffffff")).toEqual(["truncated", 0]);
+      expect(locateError("00000000 00")).toEqual(["trailing-bytes", 4]);
     });
 
-    it(`${name} wants a header of the frame`, () => {
+    it(`${name} rejects a frame that is too short for its header`, () => {
       for (let n = 0; n < (name.includes("Request") ? 8 : 4); n++) {
-        const short = joined(prefixOf(n), good.subarray(4, 4 + n));
-        const [reason, offset] = factsOf(() => decode(short));
+        const short = concat(createPrefix(n), good.subarray(4, 4 + n));
+        const [reason, offset] = describeError(() => decode(short));
         expect(reason).toBe("truncated");
         expect(offset).toBeLessThanOrEqual(short.length);
       }
     });
 
-    it(`${name} wants bytes`, () => {
+    it(`${name} throws a TypeError for input that is not a Uint8Array`, () => {
       const error = new TypeError("Cannot decode frame: expected Uint8Array, found string");
       expect(() => decode("00000000" as unknown as Uint8Array)).toThrow(error);
     });
@@ -258,7 +268,7 @@ describe("frames that are none", () => {
 });
 
 describe("peekRequestFrame() and peekResponseFrame()", () => {
-  it("say which number is cut", () => {
+  it("name the header field that is truncated", () => {
     const start = "Cannot decode RequestHeader";
     const messages = [
       `${start}.requestApiKey at byte 4: expected int16 (2 bytes), found 0 bytes`,
@@ -271,15 +281,15 @@ describe("peekRequestFrame() and peekResponseFrame()", () => {
       `${start}.correlationId at byte 8: expected int32 (4 bytes), found 3 bytes`,
     ];
     messages.forEach((message, n) => {
-      const short = joined(prefixOf(n), F8.subarray(4, 4 + n));
-      expect(errorOf(() => peekRequestFrame(short)).message).toBe(message);
+      const short = concat(createPrefix(n), REQUEST.subarray(4, 4 + n));
+      expect(catchDecodeError(() => peekRequestFrame(short)).message).toBe(message);
     });
-    expect(errorOf(() => peekResponseFrame(fromHex("00000003 000000"))).message).toBe(
+    expect(catchDecodeError(() => peekResponseFrame(fromHex("00000003 000000"))).message).toBe(
       "Cannot decode ResponseHeader.correlationId at byte 4: expected int32 (4 bytes), found 3 bytes",
     );
   });
 
-  it("read signed numbers, and all of a frame with nothing else", () => {
+  it("read signed values from a frame that has no body", () => {
     expect(peekRequestFrame(fromHex("00000008 fffe fffd fffffffc"))).toEqual({
       apiKey: -2,
       apiVersion: -3,
@@ -289,46 +299,46 @@ describe("peekRequestFrame() and peekResponseFrame()", () => {
   });
 });
 
-describe("errors count from the start of the frame", () => {
-  it("wherever the frame stands in its buffer", () => {
-    const buffer = joined(new Uint8Array(100), prefixOf(15), F8.subarray(4, -1));
+describe("frame decode errors", () => {
+  it("have offsets relative to the frame, not to its buffer", () => {
+    const buffer = concat(new Uint8Array(100), createPrefix(15), REQUEST.subarray(4, -1));
     const frame = buffer.subarray(100);
-    const error = errorOf(() => decodeRequestFrame(DescribeClusterServer, frame));
+    const error = catchDecodeError(() => decodeRequestFrame(DescribeClusterServer, frame));
     expect(error.offset).toBe(19);
   });
 
-  it("in the header", () => {
+  it("report the path and offset of an invalid header field", () => {
     const frame = fromHex("0000000b 003c0001 00000007 0005 63");
-    expect(errorOf(() => splitRequestFrame(frame)).message).toMatch(
+    expect(catchDecodeError(() => splitRequestFrame(frame)).message).toMatch(
       /^Cannot decode RequestHeader\.clientId at byte 12: expected at most 1 byte/,
     );
     const tag = fromHex("00000007 00000007 010509");
-    const error = errorOf(() => splitResponseFrame(tag, 60, 1));
+    const error = catchDecodeError(() => splitResponseFrame(tag, 60, 1));
     expect([error.offset, error.path]).toEqual([10, ["taggedFields"]]);
   });
 
-  it("in the body, with the name of the message and the path", () => {
-    const bad = joined(F9);
+  it("report the message name, path and offset of an invalid body field", () => {
+    const bad = concat(RESPONSE);
     bad[23] = 9; // a compact array of 8 brokers
-    const error = errorOf(() => decodeResponseFrame(DescribeCluster, bad, 1));
+    const error = catchDecodeError(() => decodeResponseFrame(DescribeCluster, bad, 1));
     expect(error.message).toMatch(/^Cannot decode DescribeClusterResponse\.brokers at byte 23: /);
     expect(error.path).toEqual(["brokers"]);
-    const cut = joined(prefixOf(15), F8.subarray(4, -1));
-    expect(factsOf(() => decodeRequestFrame(DescribeClusterServer, cut))[1]).toBe(cut.length);
+    const cut = concat(createPrefix(15), REQUEST.subarray(4, -1));
+    expect(describeError(() => decodeRequestFrame(DescribeClusterServer, cut))[1]).toBe(cut.length);
   });
 
-  it("every proper prefix of a body is a typed error within the frame", () => {
-    for (let n = 4; n < F9.length; n++) {
-      const short = joined(prefixOf(n - 4), F9.subarray(4, n));
-      const [reason, offset] = factsOf(() => decodeResponseFrame(DescribeCluster, short, 1));
+  it("point inside the frame for every truncated body", () => {
+    for (let n = 4; n < RESPONSE.length; n++) {
+      const short = concat(createPrefix(n - 4), RESPONSE.subarray(4, n));
+      const [reason, offset] = describeError(() => decodeResponseFrame(DescribeCluster, short, 1));
       expect(["truncated", "length-out-of-range"]).toContain(reason);
       expect(offset).toBeLessThanOrEqual(n);
     }
   });
 
-  it("trailing bytes of the body", () => {
-    const long = joined(prefixOf(18), F8.subarray(4), Uint8Array.of(1, 2));
-    expect(factsOf(() => decodeRequestFrame(DescribeClusterServer, long))).toEqual([
+  it("report trailing bytes in the body unless allowTrailingBytes is set", () => {
+    const long = concat(createPrefix(18), REQUEST.subarray(4), Uint8Array.of(1, 2));
+    expect(describeError(() => decodeRequestFrame(DescribeClusterServer, long))).toEqual([
       "trailing-bytes",
       20,
       "Cannot decode DescribeClusterRequest at byte 20: expected end of message, found 2 bytes",
@@ -337,47 +347,49 @@ describe("errors count from the start of the frame", () => {
     expect(decodeRequestFrame(DescribeClusterServer, long, options).header.clientId).toBe("cd");
   });
 
-  it("of another api", () => {
-    expect(factsOf(() => decodeRequestFrame(MetadataServer, F8))).toEqual([
+  it("report an unexpected or unknown API key", () => {
+    expect(describeError(() => decodeRequestFrame(MetadataServer, REQUEST))).toEqual([
       "unsupported-version",
       4,
       "Cannot decode RequestHeader.requestApiKey at byte 4: " +
-      "expected api key 3 (Metadata), found api key 60",
+      "expected API key 3 (Metadata), found API key 60",
     ]);
     const unknown = fromHex("0000000a 7d00 0001 00000007 ffff");
-    expect(factsOf(() => splitRequestFrame(unknown))).toEqual([
+    expect(describeError(() => splitRequestFrame(unknown))).toEqual([
       "unsupported-version",
       4,
       "Cannot decode RequestHeader.requestApiKey at byte 4: " +
-      "expected a known api key, found api key 32000",
+      "expected a known API key, found API key 32000",
     ]);
     expect(peekRequestFrame(unknown)).toEqual({ apiKey: 32000, apiVersion: 1, correlationId: 7 });
   });
 
-  it("of another version, before the body is read", () => {
+  it("report an unsupported version before the body is read", () => {
     for (const version of [-1, 14, 32767]) {
-      const frame = joined(F10);
+      const frame = concat(METADATA);
       new DataView(frame.buffer).setInt16(6, version);
-      expect(factsOf(() => decodeRequestFrame(MetadataServer, frame))).toEqual([
+      expect(describeError(() => decodeRequestFrame(MetadataServer, frame))).toEqual([
         "unsupported-version",
         6,
         "Cannot decode RequestHeader.requestApiVersion at byte 6: " +
         `expected Metadata version 0 to 13, found version ${version}`,
       ]);
     }
-    const error = errorOf(() => decodeResponseFrame(Metadata, fromHex("0000000500000007 00"), 14));
+    const error = catchDecodeError(() =>
+      decodeResponseFrame(Metadata, fromHex("0000000500000007 00"), 14)
+    );
     expect([error.reason, error.path]).toEqual(["unsupported-version", []]);
     expect(splitRequestFrame(fromHex("0000000c 0003 0063 00000007 ffff 00 55")).body).toEqual(
       Uint8Array.of(0x55),
     );
   });
 
-  it("splitResponseFrame() wants a known api key", () => {
-    const message = "Cannot choose a header version: expected a known api key, found 32000";
-    expect(() => splitResponseFrame(F9, 32000, 0)).toThrow(new RangeError(message));
+  it("are RangeErrors if splitResponseFrame() is given an unknown API key", () => {
+    const message = "Cannot choose a header version: expected a known API key, found 32000";
+    expect(() => splitResponseFrame(RESPONSE, 32000, 0)).toThrow(new RangeError(message));
   });
 
-  it("what is no DecodeError passes", () => {
+  it("do not wrap errors other than DecodeError", () => {
     const failing: ServerApi<never, never> = {
       ...DescribeClusterServer,
       decodeRequest: () => {
@@ -385,36 +397,38 @@ describe("errors count from the start of the frame", () => {
       },
       encodeResponse: () => new Uint8Array(0),
     };
-    expect(() => decodeRequestFrame(failing, F8)).toThrow(new SyntaxError("mine"));
+    expect(() => decodeRequestFrame(failing, REQUEST)).toThrow(new SyntaxError("mine"));
   });
 });
 
-describe("protocol 3.3: an ApiVersions response at version 0", () => {
-  const old = fromHex("0000000a 00000001 0023 00000000"); // before 2.4: no entries
+describe("the ApiVersions fallback to version 0", () => {
+  const old = fromHex("0000000a 00000001 0023 00000000"); // Brokers before 2.4 list no APIs in this response.
 
-  it("is decoded at 0, whatever was asked", () => {
+  it("decodes a v0 error response for any requested version", () => {
     for (const version of [0, 1, 2, 3, 4, 5, 99]) {
       const { body, version: at } = decodeResponseFrame(ApiVersions, old, version);
       expect([body.errorCode, body.apiKeys, at]).toEqual([35, [], 0]);
     }
   });
 
-  it("is not decoded where what was asked is no version", () => {
+  it("does not apply if the version argument is invalid", () => {
     for (const version of [-1, 0.5, NaN, undefined, "1"]) {
-      const error = errorOf(() => decodeResponseFrame(ApiVersions, old, version as number));
+      const error = catchDecodeError(() =>
+        decodeResponseFrame(ApiVersions, old, version as number)
+      );
       expect(error.reason).toBe("unsupported-version");
     }
   });
 
-  it("peers P-17: is also what a broker gives that leaves out the throttle time", () => {
+  it("decodes a v1 response that omits the throttle time", () => {
     const frame = fromHex("0000000a 00000001 0000 00000000");
-    expect(errorOf(() => ApiVersions.decodeResponse(frame.subarray(8), 1)).reason).toBe(
+    expect(catchDecodeError(() => ApiVersions.decodeResponse(frame.subarray(8), 1)).reason).toBe(
       "truncated",
     );
     expect(decodeResponseFrame(ApiVersions, frame, 1).version).toBe(0);
   });
 
-  it("a good response keeps its version", () => {
+  it("does not apply to a response that is valid in the requested version", () => {
     const message = { errorCode: 0, apiKeys: [{ apiKey: 3, minVersion: 0, maxVersion: 9 }] };
     for (const version of [0, 1, 2, 3, 4]) {
       const frame = encodeResponseFrame(ApiVersionsServer, { correlationId: 1 }, message, version);
@@ -424,22 +438,24 @@ describe("protocol 3.3: an ApiVersions response at version 0", () => {
     }
   });
 
-  it("the first error counts if it decodes at neither", () => {
+  it("throws the error for the requested version if version 0 fails too", () => {
     const frame = fromHex("00000008 00000001 0000 0205");
-    const error = errorOf(() => decodeResponseFrame(ApiVersions, frame, 3));
+    const error = catchDecodeError(() => decodeResponseFrame(ApiVersions, frame, 3));
     expect(error.message).toMatch(/^Cannot decode ApiVersionsResponse\.apiKeys/);
-    const unknown = errorOf(() => decodeResponseFrame(ApiVersions, frame, 99));
+    const unknown = catchDecodeError(() => decodeResponseFrame(ApiVersions, frame, 99));
     expect(unknown.reason).toBe("unsupported-version");
   });
 
-  it("other APIs have no such answer", () => {
+  it("does not apply to other APIs", () => {
     const message = { brokers: [], topics: [] };
     const frame = encodeResponseFrame(MetadataServer, { correlationId: 1 }, message, 0);
     expect(decodeResponseFrame(Metadata, frame, 0).version).toBe(0);
-    expect(errorOf(() => decodeResponseFrame(Metadata, frame, 1)).reason).toBe("truncated");
+    expect(catchDecodeError(() => decodeResponseFrame(Metadata, frame, 1)).reason).toBe(
+      "truncated",
+    );
   });
 
-  it("what is no DecodeError is not tried again", () => {
+  it("does not apply after an error other than DecodeError", () => {
     let calls = 0;
     const api = {
       ...ApiVersions,
@@ -453,65 +469,65 @@ describe("protocol 3.3: an ApiVersions response at version 0", () => {
   });
 });
 
-describe("options", () => {
+describe("frame decode options", () => {
   const illFormed = fromHex("00000010 003c 0001 00000007 0002 ff64 00 00 01 00");
 
-  it("ill-formed UTF-8 in the header is refused", () => {
-    const error = errorOf(() => decodeRequestFrame(DescribeClusterServer, illFormed));
+  it("reject invalid UTF-8 in the header by default", () => {
+    const error = catchDecodeError(() => decodeRequestFrame(DescribeClusterServer, illFormed));
     expect([error.reason, error.path, error.offset]).toEqual(["invalid-utf8", ["clientId"], 14]);
   });
 
-  it("or replaced, and kept beside the text", () => {
+  it("apply replaceInvalidUtf8 to the header", () => {
     const options = { replaceInvalidUtf8: true };
     const { header, body } = decodeRequestFrame(DescribeClusterServer, illFormed, options);
     expect(header.clientId).toBe("\ufffdd");
     expect(header.invalidText).toEqual([{ path: ["clientId"], data: fromHex("ff64") }]);
     expect(body.endpointType).toBe(1);
     expect(splitRequestFrame(illFormed, options).body.length).toBe(3);
-    expect(splitRequestFrame(F8, options).header).not.toHaveProperty("invalidText");
+    expect(splitRequestFrame(REQUEST, options).header).not.toHaveProperty("invalidText");
   });
 
-  it("limits hold for the header, too", () => {
+  it("apply limits to the header", () => {
     const frame = fromHex("00000012 003c0001 00000007 ffff 01 05 02 aabb 00 01 00");
     const decode = (limits: DecodeOptions["limits"]) => () =>
       decodeRequestFrame(DescribeClusterServer, frame, { limits: limits! });
     decode({ unknownTags: 1, unknownTagSize: 2 })();
     for (const limits of [{ unknownTags: 0 }, { unknownTagSize: 1 }]) {
-      const error = errorOf(decode(limits));
+      const error = catchDecodeError(decode(limits));
       expect([error.reason, error.path]).toEqual(["limit", ["taggedFields"]]);
       expect([15, 16, 17]).toContain(error.offset); // tag, size, value
     }
-    expect(errorOf(decode({ budget: 1 })).reason).toBe("limit-memory");
+    expect(catchDecodeError(decode({ budget: 1 })).reason).toBe("limit-memory");
   });
 
-  it("the reader seam watches the body", () => {
+  it("use the reader option for the body only", () => {
     const seen: number[] = [];
     const reader = (bytes: Uint8Array, options: DecodeOptions) => {
       seen.push(bytes.length);
       return new Reader(bytes, options);
     };
-    decodeRequestFrame(DescribeClusterServer, F8, { reader });
-    decodeResponseFrame(DescribeCluster, F9, 1, { reader });
+    decodeRequestFrame(DescribeClusterServer, REQUEST, { reader });
+    decodeResponseFrame(DescribeCluster, RESPONSE, 1, { reader });
     expect(seen).toEqual([3, 34]);
   });
 
-  it("headerReader watches the header, and sees where it ends", () => {
+  it("use the headerReader option for the header only", () => {
     const seen: Reader[] = [];
     const headerReader = (bytes: Uint8Array, options: DecodeOptions) => {
       seen.push(new Reader(bytes, options, "header"));
       return seen.at(-1)!;
     };
-    decodeRequestFrame(DescribeClusterServer, F8, { headerReader });
-    decodeResponseFrame(DescribeCluster, F9, 1, { headerReader });
-    splitRequestFrame(F8, { headerReader });
-    splitResponseFrame(F9, DescribeCluster.key, 1, { headerReader });
-    const ends = seen.map(({ position, end }) => end - position); // what is left is the body
+    decodeRequestFrame(DescribeClusterServer, REQUEST, { headerReader });
+    decodeResponseFrame(DescribeCluster, RESPONSE, 1, { headerReader });
+    splitRequestFrame(REQUEST, { headerReader });
+    splitResponseFrame(RESPONSE, DescribeCluster.key, 1, { headerReader });
+    const ends = seen.map(({ position, end }) => end - position); // The remaining bytes are the body.
     expect(ends).toEqual([3, 34, 3, 34]);
   });
 });
 
-describe("encoding", () => {
-  it("says which field or version cannot be said", () => {
+describe("frame encoders", () => {
+  it("report an invalid field or version", () => {
     const header = { correlationId: 7 };
     const tags = [{ tag: 0, data: new Uint8Array(0) }];
     const cases: [() => unknown, string][] = [
@@ -547,42 +563,40 @@ describe("encoding", () => {
       ],
     ];
     for (const [encode, start] of cases) {
-      const error = thrown(encode);
+      const error = catchError(encode);
       expect(error).toBeInstanceOf(EncodeError);
       expect((error as Error).message.slice(0, start.length)).toBe(start);
     }
   });
 
-  it("refuses a frame above 2^31 - 1 before making it", () => {
+  it("reject a frame larger than 2^31 - 1 bytes before allocating it", () => {
     const body = { length: 2 ** 31 - 1 } as Uint8Array;
     const api = { ...Metadata, encodeRequest: () => body };
-    const error = thrown(() => encodeRequestFrame(api, { correlationId: 7 }, { topics: null }, 1));
-    const message =
-      "Cannot encode MetadataRequest: expected frame of at most 2147483647 bytes, found a larger one";
+    const error = catchError(() =>
+      encodeRequestFrame(api, { correlationId: 7 }, { topics: null }, 1)
+    );
+    const message = "Cannot encode MetadataRequest: the frame is larger than 2147483647 bytes";
     expect(error).toBeInstanceOf(EncodeError);
     expect((error as Error).message).toBe(message);
   });
 
-  it("infers the message from the api", () => {
+  it("infer the message type from the API", () => {
     const header = { correlationId: 7 };
     // @ts-expect-error: the message has no such field
     const wrong = () => encodeRequestFrame(Metadata, header, { topic: null }, 1);
     // @ts-expect-error: the message lacks its fields
     const less = () => encodeResponseFrame(DescribeClusterServer, header, { errorCode: 0 }, 1);
-    expect([thrown(wrong), thrown(less)].map((e) => e instanceof Error)).toEqual([true, true]);
-    const { body } = decodeResponseFrame(DescribeCluster, F9, 1);
+    expect([catchError(wrong), catchError(less)].map((e) => e instanceof Error)).toEqual([
+      true,
+      true,
+    ]);
+    const { body } = decodeResponseFrame(DescribeCluster, RESPONSE, 1);
     const host: string = body.brokers[0]!.host;
     expect(host).toBe("h");
   });
 });
 
-function errorOf(run: () => unknown): DecodeError {
-  const error = thrown(run);
-  if (error instanceof DecodeError) return error;
-  throw error;
-}
-
-function factsOf(run: () => unknown): [reason: string, offset: number, message: string] {
-  const { reason, offset, message } = errorOf(run);
+function describeError(run: () => unknown): [reason: string, offset: number, message: string] {
+  const { reason, offset, message } = catchDecodeError(run);
   return [reason, offset, message];
 }

@@ -7,7 +7,10 @@ import {
   requestHeaderVersion,
   responseHeaderVersion,
 } from "../../../codec/protocol/frame/mod.ts";
-import { requestHeaderOf, responseHeaderOf } from "../../../codec/protocol/frame/headers.ts";
+import {
+  chooseRequestHeader,
+  chooseResponseHeader,
+} from "../../../codec/protocol/frame/headers.ts";
 
 const cases: [api: string, key: number, version: number, request: number, response: number][] = [
   ["Produce", 0, 8, 1, 0],
@@ -35,27 +38,27 @@ const cases: [api: string, key: number, version: number, request: number, respon
 
 describe("requestHeaderVersion() and responseHeaderVersion()", () => {
   for (const [name, key, version, request, response] of cases) {
-    it(`protocol 8.5: ${name} ${version} -> ${request}/${response}`, () => {
+    it(`return ${request} and ${response} for ${name} v${version}`, () => {
       expect(findApi(key)?.name).toBe(name);
       expect(requestHeaderVersion(key, version)).toBe(request);
       expect(responseHeaderVersion(key, version)).toBe(response);
     });
   }
 
-  it("protocol 8.5: FindCoordinator 1 has a header of 10 bytes, CreateDelegationToken 2 of 11", () => {
-    expect(headerOf("FindCoordinator", 1).length).toBe(10);
-    expect(headerOf("CreateDelegationToken", 2).length).toBe(11);
+  it("select a 10-byte header for FindCoordinator v1 and an 11-byte one for CreateDelegationToken v2", () => {
+    expect(encodeHeader("FindCoordinator", 1).length).toBe(10);
+    expect(encodeHeader("CreateDelegationToken", 2).length).toBe(11);
   });
 
-  it("protocol 3.1: a map in the schema decides instead of flexible versions", () => {
+  it("prefer the schema's headerVersions to the flexible versions", () => {
     const listed = { key: 3, flexibleFrom: 9 };
     const requestHeaders: [number, number][] = [[0, 1], [9, 2], [14, 3]];
     const responseHeaders: [number, number][] = [[0, 0], [12, 1]];
-    const versionsOf = (version: number) => [
-      requestHeaderOf({ ...listed, requestHeaders }, version),
-      responseHeaderOf({ ...listed, responseHeaders }, version),
+    const listVersions = (version: number) => [
+      chooseRequestHeader({ ...listed, requestHeaders }, version),
+      chooseResponseHeader({ ...listed, responseHeaders }, version),
     ];
-    expect([0, 8, 9, 11, 12, 13, 14, 99].map(versionsOf)).toEqual([
+    expect([0, 8, 9, 11, 12, 13, 14, 99].map(listVersions)).toEqual([
       [1, 0],
       [1, 0],
       [2, 0],
@@ -65,7 +68,7 @@ describe("requestHeaderVersion() and responseHeaderVersion()", () => {
       [3, 1],
       [3, 1],
     ]);
-    expect(responseHeaderOf({ key: 18, flexibleFrom: 3, responseHeaders }, 12)).toBe(0);
+    expect(chooseResponseHeader({ key: 18, flexibleFrom: 3, responseHeaders }, 12)).toBe(0);
   });
 
   it("agree with the first flexible version of every API", () => {
@@ -80,8 +83,8 @@ describe("requestHeaderVersion() and responseHeaderVersion()", () => {
     }
   });
 
-  it("refuse an unknown key", () => {
-    const message = "Cannot choose a header version: expected a known api key, found 32000";
+  it("reject an unknown API key", () => {
+    const message = "Cannot choose a header version: expected a known API key, found 32000";
     expect(() => requestHeaderVersion(32000, 0)).toThrow(new RangeError(message));
     expect(() => responseHeaderVersion(32000, 0)).toThrow(new RangeError(message));
   });
@@ -92,7 +95,7 @@ describe("findApi()", () => {
     expect(apis.length).toBe(95);
     for (const api of apis) expect(findApi(api.key)).toBe(api);
   });
-  it("finds nothing for unknown keys", () => {
+  it("returns undefined for unknown keys", () => {
     for (const key of [-1, 95, 32767, 1.5, NaN]) expect(findApi(key)).toBe(undefined);
   });
 });
@@ -100,7 +103,7 @@ describe("findApi()", () => {
 describe("isRemoved()", () => {
   const removed = (name: string) => {
     const api = apis.find((api) => api.name === name)!;
-    return versionsOf(api.minVersion - 1, api.maxVersion + 1).filter((v) => isRemoved(api, v));
+    return listVersions(api.minVersion - 1, api.maxVersion + 1).filter((v) => isRemoved(api, v));
   };
   const rows: [api: string, versions: number[]][] = [ // KIP-896 and KIP-500
     ["Produce", [0, 1, 2]],
@@ -122,23 +125,23 @@ describe("isRemoved()", () => {
     ["ControlledShutdown", [0, 1, 2, 3]],
   ];
   for (const [name, versions] of rows) {
-    it(`capture U-19: of ${name} Kafka 4 has removed ${versions.join(", ") || "nothing"}`, () => {
+    it(`matches the versions of ${name} that Kafka 4 removed: ${versions.join(", ") || "none"}`, () => {
       expect(removed(name)).toEqual(versions);
     });
   }
-  it("leaves the 309 pairs that Kafka 4.4 counts of the 368 of the merged schemas", () => {
+  it("leaves the 309 of 368 API versions that Kafka 4.4 supports", () => {
     const pairs = apis.flatMap((api) =>
-      versionsOf(api.minVersion, api.maxVersion).map((version) => isRemoved(api, version))
+      listVersions(api.minVersion, api.maxVersion).map((version) => isRemoved(api, version))
     );
     expect([pairs.length, pairs.filter(Boolean).length]).toEqual([368, 368 - 309]);
   });
 });
 
-function versionsOf(lowest: number, highest: number): number[] {
+function listVersions(lowest: number, highest: number): number[] {
   return Array.from({ length: highest - lowest + 1 }, (_, i) => lowest + i);
 }
 
-function headerOf(name: string, requestApiVersion: number): Uint8Array {
+function encodeHeader(name: string, requestApiVersion: number): Uint8Array {
   const requestApiKey = apis.find((api) => api.name === name)!.key;
   const header = { requestApiKey, requestApiVersion, correlationId: 7, clientId: "" };
   return encodeRequestHeader(header, requestHeaderVersion(requestApiKey, requestApiVersion));

@@ -1,4 +1,4 @@
-// What the spans of a message have to be, worked out from the model of the format and from nothing else.
+// Derives the expected spans of a message from the test model, independently of the tracer.
 
 import type { Span } from "../../../codec/protocol/inspect/mod.ts";
 import { formatPath, type Path } from "../../../codec/protocol/wire/mod.ts";
@@ -7,7 +7,7 @@ import { isDefault, type Message } from "../../support/same.ts";
 import { scan, type Site } from "../../support/scan.ts";
 import { shown } from "./leaves.ts";
 
-/** Path, type and value of every field of a message that Kafka or we have written, in any order. */
+/** Returns a sorted line with the path, type and value of each field of a message. */
 export function expectedFields({ plan }: MessageVersion, message: Message): string[] {
   const lines = [": struct"];
   addStruct(plan, message, [], lines);
@@ -44,14 +44,14 @@ function addValue(f: PlannedField, value: unknown, path: Path, lines: string[]):
   if (f.type === "struct" && value !== null) addStruct(f.struct!, value as Message, path, lines);
 }
 
-/** The same, out of spans. */
+/** Returns the same lines as `expectedFields`, from spans. */
 export function foundFields(spans: readonly Span[]): string[] {
   return spans.filter(({ role }) => role === "field").map(({ path, type, value }) =>
     `${formatPath(path)}: ${type}${value === undefined ? "" : ` = ${shown(value)}`}`
   ).sort();
 }
 
-/** Every number of the body that decides how much follows, with its place. */
+/** Returns a line with the position of each length, count, tag and size in a body. */
 export function expectedNumbers({ plan }: MessageVersion, body: Uint8Array): string[] {
   return scan(plan, body, true).sites.map((site) =>
     `${ROLES[site.kind]} ${site.offset}+${site.length} ${site.compact ? "uvarint" : "fixed"}`
@@ -67,7 +67,7 @@ const ROLES: Record<Site["kind"], string> = {
   size: "size",
 };
 
-/** The same, out of spans. */
+/** Returns the same lines as `expectedNumbers`, from spans. */
 export function foundNumbers(spans: readonly Span[]): string[] {
   return spans.filter(({ role }) => ["length", "count", "tag", "size"].includes(role))
     .map(({ role, type, start, end }) =>

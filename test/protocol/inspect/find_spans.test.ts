@@ -17,7 +17,7 @@ import { bodyVectors, type Vector } from "../../support/vectors.ts";
 const golden = await bodyVectors("kafka-4.4");
 
 describe("findSpanAt()", () => {
-  it("gives the leaf at every byte", () => {
+  it("returns the innermost span for every byte", () => {
     for (const { codec, version, plan } of syntheticMessageVersions()) {
       const body = codec.encode(createFullMessage(plan), version);
       const { spans } = traceMessage(codec, body, version);
@@ -26,7 +26,7 @@ describe("findSpanAt()", () => {
       }
     }
   });
-  it("gives nothing outside, and what is around where it broke", () => {
+  it("returns undefined outside the input, and the frame span for undecoded bytes", () => {
     const frame = fromHex("00000008 00000007 00 000000"); // three bytes of throttleTimeMs
     const { spans } = traceResponseFrame(DescribeCluster, frame, 1);
     expect([findSpanAt(spans, -1), findSpanAt(spans, 12), findSpanAt([], 0)]).toEqual([
@@ -44,14 +44,14 @@ function innermost(spans: readonly Span[], offset: number): Span | undefined {
 
 describe("findFieldSpans()", () => {
   for (const { message, path } of secrets) {
-    it(`finds ${message}.${path.join(".")} wherever it stands`, () => {
+    it(`finds every value of the secret ${message}.${path.join(".")}`, () => {
       const vectors = golden.filter(({ place }) => place.codec.name === message);
       expect(vectors.length).toBeGreaterThan(0);
-      const found = vectors.map((vector) => painted(vector, path));
+      const found = vectors.map((vector) => readFieldBytes(vector, path));
       expect(found).toEqual(vectors.map((vector) => valuesAt(decoded(vector), path)));
     });
   }
-  it("gives all values of a list or a struct, not what is around them", () => {
+  it("returns the values inside an array or struct, without lengths and counts", () => {
     const place = allMessageVersions().find(({ name }) => name === "MetadataResponse v12")!;
     const body = place.codec.encode(createFullMessage(place.plan), 12);
     const { spans } = traceMessage(place.codec, body, 12);
@@ -71,7 +71,7 @@ describe("findFieldSpans()", () => {
     expect(lines(["brokers", "nod"])).toEqual([]);
     expect(findFieldSpans(spans, []).length).toBeGreaterThan(lines(["topics"]).length);
   });
-  it("finds fields of the body only", () => {
+  it("does not match header fields", () => {
     const frame = fromHex("0000000a 00000007 0000 00000000");
     const api = { ...DescribeCluster, flexibleFrom: null, decodeResponse: () => ({}) };
     const { spans } = traceResponseFrame(api, frame, 0);
@@ -84,12 +84,12 @@ function decoded({ place, body }: Vector): Message {
   return place.codec.decode(body, place.version) as Message;
 }
 
-function painted({ place, body }: Vector, path: readonly string[]): string[] {
+function readFieldBytes({ place, body }: Vector, path: readonly string[]): string[] {
   const { spans } = traceMessage(place.codec, body, place.version);
   return findFieldSpans(spans, path).map(({ start, end }) => toHex(body.subarray(start, end)));
 }
 
-/** The texts and bytes of a field, in all elements. */
+/** Returns the hex of a string or bytes field in all array elements. */
 function valuesAt(value: unknown, path: readonly string[]): string[] {
   if (Array.isArray(value)) return value.flatMap((element) => valuesAt(element, path));
   if (value === null || value === undefined) return [];

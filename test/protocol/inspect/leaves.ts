@@ -1,22 +1,22 @@
-// Spans and messages as flat lists, so that tests can compare them.
+// Flattens spans and messages so that tests can compare them.
 
 import type { Span } from "../../../codec/protocol/inspect/mod.ts";
 import { formatPath, type Path } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
 
-/** Spans without parts, and with bytes. */
-export function leavesOf(spans: readonly Span[]): Span[] {
+/** Returns the non-empty spans that have no children. */
+export function getLeaves(spans: readonly Span[]): Span[] {
   const parents = new Set(spans.map(({ parent }) => parent));
   return spans.filter(({ start, end }, i) => start < end && !parents.has(i));
 }
 
-/** A span on one line: bytes, part, role, path, type, value, number of the span around it. */
-export function lineOf({ start, end, part, role, path, type, value, parent }: Span): string {
+/** Formats a span on one line. */
+export function formatSpan({ start, end, part, role, path, type, value, parent }: Span): string {
   const place = `${start}-${end} in ${parent} ${part} ${formatPath(path)}`;
   return `${place}: ${type} ${role}${value === undefined ? "" : ` = ${shown(value)}`}`;
 }
 
-/** What is wrong with a tree of spans, beyond what the types say; "" if nothing. */
+/** Describes a nesting or ordering error in the spans, or returns "". */
 export function treeProblem(spans: readonly Span[]): string {
   for (const [i, { start, end, parent }] of spans.entries()) {
     const around = spans[parent];
@@ -31,18 +31,20 @@ export function treeProblem(spans: readonly Span[]): string {
   return "";
 }
 
-/** What is wrong if the leaves do not cover the bytes from `from` to `to` once, in order. */
+/**
+ * Returns "" if the leaves cover `from` to `to` exactly once and in order, or describes the error.
+ */
 export function coverProblem(spans: readonly Span[], from: number, to: number): string {
   let at = from;
-  for (const { start, end } of leavesOf(spans)) {
+  for (const { start, end } of getLeaves(spans)) {
     if (start !== at) return `a leaf starts at ${start}, not at ${at}`;
     at = end;
   }
   return at === to ? "" : `the leaves end at ${at}, not at ${to}`;
 }
 
-/** The values of a message, by path; what has no field in it is not there. */
-export function valuesOf(message: unknown): Map<string, string> {
+/** Maps the path of each primitive value in a message to its text. */
+export function flattenValues(message: unknown): Map<string, string> {
   const values = new Map<string, string>();
   collect(message, [], values);
   return values;
@@ -55,7 +57,7 @@ function collect(value: unknown, path: Path, values: Map<string, string>): void 
   } else for (const [key, inner] of Object.entries(value)) collect(inner, [...path, key], values);
 }
 
-/** A value as text, so that no two are the same. */
+/** Formats a value so that different values produce different text. */
 export function shown(value: unknown): string {
   if (value instanceof Uint8Array) return `bytes ${toHex(value)}`;
   if (typeof value === "bigint") return `${value}n`;
@@ -66,7 +68,7 @@ export function shown(value: unknown): string {
     : `${value}`;
 }
 
-/** The value at a path. */
+/** Returns the value at a path. */
 export function valueAt(message: unknown, path: Path): unknown {
   return path.reduce((value, key) => (value as Record<string | number, unknown>)[key], message);
 }

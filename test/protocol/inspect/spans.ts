@@ -1,15 +1,24 @@
-// What a trace has to be, of bytes that are a message and of bytes that are not.
+// Checks of traces. Each returns a description of the first problem, or "" if there is none.
 
-import { type MessageTrace, type Span, traceMessage } from "../../../codec/protocol/inspect/mod.ts";
-import { DecodeError, formatPath, type TaggedField } from "../../../codec/protocol/wire/mod.ts";
+import { type Span, type Trace, traceMessage } from "../../../codec/protocol/inspect/mod.ts";
+import { formatPath, type TaggedField } from "../../../codec/protocol/wire/mod.ts";
 import type { MessageVersion } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";
 import { expectedFields, expectedNumbers, foundFields, foundNumbers } from "./expected.ts";
-import { coverProblem, leavesOf, lineOf, shown, treeProblem, valueAt, valuesOf } from "./leaves.ts";
+import {
+  coverProblem,
+  flattenValues,
+  formatSpan,
+  getLeaves,
+  shown,
+  treeProblem,
+  valueAt,
+} from "./leaves.ts";
+import { catchDecodeError } from "../../support/codec_errors.ts";
 
-type Traced = MessageTrace<object>;
+type Traced = Trace<object>;
 
-/** What is wrong with the trace of bytes that an encoder writes; "" if nothing. */
+/** Checks the trace of a body that an encoder produced. */
 export function messageProblem(place: MessageVersion, body: Uint8Array): string {
   const trace = traceMessage(place.codec, body, place.version);
   const { spans, message } = trace;
@@ -19,7 +28,7 @@ export function messageProblem(place: MessageVersion, body: Uint8Array): string 
     bytesProblem(spans, message!, body);
 }
 
-/** What is wrong with the trace of any bytes. */
+/** Checks the trace of arbitrary bytes. */
 export function anyProblem(place: MessageVersion, body: Uint8Array): string {
   const trace = traceMessage(place.codec, body, place.version);
   return trace.error ? brokenProblem(place, body, trace) : readableProblem(place, body, trace);
@@ -45,20 +54,10 @@ function brokenProblem(
   trace: Traced,
 ): string {
   const { spans, partial, error } = trace;
-  const plain = errorOf(() => codec.decode(body, version));
-  if (plain?.message !== error?.message) return `another error: ${error}, not ${plain}`;
+  const plain = catchDecodeError(() => codec.decode(body, version));
+  if (plain.message !== error?.message) return `another error: ${error}, not ${plain}`;
   if ("message" in trace || partial === undefined) return "a message, or nothing of it";
   return treeProblem(spans) || coverProblem(spans, 0, spans[0]!.end);
-}
-
-function errorOf(run: () => unknown): DecodeError | undefined {
-  try {
-    run();
-  } catch (error) {
-    if (error instanceof DecodeError) return error;
-    throw error;
-  }
-  return undefined;
 }
 
 function firstDifference(expected: readonly string[], found: readonly string[]): string {
@@ -68,7 +67,7 @@ function firstDifference(expected: readonly string[], found: readonly string[]):
   return `expected ${expected[at]}, found ${found[at]}`;
 }
 
-/** Numbers and texts stand in the fields themselves. */
+/** Checks the data spans of bytes fields, whose values are not stored in the spans. */
 function bytesProblem(spans: readonly Span[], message: object, body: Uint8Array): string {
   for (const { role, type, path, start, end } of spans) {
     if (role !== "data" || !/bytes|records|unknown/.test(type)) continue;
@@ -81,16 +80,16 @@ function bytesProblem(spans: readonly Span[], message: object, body: Uint8Array)
   return "";
 }
 
-/** What is wrong with the traces of the proper prefixes of a body, of every `step`-th length. */
+/** Checks the trace of each truncation of a body, in increments of `step` bytes. */
 export function prefixProblem(place: MessageVersion, body: Uint8Array, step = 1): string {
   const { codec, version } = place;
   const whole = traceMessage(codec, body, version);
-  const leaves = leavesOf(whole.spans).map(lineWithin);
-  const values = placedValues(whole, body);
+  const leaves = getLeaves(whole.spans).map(lineWithin);
+  const values = locateValues(whole, body);
   for (let length = 0; length < body.length; length += step) {
     const prefix = body.subarray(0, length);
     const trace = traceMessage(codec, prefix, version);
-    const found = leavesOf(trace.spans).map(lineWithin);
+    const found = getLeaves(trace.spans).map(lineWithin);
     const problem = brokenProblem(place, prefix, trace) ||
       firstDifference(leaves.slice(0, found.length), found) ||
       partialProblem(values, trace);
@@ -99,21 +98,23 @@ export function prefixProblem(place: MessageVersion, body: Uint8Array, step = 1)
   return "";
 }
 
-/** A leaf. A tag and its size belong to the section until someone says to which field. */
+/** Formats a leaf. Tags and sizes omit their path, which is unknown if their field is cut off. */
 function lineWithin(span: Span): string {
   const { start, end, role, type, value } = span;
-  const untold = role === "tag" || role === "size";
-  return untold ? `${start}-${end} ${type} ${role} ${value}` : lineOf({ ...span, parent: 0 });
+  const isTagPrefix = role === "tag" || role === "size";
+  return isTagPrefix
+    ? `${start}-${end} ${type} ${role} ${value}`
+    : formatSpan({ ...span, parent: 0 });
 }
 
-/** A value of the message, and where its last byte is. */
-interface Placed {
+/** A value of the message and the offset after its last byte. */
+interface LocatedValue {
   readonly line: string;
   readonly end: number;
 }
 
-/** All values that are in the body. */
-function placedValues({ spans, message }: Traced, body: Uint8Array): Placed[] {
+/** Lists all values in a body. */
+function locateValues({ spans, message }: Traced, body: Uint8Array): LocatedValue[] {
   return spans.flatMap(({ role, path, type, value, end, start, parent }) => {
     const place = formatPath(path);
     if (role === "field" && value !== undefined) return [{ line: `${place} ${shown(value)}`, end }];
@@ -127,10 +128,10 @@ function placedValues({ spans, message }: Traced, body: Uint8Array): Placed[] {
   });
 }
 
-/** The partial message has every value whose last byte was read, and no other. */
-function partialProblem(values: readonly Placed[], { partial, spans }: Traced): string {
+/** Checks that the partial message has exactly the values that were read completely. */
+function partialProblem(values: readonly LocatedValue[], { partial, spans }: Traced): string {
   const read = spans[0]!.end;
   const expected = values.filter(({ end }) => end <= read).map(({ line }) => line);
-  const found = Array.from(valuesOf(partial), ([path, value]) => `${path} ${value}`);
+  const found = Array.from(flattenValues(partial), ([path, value]) => `${path} ${value}`);
   return firstDifference(expected.sort(), found.sort());
 }

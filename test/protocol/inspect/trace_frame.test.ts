@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { decodeRequestFrame, decodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
 import {
-  type RequestTrace,
-  type ResponseTrace,
+  type Trace,
   traceRequestFrame,
   traceResponseFrame,
 } from "../../../codec/protocol/inspect/mod.ts";
@@ -18,20 +17,18 @@ import { type FrameLine, goldenFrames } from "../../support/golden.ts";
 import { fromHex } from "../../support/hex.ts";
 import { getClientApi, getServerApi } from "../../support/vectors.ts";
 import { difference, failures } from "../messages/failures.ts";
-import { coverProblem, leavesOf, lineOf, treeProblem } from "./leaves.ts";
+import { coverProblem, formatSpan, getLeaves, treeProblem } from "./leaves.ts";
 
 const REQUEST = fromHex("00000010 003c 0001 00000007 0002 6364 00 00 01 00"); // DescribeCluster v1
 const RESPONSE = fromHex(
   "00000027 00000007 00 00000000 0000 00 01 0263 00000001" +
     "02 00000001 0268 00002384 037231 00 80000000 00",
 );
-const NOT_KNOWN = fromHex("00000010 00000001 0023 00000001 0012 0000 0004"); // answer to ApiVersions v9
+const NOT_KNOWN = fromHex("00000010 00000001 0023 00000001 0012 0000 0004"); // Response to ApiVersions v9.
 
 const golden = [...await goldenFrames("frames-4.4"), ...await goldenFrames("frames-3.9")];
 
-type Trace = RequestTrace<object> | ResponseTrace<object>;
-
-function traced({ api, direction, version }: FrameLine, frame: Uint8Array): Trace {
+function traced({ api, direction, version }: FrameLine, frame: Uint8Array): Trace<object, object> {
   return direction === "request"
     ? traceRequestFrame(getServerApi(api), frame)
     : traceResponseFrame(getClientApi(api), frame, version);
@@ -47,8 +44,8 @@ function label({ api, direction, version }: FrameLine, i: number): string {
   return `line ${i + 1}, ${api} ${direction} v${version}`;
 }
 
-describe("a traced frame that Kafka wrote", () => {
-  it("is covered once", () => {
+describe("tracing a golden frame", () => {
+  it("covers every byte exactly once", () => {
     expect(golden.length).toBe(148);
     expect(failures(golden, label, (line) => {
       const { spans, error, omitted } = traced(line, line.frame);
@@ -56,7 +53,7 @@ describe("a traced frame that Kafka wrote", () => {
       return treeProblem(spans) || coverProblem(spans, 0, line.frame.length);
     })).toEqual([]);
   });
-  it("has the header, the message and the version that the decoder gives", () => {
+  it("returns the same header, message and version as the decoder", () => {
     for (const line of golden) {
       const { header, message, version } = traced(line, line.frame);
       const plain = decoded(line, line.frame);
@@ -64,7 +61,7 @@ describe("a traced frame that Kafka wrote", () => {
       expect(version).toBe(line.version);
     }
   });
-  it("may stand anywhere in its buffer, and gives views of it", () => {
+  it("returns the same trace at any offset in a larger buffer", () => {
     const line = golden.find(({ api }) => api === "BrokerRegistration")!;
     const buffer = new Uint8Array(line.frame.length + 9);
     buffer.set(line.frame, 5);
@@ -74,7 +71,7 @@ describe("a traced frame that Kafka wrote", () => {
 });
 
 describe("traceResponseFrame()", () => {
-  it("gives all spans of DescribeCluster v1", () => {
+  it("returns the spans of a DescribeCluster v1 response", () => {
     const { spans, header, message, version, error } = traceResponseFrame(
       DescribeCluster,
       RESPONSE,
@@ -82,7 +79,7 @@ describe("traceResponseFrame()", () => {
     );
     expect([header, version, error]).toEqual([{ correlationId: 7 }, 1, undefined]);
     expect(message?.brokers[0]?.port).toBe(9092);
-    expect(spans.map(lineOf)).toEqual([
+    expect(spans.map(formatSpan)).toEqual([
       "0-43 in -1 frame : frame field",
       "0-4 in 0 frame : int32 length = 39",
       "4-9 in 0 header : struct field",
@@ -117,10 +114,10 @@ describe("traceResponseFrame()", () => {
       "42-43 in 30 body taggedFields: uvarint count = 0",
     ]);
   });
-  it("gives all spans of an ApiVersions response at the version it was read at", () => {
+  it("returns version 0 spans for an ApiVersions response that falls back", () => {
     const { spans, version, message } = traceResponseFrame(ApiVersions, NOT_KNOWN, 4);
     expect([version, message?.errorCode]).toEqual([0, 35]);
-    expect(spans.map(lineOf)).toEqual([
+    expect(spans.map(formatSpan)).toEqual([
       "0-20 in -1 frame : frame field",
       "0-4 in 0 frame : int32 length = 16",
       "4-8 in 0 header : struct field",
@@ -135,14 +132,14 @@ describe("traceResponseFrame()", () => {
       "18-20 in 8 body apiKeys[0].maxVersion: int16 field = 4",
     ]);
   });
-  it("keeps to the version asked for where an ApiVersions response is neither", () => {
+  it("keeps the requested version if an ApiVersions response is invalid in both", () => {
     const frame = fromHex("0000000c 00000001 0023 06 000000 00ff");
     const { spans, version, error, partial } = traceResponseFrame(ApiVersions, frame, 4);
     expect([version, partial]).toEqual([4, { errorCode: 35, apiKeys: [] }]);
     expect([formatPath(error!.path), error!.offset]).toEqual(["apiKeys", 10]);
-    expect(lineOf(spans.at(-1)!)).toBe("10-11 in 6 body apiKeys: uvarint count = 5");
+    expect(formatSpan(spans.at(-1)!)).toBe("10-11 in 6 body apiKeys: uvarint count = 5");
   });
-  it("places an error in the frame, beside header and fields", () => {
+  it("returns the header and partial body together with a frame-relative error", () => {
     const frame = RESPONSE.slice();
     frame[28] = 0; // the host of a broker is null
     const { header, error, partial } = traceResponseFrame(DescribeCluster, frame, 1);
@@ -153,10 +150,10 @@ describe("traceResponseFrame()", () => {
 });
 
 describe("traceRequestFrame()", () => {
-  it("gives the spans of the header that the version asks for", () => {
+  it("returns the spans of a flexible request header", () => {
     const { spans, header, version } = traceRequestFrame(DescribeClusterServer, REQUEST);
     expect([header?.clientId, version]).toEqual(["cd", 1]);
-    expect(spans.filter(({ part }) => part === "header").map(lineOf)).toEqual([
+    expect(spans.filter(({ part }) => part === "header").map(formatSpan)).toEqual([
       "4-17 in 0 header : struct field",
       "4-6 in 2 header requestApiKey: int16 field = 60",
       "6-8 in 2 header requestApiVersion: int16 field = 1",
@@ -168,7 +165,7 @@ describe("traceRequestFrame()", () => {
       "16-17 in 9 header taggedFields: uvarint count = 0",
     ]);
   });
-  it("gives the header alone of a version that is not known", () => {
+  it("traces only the header for an unsupported version", () => {
     const frame = REQUEST.slice();
     frame[7] = 99;
     const { header, version, error, spans, ...rest } = traceRequestFrame(
@@ -177,45 +174,45 @@ describe("traceRequestFrame()", () => {
     );
     expect([header?.clientId, version, rest]).toEqual(["cd", 99, { omitted: 0 }]);
     expect([error?.reason, error?.offset]).toEqual(["unsupported-version", 6]);
-    expect(leavesOf(spans).at(-1)).toMatchObject({ part: "header", end: 17 });
+    expect(getLeaves(spans).at(-1)).toMatchObject({ part: "header", end: 17 });
   });
-  it("gives the three numbers that are the same everywhere of another API", () => {
+  it("traces only the key, version and correlation ID for another API", () => {
     const { spans, header, version, error } = traceRequestFrame(MetadataServer, REQUEST);
     expect([header, version, error?.offset]).toEqual([undefined, 1, 4]);
-    expect(spans.slice(2).map(lineOf)).toEqual([
+    expect(spans.slice(2).map(formatSpan)).toEqual([
       "4-12 in 0 header : struct field",
       "4-6 in 2 header requestApiKey: int16 field = 60",
       "6-8 in 2 header requestApiVersion: int16 field = 1",
       "8-12 in 2 header correlationId: int32 field = 7",
     ]);
   });
-  it("says that there is no version where the frame ends before it", () => {
+  it("returns a null version if the frame ends before it", () => {
     const { spans, version, error } = traceRequestFrame(
       MetadataServer,
       fromHex("00000003 0003 00"),
     );
     expect([version, error?.path, error?.offset]).toEqual([null, ["requestApiVersion"], 6]);
-    expect(leavesOf(spans).at(-1)!.end).toBe(6);
+    expect(getLeaves(spans).at(-1)!.end).toBe(6);
   });
-  it("counts the spans that there is no room for, of header and body", () => {
+  it("counts the omitted spans of both header and body", () => {
     const all = traceRequestFrame(DescribeClusterServer, REQUEST);
     for (const maxSpans of [0, 3]) {
       const { spans, omitted, version } = traceRequestFrame(DescribeClusterServer, REQUEST, {
         maxSpans,
       });
-      expect(spans.length).toBe(2 + 2 * maxSpans); // the frame and its length are always there
+      expect(spans.length).toBe(2 + 2 * maxSpans); // The frame and its prefix are never omitted.
       expect([spans.length + omitted, version]).toEqual([all.spans.length, 1]);
     }
   });
-  it("gives what a broken header holds", () => {
+  it("returns the spans before an error in the header", () => {
     const frame = REQUEST.slice();
     frame[13] = 0x55; // the client id is longer than the frame
     const { spans, header, error, ...rest } = traceRequestFrame(DescribeClusterServer, frame);
     expect([header, rest]).toEqual([undefined, { omitted: 0, version: 1 }]);
     expect([error?.path, error?.offset]).toEqual([["clientId"], 12]);
-    expect(lineOf(spans.at(-1)!)).toBe("12-14 in 6 header clientId: int16 length = 85");
+    expect(formatSpan(spans.at(-1)!)).toBe("12-14 in 6 header clientId: int16 length = 85");
   });
-  it("gives a client id that is not UTF-8 with U+FFFD in its place, if it may", () => {
+  it("applies replaceInvalidUtf8 to the client ID", () => {
     const frame = REQUEST.slice();
     frame[15] = 0xff;
     const { header, spans } = traceRequestFrame(DescribeClusterServer, frame, {
@@ -226,10 +223,10 @@ describe("traceRequestFrame()", () => {
   });
 });
 
-describe("a traced frame that is none", () => {
-  it("and was cut gives what there is, and the field where it ends", () => {
+describe("tracing an invalid frame", () => {
+  it("returns every complete value of a truncated golden frame", () => {
     const check = (line: FrameLine) => {
-      const whole = leavesOf(traced(line, line.frame).spans);
+      const whole = getLeaves(traced(line, line.frame).spans);
       const steps = Math.ceil(line.frame.length / 15);
       for (let length = 0; length < line.frame.length; length += steps) {
         const problem = cutProblem(line, length, whole.map(({ end }) => end));
@@ -239,7 +236,7 @@ describe("a traced frame that is none", () => {
     };
     expect(withoutStacks(() => failures(golden, label, check))).toEqual([]);
   });
-  it("and was cut gives the error of the field, which tells more than that of the frame", () => {
+  it("reports the truncated body field rather than the truncated frame", () => {
     const { error, partial } = traceResponseFrame(DescribeCluster, RESPONSE.subarray(0, 32), 1);
     expect(error?.message).toBe(
       "Cannot decode DescribeClusterResponse.brokers[0].port at byte 30: " +
@@ -247,21 +244,21 @@ describe("a traced frame that is none", () => {
     );
     expect(partial).toMatchObject({ clusterId: "c", brokers: [{ brokerId: 1, host: "h" }] });
   });
-  it("and was cut in its header gives the error of that", () => {
+  it("reports a truncated header field", () => {
     const { error, version } = traceRequestFrame(DescribeClusterServer, REQUEST.subarray(0, 15));
     expect(error?.message).toBe(
       "Cannot decode RequestHeader.clientId at byte 14: expected string (2 bytes), found 1 byte",
     );
     expect(version).toBe(1);
   });
-  it("but has a whole message and bytes behind it gives both", () => {
+  it("returns both the message and an error if bytes follow the frame", () => {
     const frame = Uint8Array.of(...RESPONSE, 0, 0);
     const { spans, message, error } = traceResponseFrame(DescribeCluster, frame, 1);
     expect(message?.clusterId).toBe("c");
     expect([error?.reason, error?.offset]).toEqual(["trailing-bytes", 43]);
     expect([spans[0]!.end, coverProblem(spans, 0, 43)]).toEqual([43, ""]);
   });
-  it("but was cut behind a response of version 0 gives the message and the error", () => {
+  it("returns both the message and an error if a truncated ApiVersions response is valid as v0", () => {
     const frame = fromHex("0000000e 00000001 0000 00000000"); // version 1 without its last field
     const { message, version, error } = traceResponseFrame(ApiVersions, frame, 1);
     expect([message?.apiKeys, version, error?.reason]).toEqual([[], 0, "truncated"]);
@@ -273,9 +270,9 @@ describe("a traced frame that is none", () => {
       ["fffffffe 0000", "length-out-of-range"],
     ] as const
   ) {
-    it(`but ${hex} gives its length only`, () => {
+    it(`returns only the prefix span for ${hex}`, () => {
       const frame = fromHex(hex);
-      const traces: Trace[] = [
+      const traces: Trace<object, object>[] = [
         traceRequestFrame(MetadataServer, frame),
         traceResponseFrame(DescribeCluster, frame, 1),
       ];
@@ -288,17 +285,19 @@ describe("a traced frame that is none", () => {
       }
     });
   }
-  it("but three bytes has no length either", () => {
+  it("returns only the frame span for three bytes", () => {
     const { spans, error } = traceResponseFrame(DescribeCluster, new Uint8Array(3), 1);
     expect([spans.length, spans[0]!.end, error?.reason]).toEqual([1, 3, "truncated"]);
   });
-  it("is an error of the caller if it is no bytes", () => {
+  it("throws a TypeError for input that is not a Uint8Array", () => {
     const frame = "00000000" as unknown as Uint8Array;
-    const sentence = "Cannot trace frame: expected Uint8Array, found string";
-    expect(() => traceRequestFrame(MetadataServer, frame)).toThrow(new TypeError(sentence));
-    expect(() => traceResponseFrame(DescribeCluster, frame, 1)).toThrow(new TypeError(sentence));
+    const expectedMessage = "Cannot trace frame: expected Uint8Array, found string";
+    expect(() => traceRequestFrame(MetadataServer, frame)).toThrow(new TypeError(expectedMessage));
+    expect(() => traceResponseFrame(DescribeCluster, frame, 1)).toThrow(
+      new TypeError(expectedMessage),
+    );
   });
-  it("what is no DecodeError passes", () => {
+  it("propagates errors other than DecodeError", () => {
     const decodeResponse = (): never => {
       throw new Error("a bug");
     };
@@ -307,14 +306,14 @@ describe("a traced frame that is none", () => {
   });
 });
 
-/** Every leaf that is there as a whole has to be found: counts may need the bytes that are cut off. */
+/** Checks that a truncated frame still has a span for every value that it contains completely. */
 function cutProblem(line: FrameLine, length: number, ends: readonly number[]): string {
   const frame = line.frame.subarray(0, length);
   const { spans, error, version } = traced(line, frame);
   if (!(error instanceof DecodeError) || error.offset > length) return `error ${error}`;
-  const found = leavesOf(spans).map(({ end }) => end);
+  const found = getLeaves(spans).map(({ end }) => end);
   if (length < 4) return difference(length === 0 ? "" : `${length}`, found.join());
-  if (version !== line.version && line.direction === "response") return ""; // ApiVersions, read at 0
+  if (version !== line.version && line.direction === "response") return ""; // ApiVersions fell back to version 0.
   const whole = ends.filter((end) => end <= length);
   return treeProblem(spans) || difference(whole.join(), found.join());
 }

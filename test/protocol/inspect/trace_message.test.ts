@@ -42,7 +42,7 @@ import {
 } from "../../support/values.ts";
 import { bodyVectors, recordVectors, type Vector } from "../../support/vectors.ts";
 import { failures } from "../messages/failures.ts";
-import { leavesOf, lineOf } from "./leaves.ts";
+import { formatSpan, getLeaves } from "./leaves.ts";
 import { anyProblem, messageProblem, prefixProblem } from "./spans.ts";
 
 const golden = [
@@ -61,34 +61,34 @@ function encoded(place: MessageVersion, message: Message): Vector {
   return { place, body: place.codec.encode(message, place.version) };
 }
 
-function problemsOf(vectors: readonly Vector[]): string[] {
+function checkTraces(vectors: readonly Vector[]): string[] {
   return failures(vectors, label, ({ place, body }) => messageProblem(place, body));
 }
 
-describe("traceMessage() covers every byte once, with the fields and values of the message,", () => {
-  it("of bodies that Kafka wrote", () => {
+describe("traceMessage() covers every byte once with the right field and value", () => {
+  it("for golden bodies", () => {
     expect(golden.length).toBeGreaterThan(3000);
-    expect(problemsOf(golden.filter((_, i) => i % 6 === 0))).toEqual([]);
+    expect(checkTraces(golden.filter((_, i) => i % 6 === 0))).toEqual([]);
   });
-  it("of every version, with everything set and with as little as possible", () => {
+  it("for the full and minimal message of every version", () => {
     const places = [...allMessageVersions(), ...syntheticMessageVersions()];
     const vectors = places.flatMap((place) =>
       [createFullMessage(place.plan), createMinimalMessage(place.plan)].map((message) =>
         encoded(place, message)
       )
     );
-    expect(problemsOf(vectors)).toEqual([]);
+    expect(checkTraces(vectors)).toEqual([]);
   });
-  it("of random messages that have every type, nullable and tagged", () => {
+  it("for random messages with nullable and tagged fields of every type", () => {
     const vectors = syntheticMessageVersions().flatMap((place) =>
       Array.from({ length: 40 }, (_, i) => encoded(place, createRandomMessage(place, i)))
     );
-    expect(problemsOf(vectors)).toEqual([]);
+    expect(checkTraces(vectors)).toEqual([]);
   });
 });
 
-describe("traceMessage(), given broken bytes,", () => {
-  it("gives what a prefix holds, and the error of the decoder", () => {
+describe("traceMessage() with invalid input", () => {
+  it("returns the decoder's error and the decoded part of a truncated body", () => {
     const made = syntheticMessageVersions().map((place) =>
       encoded(place, createFullMessage(place.plan))
     );
@@ -97,7 +97,7 @@ describe("traceMessage(), given broken bytes,", () => {
     expect(withoutStacks(() => failures(vectors, label, check))).toEqual([]);
     expect(vectors.length).toBeGreaterThan(30);
   });
-  it("is as right of damaged ones, and never throws", () => {
+  it("agrees with the decoder on corrupted bodies and never throws", () => {
     const vectors = [
       ...short.flatMap((vector, i) => i % 8 === 0 ? [damaged(vector, i)] : []),
       ...syntheticMessageVersions().flatMap((place) =>
@@ -110,37 +110,37 @@ describe("traceMessage(), given broken bytes,", () => {
     const check = ({ place, body }: Vector) => anyProblem(place, body);
     expect(withoutStacks(() => failures(vectors, label, check))).toEqual([]);
   });
-  it("gives nothing of a version that is not known", () => {
+  it("returns no spans for an unsupported version", () => {
     const { error, ...rest } = traceMessage(HeartbeatResponseCodec, new Uint8Array(6), 99);
     expect(error?.reason).toBe("unsupported-version");
     expect(rest).toEqual({ spans: [], omitted: 0, version: 99 });
   });
-  it("gives all fields where only bytes behind them are wrong", () => {
+  it("returns all fields if the only error is trailing bytes", () => {
     const { spans, partial, error } = traceMessage(HeartbeatResponseCodec, new Uint8Array(9), 1);
     expect([error?.reason, error?.offset]).toEqual(["trailing-bytes", 6]);
     expect(partial).toEqual({ throttleTimeMs: 0, errorCode: 0 });
-    expect(spans.map(lineOf)).toEqual([
+    expect(spans.map(formatSpan)).toEqual([
       "0-6 in -1 body : struct field",
       "0-4 in 0 body throttleTimeMs: int32 field = 0",
       "4-6 in 0 body errorCode: int16 field = 0",
     ]);
   });
-  it("keeps a length that is too large, and no text of what is not UTF-8", () => {
+  it("has spans but no value for an oversized string or invalid UTF-8", () => {
     const tooLong = traceMessage(MetadataRequestCodec, fromHex("00000001 0009 61"), 1);
     expect(tooLong.partial).toEqual({ topics: [{}] });
-    expect(tooLong.spans.slice(-2).map(lineOf)).toEqual([
+    expect(tooLong.spans.slice(-2).map(formatSpan)).toEqual([
       "4-6 in 3 body topics[0].name: string field",
       "4-6 in 4 body topics[0].name: int16 length = 9",
     ]);
     const notText = traceMessage(MetadataRequestCodec, fromHex("00000001 0001 ff"), 1);
     expect(notText.partial).toEqual({ topics: [{}] });
-    expect(notText.spans.slice(-3).map(lineOf)).toEqual([
+    expect(notText.spans.slice(-3).map(formatSpan)).toEqual([
       "4-7 in 3 body topics[0].name: string field",
       "4-6 in 4 body topics[0].name: int16 length = 1",
       "6-7 in 4 body topics[0].name: string data",
     ]);
   });
-  it("takes no null for a value where it is not allowed", () => {
+  it("does not report null as the value of a non-nullable field", () => {
     for (const [hex, version] of [["00000001 ffff", 1], ["02 00", 9]] as const) {
       const { partial, error, spans } = traceMessage(MetadataRequestCodec, fromHex(hex), version);
       expect(error?.reason).toBe(version === 1 ? "null-not-allowed" : "length-out-of-range");
@@ -148,7 +148,7 @@ describe("traceMessage(), given broken bytes,", () => {
       expect(spans.some(({ role, value }) => role === "field" && value === null)).toBe(false);
     }
   });
-  it("throws what is no DecodeError", () => {
+  it("propagates other errors, and throws a TypeError for input that is not a Uint8Array", () => {
     const decode = (): never => {
       throw new Error("a bug");
     };
@@ -161,8 +161,8 @@ describe("traceMessage(), given broken bytes,", () => {
   });
 });
 
-/** A codec for what no schema has. */
-function madeOf<T extends object>(read: Read<T>): Pick<MessageCodec<T>, "name" | "decode"> {
+/** Creates a codec from a hand-written reader, for layouts that no schema has. */
+function createCodec<T extends object>(read: Read<T>): Pick<MessageCodec<T>, "name" | "decode"> {
   return {
     name: "Made",
     decode: (body, version, options) => runDecode("Made", 0, 0, read, body, version, options),
@@ -176,7 +176,7 @@ function damaged({ place, body }: Vector, index: number): Vector {
   return { place, body: bytes };
 }
 
-describe("traceMessage() tells apart what has the same bytes:", () => {
+describe("traceMessage() with ambiguous bytes", () => {
   const kitchen = syntheticMessageVersions().filter(({ name }) => name.startsWith("Kitchen"));
   const types: readonly [field: string, version: number, type: string][] = [
     ["nS", 0, "string"],
@@ -190,7 +190,7 @@ describe("traceMessage() tells apart what has the same bytes:", () => {
     ["nSt", 1, "struct"],
   ];
   for (const [field, version, type] of types) {
-    it(`a null ${type}, ${field} in version ${version}`, () => {
+    it(`identifies a null ${type} in ${field} of version ${version}`, () => {
       const { codec, plan } = kitchen[version]!;
       const body = codec.encode({ ...createFullMessage(plan), [field]: null }, version);
       const { spans } = traceMessage(codec, body, version);
@@ -199,7 +199,7 @@ describe("traceMessage() tells apart what has the same bytes:", () => {
       expect(part!.value).toBe(type === "struct" ? false : null);
     });
   }
-  it("a nullable struct, and the struct in it", () => {
+  it("distinguishes a nullable struct from the struct nested in it", () => {
     const inner = (r: Reader) => {
       r.down("b");
       const x = readInt8(r, "x");
@@ -213,8 +213,8 @@ describe("traceMessage() tells apart what has the same bytes:", () => {
       return { b };
     };
     const read = (r: Reader) => ({ a: readPresence(r, "a") ? outer(r) : null });
-    const { spans } = traceMessage(madeOf(read), Uint8Array.of(1, 9), 0);
-    expect(spans.map(lineOf)).toEqual([
+    const { spans } = traceMessage(createCodec(read), Uint8Array.of(1, 9), 0);
+    expect(spans.map(formatSpan)).toEqual([
       "0-2 in -1 body : struct field",
       "0-2 in 0 body a: struct field",
       "0-1 in 1 body a: int8 presence = true",
@@ -222,9 +222,9 @@ describe("traceMessage() tells apart what has the same bytes:", () => {
       "1-2 in 3 body a.b.x: int8 field = 9",
     ]);
   });
-  it("an empty list, an int32 of 0", () => {
+  it("distinguishes an empty array from an int32 of 0", () => {
     const { spans } = traceMessage(MetadataResponseCodec, new Uint8Array(8), 0);
-    expect(spans.map(lineOf)).toEqual([
+    expect(spans.map(formatSpan)).toEqual([
       "0-8 in -1 body : struct field",
       "0-4 in 0 body brokers: array field",
       "0-4 in 1 body brokers: int32 count = 0",
@@ -234,12 +234,12 @@ describe("traceMessage() tells apart what has the same bytes:", () => {
   });
 });
 
-describe("traceMessage(), in a tagged section,", () => {
-  it("makes tag and size parts of the field behind them", () => {
+describe("traceMessage() with tagged fields", () => {
+  it("makes the tag and size children of their field", () => {
     const unknownTaggedFields = [{ tag: 300, data: Uint8Array.of(9) }];
     const body = encodeAllTags({ a: 1, t1: 7, t3: { x: 2 }, unknownTaggedFields }, 0);
     const { spans } = traceMessage(AllTagsCodec, body, 0);
-    expect(spans.slice(2).map(lineOf)).toEqual([
+    expect(spans.slice(2).map(formatSpan)).toEqual([
       "1-18 in 0 body taggedFields: tagged fields field",
       "1-2 in 2 body taggedFields: uvarint count = 3",
       "2-8 in 2 body t1: int32 field = 7",
@@ -259,19 +259,19 @@ describe("traceMessage(), in a tagged section,", () => {
       "17-18 in 15 body unknownTaggedFields[0]: unknown tagged field data",
     ]);
   });
-  it("knows a struct that is null", () => {
+  it("traces a null struct", () => {
     const { spans } = traceMessage(NullableTaggedCodec, fromHex("01 00 01 00"), 0);
-    expect(spans.filter(({ path }) => path[0] === "s").map(lineOf)).toEqual([
+    expect(spans.filter(({ path }) => path[0] === "s").map(formatSpan)).toEqual([
       "1-4 in 1 body s: struct field = null",
       "1-2 in 3 body s: uvarint tag = 0",
       "2-3 in 3 body s: uvarint size = 1",
       "3-4 in 3 body s: uvarint presence = false",
     ]);
   });
-  it("reads varints that are longer than they need be", () => {
+  it("traces non-minimal varints", () => {
     const { spans, error } = traceMessage(AllTagsCodec, fromHex("01 8100 8100 8400 00000007"), 0);
     expect(error).toBeUndefined();
-    expect(leavesOf(spans).map(({ start, role }) => `${start} ${role}`)).toEqual([
+    expect(getLeaves(spans).map(({ start, role }) => `${start} ${role}`)).toEqual([
       "0 field",
       "1 count",
       "3 tag",
@@ -279,10 +279,10 @@ describe("traceMessage(), in a tagged section,", () => {
       "7 data",
     ]);
   });
-  it("leaves a tag in the section whose field never came", () => {
+  it("assigns a tag to the section if its value is missing", () => {
     const { spans, partial } = traceMessage(AllTagsCodec, fromHex("01 01 01 04 0000"), 0);
     expect(partial).toEqual({ a: 1 });
-    expect(spans.slice(-3).map(lineOf)).toEqual([
+    expect(spans.slice(-3).map(formatSpan)).toEqual([
       "1-2 in 2 body taggedFields: uvarint count = 1",
       "2-3 in 2 body taggedFields: uvarint tag = 1",
       "3-4 in 2 body taggedFields: uvarint size = 4",
@@ -290,8 +290,8 @@ describe("traceMessage(), in a tagged section,", () => {
   });
 });
 
-describe("the options of traceMessage()", () => {
-  it("replaceInvalidUtf8 gives the text of the message, and invalidText", () => {
+describe("traceMessage() options", () => {
+  it("replaceInvalidUtf8 applies to both the message and the spans", () => {
     const body = fromHex("00000001 0002 61ff");
     const options = { replaceInvalidUtf8: true };
     const { spans, message } = traceMessage(MetadataRequestCodec, body, 1, options);
@@ -299,19 +299,19 @@ describe("the options of traceMessage()", () => {
     expect(message?.invalidText?.length).toBe(1);
     expect(spans.find(({ type }) => type === "string")?.value).toBe("a\ufffd");
   });
-  it("allowTrailingBytes leaves them without a span", () => {
+  it("allowTrailingBytes leaves the extra bytes without a span", () => {
     const options = { allowTrailingBytes: true };
     const { spans, error } = traceMessage(HeartbeatResponseCodec, new Uint8Array(9), 1, options);
     expect([error, spans[0]!.end]).toEqual([undefined, 6]);
   });
-  it("missing lets counts and lengths need bytes that are not there", () => {
+  it("missing allows counts and lengths to extend past the input", () => {
     const body = encodeMetadataRequest({ topics: [{ name: "abc" }, { name: "def" }] }, 1);
     const trace = (length: number, missing?: number) =>
       traceMessage(MetadataRequestCodec, body.subarray(0, length), 1, missing ? { missing } : {});
     for (let length = 0; length < body.length; length++) {
       const { spans, error } = trace(length, body.length - length);
-      const all = leavesOf(trace(body.length).spans).filter(({ end }) => end <= length);
-      expect(leavesOf(spans).map(({ end }) => end)).toEqual(all.map(({ end }) => end));
+      const all = getLeaves(trace(body.length).spans).filter(({ end }) => end <= length);
+      expect(getLeaves(spans).map(({ end }) => end)).toEqual(all.map(({ end }) => end));
       expect(error?.reason).toBe("truncated");
     }
     const cut = trace(7, 7);
@@ -323,48 +323,48 @@ describe("the options of traceMessage()", () => {
     expect(trace(4, 3).error?.reason).toBe("length-out-of-range"); // two topics take 4 bytes
     expect(trace(7, NaN).error?.reason).toBe("length-out-of-range");
   });
-  it("missing gives the elements of a list of int32 that are there", () => {
+  it("missing returns the available elements of an int32 array", () => {
     const read = (r: Reader) => ({
       f: readBool(r, "f"),
       s: readInt16(r, "s"),
       l: readInt32s(r, "l", CLASSIC),
     });
     const body = fromHex("01 0002 00000003 00000001 00000002 0000"); // half of the third is missing
-    const { partial, error } = traceMessage(madeOf(read), body, 0, { missing: 2 });
+    const { partial, error } = traceMessage(createCodec(read), body, 0, { missing: 2 });
     expect(partial).toEqual({ f: true, s: 2, l: [1, 2] });
     expect([error?.path, error?.offset]).toEqual([["l"], 7]);
   });
-  it("missing may be what is behind a message", () => {
+  it("missing is not an error if the message ends before the missing bytes", () => {
     const { message, error } = traceMessage(HeartbeatResponseCodec, new Uint8Array(6), 1, {
       missing: 5,
     });
     expect([message?.errorCode, error]).toEqual([0, undefined]);
   });
-  it("missing widens the memory as if the bytes were there, and no more", () => {
+  it("missing raises the default budget but not an explicit one", () => {
     const read = (r: Reader) => ({ l: allocateList(r, readCount(r, "l", CLASSIC, 1), 60) });
     const trace = (missing: number) =>
-      traceMessage(madeOf(read), fromHex("00000bb8"), 0, { missing });
+      traceMessage(createCodec(read), fromHex("00000bb8"), 0, { missing });
     expect(trace(2999).error?.reason).toBe("length-out-of-range");
     expect(trace(3000).error).toBeUndefined(); // 180,000 bytes of heap
     const options = { missing: 3000, limits: { budget: 65_536 } };
-    const { error } = traceMessage(madeOf(read), fromHex("00000bb8"), 0, options);
+    const { error } = traceMessage(createCodec(read), fromHex("00000bb8"), 0, options);
     expect(error?.reason).toBe("limit-memory");
   });
-  it("limits hold as they do without", () => {
+  it("limits apply as they do when decoding", () => {
     const body = encodeMetadataRequest({ topics: [{ name: "a" }, { name: "b" }] }, 1);
     const { error, partial } = traceMessage(MetadataRequestCodec, body, 1, {
       limits: { elements: 1 },
     });
     expect([error?.reason, partial]).toEqual(["limit", { topics: [] }]);
   });
-  it("the budget may end behind a null, before an int64", () => {
+  it("limits.budget keeps the value read just before it runs out", () => {
     const read = (r: Reader) => ({ n: readNullableString(r, "n", COMPACT), i: readInt64(r, "i") });
-    const { error, partial } = traceMessage(madeOf(read), new Uint8Array(9), 0, {
+    const { error, partial } = traceMessage(createCodec(read), new Uint8Array(9), 0, {
       limits: { budget: 0 },
     });
     expect([error?.reason, partial]).toEqual(["limit-memory", { n: null }]);
   });
-  it("maxSpans ends the spans, not the decoding", () => {
+  it("maxSpans limits the spans but still decodes the whole message", () => {
     const body = encodeMetadataRequest({ topics: [{ name: "a" }, { name: "b" }] }, 1);
     const all = traceMessage(MetadataRequestCodec, body, 1);
     for (const maxSpans of [0, 1, 5, all.spans.length, NaN]) {
@@ -374,14 +374,14 @@ describe("the options of traceMessage()", () => {
       expect(spans.length + omitted).toBe(all.spans.length);
     }
   });
-  it("maxSpans leaves what is read of broken bytes in order", () => {
+  it("maxSpans limits the partial message to the fields that have spans", () => {
     const body = encodeMetadataRequest({ topics: [{ name: "a" }, { name: "b" }] }, 1);
     const cut = body.subarray(0, -1);
     const { partial } = traceMessage(MetadataRequestCodec, cut, 1, { maxSpans: 6 });
     expect(partial).toEqual({ topics: [{ name: "a" }] });
     expect(traceMessage(MetadataRequestCodec, cut, 1, { maxSpans: 0 }).partial).toBeUndefined();
   });
-  it("what is traced is plain data", () => {
+  it("default options produce spans that survive structuredClone", () => {
     const body = encodeMetadataRequest({ topics: [{ name: "a" }] }, 1);
     const { spans } = traceMessage(MetadataRequestCodec, body, 1);
     expect(structuredClone(spans)).toEqual(spans);
@@ -389,8 +389,8 @@ describe("the options of traceMessage()", () => {
   });
 });
 
-describe("the limits of a trace", () => {
-  it("are those of the decoder, inherited ones too", () => {
+describe("traceMessage() limits", () => {
+  it("include those inherited from a prototype", () => {
     const body = encodeMetadataRequest({ topics: [{ name: "a" }, { name: "b" }] }, 1);
     const limits = Object.create({ elements: 1 });
     expect(traceMessage(MetadataRequestCodec, body, 1, { limits }).error?.reason).toBe("limit");

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { defaultOf, has, isDefault, rangeText } from "../../../codec/protocol/json/fields.ts";
+import { createDefault, isDefault } from "../../../codec/protocol/json/fields.ts";
 import type { FieldShape } from "../../../codec/protocol/json/mod.ts";
 
 const all = [0, 32767] as const;
@@ -10,15 +10,7 @@ const field = (more: Partial<FieldShape>): FieldShape => ({
   ...more,
 });
 
-describe("fields", () => {
-  it("has() and rangeText() know open, closed and absent ranges", () => {
-    expect([has(all, 32767), has([1, 2], 0), has([1, 2], 2), has([1, 2], 3)]).toEqual(
-      [true, false, true, false],
-    );
-    expect(has(undefined, 0)).toBe(false);
-    expect([rangeText(all), rangeText([1, 2]), rangeText([3, 3])]).toEqual(["0+", "1-2", "3"]);
-  });
-
+describe("field defaults", () => {
   const struct = { fields: [field({ default: 4 }), field({ name: "g", type: "string" })] };
   const rows: [row: string, shape: Partial<FieldShape>, value: unknown, others: unknown[]][] = [
     ["bool", { type: "bool" }, false, [true, 0, null]],
@@ -44,21 +36,21 @@ describe("fields", () => {
     ["struct, default null", { type: "struct", default: null, struct }, null, [{ f: 4, g: "" }]],
   ];
   for (const [row, shape, value, others] of rows) {
-    it(`protocol 2.7: ${row}`, () => {
+    it(`createDefault() and isDefault() agree for ${row}`, () => {
       const f = field(shape);
-      expect(defaultOf(f)).toEqual(value);
+      expect(createDefault(f)).toEqual(value);
       expect(isDefault(f, value)).toBe(true);
       expect(isDefault(f, undefined)).toBe(true);
       for (const other of others) expect(isDefault(f, other)).toBe(false);
     });
   }
-  it("protocol 2.7: -0.0 is the default, a default of NaN never is", () => {
+  it("isDefault() treats -0 as 0, and never matches NaN", () => {
     expect(isDefault(field({ type: "float64" }), -0)).toBe(true);
     expect(isDefault(field({ type: "float64", default: NaN }), NaN)).toBe(false);
   });
-  it("defaultOf() shares nothing that can be changed", () => {
+  it("createDefault() returns no shared mutable value", () => {
     const f = field({ type: "struct", struct: { fields: [field({ array: true })] } });
-    expect(defaultOf(f)).not.toBe(defaultOf(f));
-    expect(Object.isFrozen(defaultOf(field({ array: true })))).toBe(true);
+    expect(createDefault(f)).not.toBe(createDefault(f));
+    expect(Object.isFrozen(createDefault(field({ array: true })))).toBe(true);
   });
 });

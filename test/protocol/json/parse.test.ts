@@ -2,55 +2,62 @@ import { DecodeError } from "../../../mod.ts";
 import { describe, expect, it } from "vitest";
 import { formatJson, parseJson, type Shape } from "../../../codec/protocol/json/mod.ts";
 import { fetchResponseShape } from "../../../codec/protocol/messages/fetch.ts";
-import { defaultTags, fetched, jsonA, kitchen, refusal, tags, valueA } from "./kitchen.ts";
+import { defaultTags, fetched, KITCHEN_JSON, KITCHEN_VALUE } from "./kitchen.ts";
+import { allTagsShape } from "../../support/synthetic/all_tags.ts";
+import { kitchenShape } from "../../support/synthetic/kitchen.ts";
+import { catchDecodeError, errorMessage, errorReason } from "../../support/codec_errors.ts";
 
-/** `jsonA` with another value for one key. */
+/** Returns `KITCHEN_JSON` with the value of one key replaced. */
 function kitchenText(name: string, value: string): string {
-  const text = jsonA.replace(
+  const text = KITCHEN_JSON.replace(
     new RegExp(`"${name}":(\\[.*?\\]|{.*?}|[^,}]*)`),
     () => `"${name}":${value}`,
   );
-  if (text === jsonA && !jsonA.includes(`"${name}":${value}`)) throw new Error(`no ${name}`);
+  if (text === KITCHEN_JSON && !KITCHEN_JSON.includes(`"${name}":${value}`)) {
+    throw new Error(`no ${name}`);
+  }
   return text;
 }
 function kitchenField(name: string, value: string): unknown {
-  return (parseJson(kitchen, kitchenText(name, value), 0) as Record<string, unknown>)[name];
+  return (parseJson(kitchenShape, kitchenText(name, value), 0) as Record<string, unknown>)[name];
 }
-/** The sentence from the path on, without the place in the text. */
+/** Returns the path and problem of the error for one replaced value. */
 function why(name: string, value: string): string {
-  return refusal(() => kitchenField(name, value)).replace(
-    /^DecodeError: Cannot parse Kitchen\.(\S+) at character \d+/,
+  return errorMessage(() => kitchenField(name, value)).replace(
+    /^Cannot decode Kitchen\.(\S+) at character \d+/,
     "$1",
   );
 }
 
 describe("parseJson()", () => {
-  it("refuses what is no string", () => {
-    expect(refusal(() => parseJson(kitchen, new Uint8Array(2) as never, 0)))
-      .toBe("DecodeError: Cannot parse Kitchen: expected string, found Uint8Array");
+  it("rejects input that is not a string", () => {
+    expect(errorMessage(() => parseJson(kitchenShape, new Uint8Array(2) as never, 0)))
+      .toBe("Cannot decode Kitchen at character 0: expected string, found Uint8Array");
   });
-  it("refuses a list that the version lacks before it reads an element", () => {
-    expect(refusal(() => parseJson(fetchResponseShape, '{"nodeEndpoints":[0,0,', 4))).toBe(
-      "DecodeError: Cannot parse FetchResponse.nodeEndpoints at character 17: " +
-        "expected its default in this version (the field has versions 16+), found another value",
+  it("rejects an array that the version lacks before parsing any element", () => {
+    expect(errorMessage(() => parseJson(fetchResponseShape, '{"nodeEndpoints":[0,0,', 4))).toBe(
+      "Cannot decode FetchResponse.nodeEndpoints at character 17: " +
+        "the field exists only in versions 16+ and must have its default value in this one",
     );
   });
-  it("protocol 8.2: reads the normative spelling of B1", () => {
-    expect(parseJson(kitchen, jsonA, 0)).toEqual(valueA);
-    expect(parseJson(kitchen, jsonA, 1)).toEqual(valueA);
+  it("parses a field of every type", () => {
+    expect(parseJson(kitchenShape, KITCHEN_JSON, 0)).toEqual(KITCHEN_VALUE);
+    expect(parseJson(kitchenShape, KITCHEN_JSON, 1)).toEqual(KITCHEN_VALUE);
   });
-  it("gives every field of every version in the order of the schema", () => {
-    const text = `{${jsonA.slice(1, -1).split(/,(?="\w+":)/).reverse().join()}}`;
-    const message = parseJson(kitchen, text, 0);
-    expect(message).toEqual(valueA);
-    expect(Object.keys(message)).toEqual(kitchen.fields.map((f) => f.name));
+  it("returns the fields of all versions in schema order", () => {
+    const text = `{${KITCHEN_JSON.slice(1, -1).split(/,(?="\w+":)/).reverse().join()}}`;
+    const message = parseJson(kitchenShape, text, 0);
+    expect(message).toEqual(KITCHEN_VALUE);
+    expect(Object.keys(message)).toEqual(kitchenShape.fields.map((f) => f.name));
     expect(Object.getPrototypeOf(message)).toBe(Object.prototype);
   });
-  it("protocol 8.3: reads what is not there as its default", () => {
-    expect(parseJson(tags, '{"a":0}', 0)).toEqual(defaultTags);
-    expect(Object.keys(parseJson(tags, '{"a":0}', 0))).toEqual(tags.fields.map((f) => f.name));
+  it("fills in defaults for absent tagged fields", () => {
+    expect(parseJson(allTagsShape, '{"a":0}', 0)).toEqual(defaultTags);
+    expect(Object.keys(parseJson(allTagsShape, '{"a":0}', 0))).toEqual(
+      allTagsShape.fields.map((f) => f.name),
+    );
   });
-  it("protocol 8.3: reads every tagged field back", () => {
+  it("round-trips every kind of tagged field", () => {
     const rows = [
       '"t0":""',
       '"t1":0',
@@ -67,38 +74,35 @@ describe("parseJson()", () => {
     ];
     for (const row of rows) {
       const text = `{"a":5,${row}}`;
-      expect(formatJson(tags, parseJson(tags, text, 1), 1)).toBe(text);
+      expect(formatJson(allTagsShape, parseJson(allTagsShape, text, 1), 1)).toBe(text);
     }
   });
-  it("makes structs anew", () => {
-    const one = parseJson(tags, '{"a":0}', 0) as typeof defaultTags;
-    const two = parseJson(tags, '{"a":0}', 0) as typeof defaultTags;
+  it("creates a new default struct for each result", () => {
+    const one = parseJson(allTagsShape, '{"a":0}', 0) as typeof defaultTags;
+    const two = parseJson(allTagsShape, '{"a":0}', 0) as typeof defaultTags;
     one.t4.x = 5;
     expect(two.t4.x).toBe(0);
     expect(one.t7.x).toBe(0);
   });
-  it("takes blanks between tokens", () => {
-    const blanks = jsonA.replace(/[{}[\]:,]/g, " \t\r\n$& \n").replace('"aé"', '"a\\u00e9"');
-    expect(parseJson(kitchen, blanks, 0)).toEqual(valueA);
+  it("accepts white space between tokens", () => {
+    const blanks = KITCHEN_JSON.replace(/[{}[\]:,]/g, " \t\r\n$& \n").replace('"aé"', '"a\\u00e9"');
+    expect(parseJson(kitchenShape, blanks, 0)).toEqual(KITCHEN_VALUE);
   });
-  it("refuses a version that the message does not have", () => {
-    expect(refusal(() => parseJson(fetched, "{}", 6))).toBe(
-      "DecodeError: Cannot parse Fetched: expected version 2 to 5, found version 6",
+  it("rejects an unsupported version", () => {
+    expect(errorMessage(() => parseJson(fetched, "{}", 6))).toBe(
+      "Cannot decode Fetched at character 0: expected version 2 to 5, found version 6",
     );
-    expect(refusal(() => parseJson(fetched, "{}", NaN))).toContain("found version NaN");
+    expect(errorReason(() => parseJson(fetched, "{}", 6))).toBe("unsupported-version at 0");
+    expect(errorMessage(() => parseJson(fetched, "{}", NaN))).toContain("found version NaN");
   });
-  it("says where, what and why in its errors", () => {
+  it("reports the reason, path and offset of an error", () => {
     const text = '{"topics":[{"name":"a","partitions":[{"offset":0,"records":5}]}]}';
-    let caught: unknown;
-    try {
-      parseJson(fetched, text, 4);
-    } catch (error) {
-      caught = error;
-    }
-    expect(caught).toBeInstanceOf(DecodeError);
-    const { message, path, offset, expected, found } = caught as DecodeError;
+    const { message, reason, path, offset, expected, found } = catchDecodeError(() =>
+      parseJson(fetched, text, 4)
+    );
+    expect(reason).toBe("invalid-json");
     expect(message).toBe(
-      "Cannot parse Fetched.topics[0].partitions[0].records at character 59: " +
+      "Cannot decode Fetched.topics[0].partitions[0].records at character 59: " +
         "expected records (padded base64), found number",
     );
     expect(path).toEqual(["topics", 0, "partitions", 0, "records"]);
@@ -107,69 +111,80 @@ describe("parseJson()", () => {
   });
 });
 
-describe("parseJson() of keys", () => {
-  it("protocol 4.2: ignores unknown keys, whatever they hold", () => {
-    const more = '{"I8":1,"zz":[{"a":[null,true,-1.5e+9,"\\u0000"]},{}],' + jsonA.slice(1);
-    expect(parseJson(kitchen, more, 0)).toEqual(valueA);
+describe("parseJson() object keys", () => {
+  it("ignores unknown keys with any value", () => {
+    const more = '{"I8":1,"zz":[{"a":[null,true,-1.5e+9,"\\u0000"]},{}],' + KITCHEN_JSON.slice(1);
+    expect(parseJson(kitchenShape, more, 0)).toEqual(KITCHEN_VALUE);
   });
-  it("protocol 4.2: refuses a mandatory key that is missing", () => {
-    for (const f of kitchen.fields.slice(0, 18)) {
+  it("rejects a missing required key", () => {
+    for (const f of kitchenShape.fields.slice(0, 18)) {
       const text = kitchenText(f.name, "null").replace(`"${f.name}"`, `"${f.name.toUpperCase()}_"`);
-      expect(refusal(() => parseJson(kitchen, text, 0))).toMatch(
+      expect(errorMessage(() => parseJson(kitchenShape, text, 0))).toMatch(
         new RegExp(
-          `^DecodeError: Cannot parse Kitchen.${f.name} at character 0: expected .*, found nothing$`,
+          `^Cannot decode Kitchen.${f.name} at character 0: the field is required but missing$`,
         ),
       );
     }
-    expect(refusal(() => parseJson(kitchen, "  {}", 0))).toBe(
-      "DecodeError: Cannot parse Kitchen.flag at character 2: expected bool, found nothing",
+    expect(errorMessage(() => parseJson(kitchenShape, "  {}", 0))).toBe(
+      "Cannot decode Kitchen.flag at character 2: the field is required but missing",
     );
-    expect(refusal(() => parseJson(kitchen, kitchenText("st", "{}"), 0))).toBe(
-      `DecodeError: Cannot parse Kitchen.st.x at character ${jsonA.indexOf('{"x"')}: ` +
-        "expected int16, found nothing",
+    expect(errorMessage(() => parseJson(kitchenShape, kitchenText("st", "{}"), 0))).toBe(
+      `Cannot decode Kitchen.st.x at character ${KITCHEN_JSON.indexOf('{"x"')}: ` +
+        "the field is required but missing",
     );
-    expect(refusal(() => parseJson(fetched, '{"topics":[{"name":""}]}', 4))).toBe(
-      "DecodeError: Cannot parse Fetched.topics[0].partitions at character 11: " +
-        "expected array, found nothing",
+    expect(errorMessage(() => parseJson(fetched, '{"topics":[{"name":""}]}', 4))).toBe(
+      "Cannot decode Fetched.topics[0].partitions at character 11: " +
+        "the field is required but missing",
     );
   });
-  it("protocol 4.2: takes a field of other versions at its default only", () => {
-    const withLate = (late: string) => jsonA.replace(/}$/, `,${late}}`);
-    expect(parseJson(kitchen, withLate('"late":7,"lateIgn":8'), 0)).toEqual(valueA);
+  it("accepts a field of another version only at its default", () => {
+    const withLate = (late: string) => KITCHEN_JSON.replace(/}$/, `,${late}}`);
+    expect(parseJson(kitchenShape, withLate('"late":7,"lateIgn":8'), 0)).toEqual(KITCHEN_VALUE);
     for (const name of ["late", "lateIgn"]) {
-      expect(refusal(() => parseJson(kitchen, withLate(`"${name}":9`), 1))).toBe(
-        `DecodeError: Cannot parse Kitchen.${name} at character ${
+      expect(errorMessage(() => parseJson(kitchenShape, withLate(`"${name}":9`), 1))).toBe(
+        `Cannot decode Kitchen.${name} at character ${
           withLate("").length - 1 + name.length + 3
         }: ` +
-          "expected its default in this version (the field has versions 2+), found another value",
+          "the field exists only in versions 2+ and must have its default value in this one",
       );
-      expect(parseJson(kitchen, withLate('"late":9,"lateIgn":9'), 2)).toMatchObject({ [name]: 9 });
+      expect(parseJson(kitchenShape, withLate('"late":9,"lateIgn":9'), 2)).toMatchObject({
+        [name]: 9,
+      });
     }
-    expect(parseJson(tags, '{"a":0,"t2":[]}', 0)).toEqual(defaultTags);
-    expect(refusal(() => parseJson(tags, '{"a":0,"t2":[1]}', 0))).toContain("versions 1+");
-    expect(refusal(() => parseJson(tags, '{"a":0,"t2":{}}', 0))).toContain(
+    expect(parseJson(allTagsShape, '{"a":0,"t2":[]}', 0)).toEqual(defaultTags);
+    expect(errorMessage(() => parseJson(allTagsShape, '{"a":0,"t2":[1]}', 0))).toContain(
+      "versions 1+",
+    );
+    expect(errorMessage(() => parseJson(allTagsShape, '{"a":0,"t2":{}}', 0))).toContain(
       "expected array, found object",
     );
   });
-  it("counts the last of equal keys", () => {
-    expect(parseJson(tags, '{"a":1,"t1":2,"a":3,"t1":4}', 0)).toMatchObject({ a: 3, t1: 4 });
-    expect(parseJson(tags, '{"a":1,"t3":{"x":1},"t3":null}', 0)).toMatchObject({ t3: null });
+  it("uses the last of duplicate keys", () => {
+    expect(parseJson(allTagsShape, '{"a":1,"t1":2,"a":3,"t1":4}', 0)).toMatchObject({
+      a: 3,
+      t1: 4,
+    });
+    expect(parseJson(allTagsShape, '{"a":1,"t3":{"x":1},"t3":null}', 0)).toMatchObject({
+      t3: null,
+    });
   });
-  it("reads escapes in keys", () => {
-    expect(parseJson(tags, '{"\\u0061":1}', 0)).toMatchObject({ a: 1 });
+  it("unescapes keys", () => {
+    expect(parseJson(allTagsShape, '{"\\u0061":1}', 0)).toMatchObject({ a: 1 });
   });
-  it("is not impressed by names of Object.prototype", () => {
+  it("is not affected by keys such as __proto__", () => {
     const text =
       '{"__proto__":{"a":7,"polluted":1},"constructor":{"prototype":1},"a":1,"toString":0}';
-    const message = parseJson(tags, text, 0);
+    const message = parseJson(allTagsShape, text, 0);
     expect(message).toEqual({ ...defaultTags, a: 1 });
     expect(Object.getPrototypeOf(message)).toBe(Object.prototype);
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined();
-    expect(refusal(() => parseJson(tags, '{"__proto__":{"a":7}}', 0))).toContain("found nothing");
+    expect(errorMessage(() => parseJson(allTagsShape, '{"__proto__":{"a":7}}', 0))).toContain(
+      "required but missing",
+    );
   });
 });
 
-describe("parseJson() of each type", () => {
+describe("parseJson() field types", () => {
   const accepted: [row: string, name: string, json: string, value: unknown][] = [
     ["bool", "flag", "true", true],
     ["bool", "flag", "false", false],
@@ -219,7 +234,7 @@ describe("parseJson() of each type", () => {
     ["struct", "nSt", "null", null],
   ];
   for (const [row, name, json, value] of accepted) {
-    it(`protocol 4.2: ${row} accepts ${json}`, () => {
+    it(`accepts ${json} as ${row}`, () => {
       expect(kitchenField(name, json)).toEqual(value);
     });
   }
@@ -227,7 +242,7 @@ describe("parseJson() of each type", () => {
   const uuid = "id: expected uuid (22 characters of base64url), found";
   const bytes = "b: expected bytes (padded base64), found";
   const float = "f64: expected float64 (with a point or an exponent), found";
-  const refused: [row: string, name: string, json: string, sentence: string][] = [
+  const rejected: [row: string, name: string, json: string, expectedMessage: string][] = [
     ["bool", "flag", "1", "flag: expected bool, found number"],
     ["bool", "flag", '"true"', "flag: expected bool, found string"],
     ["bool", "flag", "null", "flag: expected bool, found null"],
@@ -279,19 +294,19 @@ describe("parseJson() of each type", () => {
     ["array", "aI", "null", "aI: expected array, found null"],
     ["array", "aI", "[1,null]", "aI[1]: expected int32, found null"],
     ["array", "nAS", "[null]", "nAS[0]: expected string, found null"],
-    ["struct", "st", "{}", "st.x: expected int16, found nothing"],
-    ["struct", "st", "5", "st.x: expected int16, found nothing"],
-    ["struct", "st", "null", "st.x: expected int16, found nothing"],
-    ["struct", "st", "[[],{}]", "st.x: expected int16, found nothing"],
-    ["struct", "nSt", '"null"', "nSt.y: expected int16, found nothing"],
+    ["struct", "st", "{}", "st.x: the field is required but missing"],
+    ["struct", "st", "5", "st.x: the field is required but missing"],
+    ["struct", "st", "null", "st.x: the field is required but missing"],
+    ["struct", "st", "[[],{}]", "st.x: the field is required but missing"],
+    ["struct", "nSt", '"null"', "nSt.y: the field is required but missing"],
   ];
-  for (const [row, name, json, sentence] of refused) {
-    it(`protocol 4.2: ${row} rejects ${json}`, () => {
-      expect(why(name, json)).toBe(sentence);
+  for (const [row, name, json, expectedMessage] of rejected) {
+    it(`rejects ${json} as ${row}`, () => {
+      expect(why(name, json)).toBe(expectedMessage);
     });
   }
 
-  it("protocol 4.2: a struct without mandatory fields may be anything but an element null", () => {
+  it("accepts any value as a struct without required fields, except a null array element", () => {
     const shape: Shape = {
       name: "Lax",
       minVersion: 0,
@@ -311,20 +326,20 @@ describe("parseJson() of each type", () => {
     expect(parseJson(shape, '{"list":[5,"",{}]}', 0)).toEqual({
       list: [{ x: 3 }, { x: 3 }, { x: 3 }],
     });
-    expect(refusal(() => parseJson(shape, '{"list":[null]}', 0))).toBe(
-      "DecodeError: Cannot parse Lax.list[0] at character 9: expected struct, found null",
+    expect(errorMessage(() => parseJson(shape, '{"list":[null]}', 0))).toBe(
+      "Cannot decode Lax.list[0] at character 9: expected struct, found null",
     );
   });
-  it("protocol 4.2: takes null where some version of the message allows it", () => {
+  it("accepts null if any version of the message allows it", () => {
     const text = '{"topics":[{"name":"","partitions":[{"offset":0,"records":null}]}]}';
     const { topics } = parseJson(fetched, text, 5) as { topics: { partitions: object[] }[] };
     expect(topics[0]?.partitions).toEqual([{ offset: 0n, records: null }]);
     // Nullable in versions 0 and 1, which the message does not have.
-    expect(refusal(() => parseJson(fetched, '{"topics":[],"only":null}', 3))).toBe(
-      "DecodeError: Cannot parse Fetched.only at character 20: expected bool, found null",
+    expect(errorMessage(() => parseJson(fetched, '{"topics":[],"only":null}', 3))).toBe(
+      "Cannot decode Fetched.only at character 20: expected bool, found null",
     );
   });
-  it("protocol 4.2: reads records as base64", () => {
+  it("reads records as base64", () => {
     const text = '{"topics":[{"name":"","partitions":[{"offset":0,"records":"AQID"}]}]}';
     expect(parseJson(fetched, text, 4)).toEqual({
       topics: [{ name: "", partitions: [{ offset: 0n, records: Uint8Array.of(1, 2, 3) }] }],
@@ -332,34 +347,36 @@ describe("parseJson() of each type", () => {
       only: false,
     });
   });
-  it("gives records that are missing only where the version lacks them", () => {
+  it("requires a records field that the version has", () => {
     const text = '{"topics":[{"name":"","partitions":[{"offset":0}]}]}';
-    expect(refusal(() => parseJson(fetched, text, 4))).toContain(
-      "partitions[0].records at character 36: expected records (padded base64), found nothing",
+    expect(errorMessage(() => parseJson(fetched, text, 4))).toContain(
+      "partitions[0].records at character 36: the field is required but missing",
     );
   });
 });
 
-describe("parseJson() of hostile text", () => {
-  it("bounds nesting, known or not", () => {
+describe("parseJson() with hostile input", () => {
+  it("limits nesting to 64 levels, including under unknown keys", () => {
     const nested = (levels: number) => `{"a":0,"z":${"[".repeat(levels)}${"]".repeat(levels)}}`;
-    expect(parseJson(tags, nested(63), 0)).toEqual(defaultTags);
-    expect(refusal(() => parseJson(tags, nested(64), 0))).toBe(
-      "DecodeError: Cannot parse Tags at character 74: expected at most 64 levels, found one more",
+    expect(parseJson(allTagsShape, nested(63), 0)).toEqual(defaultTags);
+    expect(errorMessage(() => parseJson(allTagsShape, nested(64), 0))).toBe(
+      "Cannot decode AllTags at character 74: the JSON is nested more than 64 levels deep",
     );
     for (const open of ["[", '{"":', '{"a":', '[{"a":[']) {
-      expect(refusal(() => parseJson(tags, open.repeat(1_000_000), 0))).toMatch(
-        /^DecodeError: Cannot parse Tags/,
+      expect(errorMessage(() => parseJson(allTagsShape, open.repeat(1_000_000), 0))).toMatch(
+        /^Cannot decode AllTags/,
       );
     }
   });
-  it("counts levels down again", () => {
-    expect(parseJson(tags, `{"z":[${"[{}],".repeat(1000)}[]],"a":0}`, 0)).toEqual(defaultTags);
+  it("does not count sibling values toward the nesting limit", () => {
+    expect(parseJson(allTagsShape, `{"z":[${"[{}],".repeat(1000)}[]],"a":0}`, 0)).toEqual(
+      defaultTags,
+    );
   });
-  it("reads long literals in proportion", () => {
+  it("handles literals of a million characters", () => {
     const digits = "9".repeat(1_000_000);
-    expect(refusal(() => parseJson(tags, `{"a":${digits}}`, 0))).toBe(
-      "DecodeError: Cannot parse Tags.a at character 5: expected int8, found integer out of range",
+    expect(errorMessage(() => parseJson(allTagsShape, `{"a":${digits}}`, 0))).toBe(
+      "Cannot decode AllTags.a at character 5: expected int8, found integer out of range",
     );
     expect(why("i64", digits)).toBe("i64: expected int64, found integer out of range");
     expect(why("f64", `${digits}.0`)).toBe("f64: expected float64, found number out of range");
@@ -368,49 +385,31 @@ describe("parseJson() of hostile text", () => {
     expect(why("id", `"${"A".repeat(1_000_000)}"`)).toContain("found another string");
     expect(why("b", `"${"=".repeat(1_000_000)}"`)).toContain("found another string");
     expect(why("b", `"${" ".repeat(1_000_000)}!"`)).toContain("found another string");
-    expect(parseJson(tags, `{"a":0${" ".repeat(1_000_000)}}`, 0)).toEqual(defaultTags);
-    expect(parseJson(tags, `{${'"a":1,'.repeat(100_000)}"a":0}`, 0)).toEqual(defaultTags);
+    expect(parseJson(allTagsShape, `{"a":0${" ".repeat(1_000_000)}}`, 0)).toEqual(defaultTags);
+    expect(parseJson(allTagsShape, `{${'"a":1,'.repeat(100_000)}"a":0}`, 0)).toEqual(defaultTags);
   });
-  it("throws nothing but DecodeError on any change of one character", () => {
-    const changes = [
-      "",
-      "\0",
-      " ",
-      '"',
-      "\\",
-      "0",
-      "-",
-      ".",
-      "e",
-      "{",
-      "}",
-      "[",
-      "]",
-      ",",
-      ":",
-      "é",
-      "\ud800",
-    ];
-    let refused = 0;
-    for (let i = 0; i < jsonA.length; i++) {
+  it("throws only DecodeError when any one character is changed", () => {
+    const changes = ["", ...'\0 "\\0-.e{}[],:é', "\ud800"];
+    let rejected = 0;
+    for (let i = 0; i < KITCHEN_JSON.length; i++) {
       for (const c of changes) {
         try {
-          parseJson(kitchen, jsonA.slice(0, i) + c + jsonA.slice(i + 1), 0);
+          parseJson(kitchenShape, KITCHEN_JSON.slice(0, i) + c + KITCHEN_JSON.slice(i + 1), 0);
         } catch (error) {
           if (!(error instanceof DecodeError)) throw error;
-          if (error.offset === undefined || error.offset > jsonA.length) throw error;
-          refused++;
+          if (error.offset > KITCHEN_JSON.length) throw error;
+          rejected++;
         }
       }
     }
-    expect(refused).toBeGreaterThan(3000);
+    expect(rejected).toBeGreaterThan(3000);
   });
-  it("refuses every text that ends early", () => {
-    for (let i = 0; i < jsonA.length; i++) {
-      expect(() => parseJson(kitchen, jsonA.slice(0, i), 0)).toThrow(DecodeError);
+  it("rejects every truncated text", () => {
+    for (let i = 0; i < KITCHEN_JSON.length; i++) {
+      expect(() => parseJson(kitchenShape, KITCHEN_JSON.slice(0, i), 0)).toThrow(DecodeError);
     }
   });
-  it("never says a piece of the text", () => {
+  it("never includes the input in an error", () => {
     const texts = [
       "se-cret",
       '{"se-cret":',
@@ -419,9 +418,9 @@ describe("parseJson() of hostile text", () => {
       '{"a":0,"t10":"se-cret"}',
     ];
     for (const text of texts) {
-      const said = refusal(() => parseJson(tags, text, 0));
-      expect(said).toContain("DecodeError: Cannot parse Tags");
-      expect(said).not.toContain("cret");
+      const problem = errorMessage(() => parseJson(allTagsShape, text, 0));
+      expect(problem).toContain("Cannot decode AllTags");
+      expect(problem).not.toContain("cret");
     }
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { JsonReader } from "../../../codec/protocol/json/reader.ts";
-import { refusal } from "./kitchen.ts";
+import { errorMessage } from "../../support/codec_errors.ts";
 
 function read(text: string): unknown {
   const reader = new JsonReader("Text", text);
@@ -27,13 +27,13 @@ describe("JsonReader", () => {
     '[1,"a",{"b":null}]',
   ];
   for (const text of good) {
-    it(`reads ${JSON.stringify(text)}`, () => {
-      JSON.parse(text); // the engine agrees
+    it(`accepts ${JSON.stringify(text)}`, () => {
+      JSON.parse(text); // Confirms that the text is valid JSON.
       expect(read(text)).toBeUndefined();
     });
   }
 
-  const bad: [text: string, sentence: string][] = [
+  const bad: [text: string, expectedMessage: string][] = [
     ["", " at character 0: expected value, found end of text"],
     ["  ", " at character 2: expected value, found end of text"],
     ["\ufeff{}", " at character 0: expected value, found another character"],
@@ -81,14 +81,14 @@ describe("JsonReader", () => {
     ['"\\u12g4"', " at character 5: expected hexadecimal digit, found another character"],
     ['"\\U0041"', " at character 2: expected escape, found another character"],
   ];
-  for (const [text, sentence] of bad) {
-    it(`refuses ${JSON.stringify(text)}`, () => {
-      expect(() => JSON.parse(text)).toThrow(SyntaxError); // the engine agrees
-      expect(refusal(() => read(text))).toBe(`JsonError: Cannot parse Text${sentence}`);
+  for (const [text, expectedMessage] of bad) {
+    it(`rejects ${JSON.stringify(text)}`, () => {
+      expect(() => JSON.parse(text)).toThrow(SyntaxError);
+      expect(errorMessage(() => read(text))).toBe(`Cannot decode Text${expectedMessage}`);
     });
   }
 
-  it("hands out strings, numbers and words", () => {
+  it("returns strings, numbers and literals", () => {
     const reader = new JsonReader(
       "Text",
       '["a\\u0041\\ud800", -1.5e9, true, false, null, {"k": 0}]',

@@ -1,41 +1,51 @@
-// protocol.md 6.5: fields that a version lacks. Some are dropped in silence, others must not be.
+// Encoding a field in a version that lacks it: ignorable fields are dropped, and others are errors.
 
 import { describe, expect, it } from "vitest";
 import { toHex } from "../../support/hex.ts";
-import { CFG, clu, DIR, ID, meta, REC, REG } from "./focus_values.ts";
-import { known, versionsOf } from "./known.ts";
-import { encodeError } from "./refusals.ts";
+import {
+  clusterResponse,
+  CONFIGS_RESPONSE,
+  DIR,
+  ID,
+  metadataResponse,
+  REC,
+  REGISTRATION,
+} from "./focus_values.ts";
+import { known, listVersions } from "./known.ts";
+import { catchEncodeError } from "../../support/codec_errors.ts";
 
-/** A field with another value than its default, and the versions that lack it. */
-interface Trap {
+/** A non-default value for a field, and the versions that lack the field. */
+interface FieldCase {
   readonly message: string;
   readonly path: readonly (string | number)[];
   readonly value: unknown;
   readonly lacking: readonly number[];
 }
 
-const ask = { topics: [{ name: "t" }] };
-const askCluster = { includeClusterAuthorizedOperations: false };
-const askConfigs = { resources: [{ resourceType: 4, resourceName: "1", configurationKeys: null }] };
+const metadataRequest = { topics: [{ name: "t" }] };
+const clusterRequest = { includeClusterAuthorizedOperations: false };
+const configsRequest = {
+  resources: [{ resourceType: 4, resourceName: "1", configurationKeys: null }],
+};
 
-/** Messages that every version can say. */
+/** Messages that are valid in every version. */
 const PLAIN: Readonly<Record<string, object>> = {
-  BrokerRegistrationRequest: { ...REG, logDirs: [] },
+  BrokerRegistrationRequest: { ...REGISTRATION, logDirs: [] },
   RegisterBrokerRecord: REC,
-  MetadataRequest: ask,
+  MetadataRequest: metadataRequest,
   MetadataResponse: {
-    ...without(meta(), "throttleTimeMs", "clusterId", "controllerId", "errorCode"),
-    topics: meta().topics.map((topic) => ({
+    ...without(metadataResponse(), "throttleTimeMs", "clusterId", "controllerId", "errorCode"),
+    topics: metadataResponse().topics.map((topic) => ({
       ...without(topic, "topicId"),
       partitions: topic.partitions.map((partition) => without(partition, "leaderEpoch")),
     })),
   },
-  DescribeClusterRequest: askCluster,
-  DescribeClusterResponse: clu(false),
-  DescribeConfigsRequest: askConfigs,
+  DescribeClusterRequest: clusterRequest,
+  DescribeClusterResponse: clusterResponse(false),
+  DescribeConfigsRequest: configsRequest,
   DescribeConfigsResponse: {
-    ...CFG,
-    results: CFG.results.map((result) => ({
+    ...CONFIGS_RESPONSE,
+    results: CONFIGS_RESPONSE.results.map((result) => ({
       ...result,
       configs: result.configs.map((config) =>
         without(config, "configSource", "synonyms", "configType", "documentation")
@@ -46,67 +56,82 @@ const PLAIN: Readonly<Record<string, object>> = {
 
 const OPERATIONS = 3400;
 
-const REFUSED: readonly Trap[] = [
-  trap("BrokerRegistrationRequest", ["isMigratingZkBroker"], true, [0]),
-  trap("RegisterBrokerRecord", ["isMigratingZkBroker"], true, upTo(1)),
-  trap("RegisterBrokerRecord", ["inControlledShutdown"], true, [0]),
-  trap("RegisterBrokerRecord", ["logDirs"], [DIR], upTo(2)),
-  trap("MetadataRequest", ["allowAutoTopicCreation"], false, upTo(3)),
-  trap("MetadataRequest", ["includeClusterAuthorizedOperations"], true, [...upTo(7), 11, 12, 13]),
-  trap("MetadataRequest", ["includeTopicAuthorizedOperations"], true, upTo(7)),
-  trap("MetadataResponse", ["topics", 0, "topicAuthorizedOperations"], OPERATIONS, upTo(7)),
-  trap("MetadataResponse", ["clusterAuthorizedOperations"], OPERATIONS, [...upTo(7), 11, 12, 13]),
-  trap("DescribeClusterRequest", ["endpointType"], 2, [0]),
-  trap("DescribeClusterResponse", ["endpointType"], 2, [0]),
-  trap("DescribeClusterRequest", ["includeFencedBrokers"], true, upTo(1)),
-  trap("DescribeClusterResponse", ["brokers", 0, "isFenced"], true, upTo(1)),
-  trap("DescribeConfigsRequest", ["includeSynonyms"], true, [0]),
-  trap("DescribeConfigsRequest", ["includeDocumentation"], true, upTo(2)),
-  trap("DescribeConfigsResponse", ["results", 0, "configs", 0, "isDefault"], true, [1, 2, 3, 4]),
+const INVALID: readonly FieldCase[] = [
+  fieldCase("BrokerRegistrationRequest", ["isMigratingZkBroker"], true, [0]),
+  fieldCase("RegisterBrokerRecord", ["isMigratingZkBroker"], true, upTo(1)),
+  fieldCase("RegisterBrokerRecord", ["inControlledShutdown"], true, [0]),
+  fieldCase("RegisterBrokerRecord", ["logDirs"], [DIR], upTo(2)),
+  fieldCase("MetadataRequest", ["allowAutoTopicCreation"], false, upTo(3)),
+  fieldCase("MetadataRequest", ["includeClusterAuthorizedOperations"], true, [
+    ...upTo(7),
+    11,
+    12,
+    13,
+  ]),
+  fieldCase("MetadataRequest", ["includeTopicAuthorizedOperations"], true, upTo(7)),
+  fieldCase("MetadataResponse", ["topics", 0, "topicAuthorizedOperations"], OPERATIONS, upTo(7)),
+  fieldCase("MetadataResponse", ["clusterAuthorizedOperations"], OPERATIONS, [
+    ...upTo(7),
+    11,
+    12,
+    13,
+  ]),
+  fieldCase("DescribeClusterRequest", ["endpointType"], 2, [0]),
+  fieldCase("DescribeClusterResponse", ["endpointType"], 2, [0]),
+  fieldCase("DescribeClusterRequest", ["includeFencedBrokers"], true, upTo(1)),
+  fieldCase("DescribeClusterResponse", ["brokers", 0, "isFenced"], true, upTo(1)),
+  fieldCase("DescribeConfigsRequest", ["includeSynonyms"], true, [0]),
+  fieldCase("DescribeConfigsRequest", ["includeDocumentation"], true, upTo(2)),
+  fieldCase("DescribeConfigsResponse", ["results", 0, "configs", 0, "isDefault"], true, [
+    1,
+    2,
+    3,
+    4,
+  ]),
 ];
 
-const DROPPED: readonly Trap[] = [
-  trap("BrokerRegistrationRequest", ["logDirs"], [DIR], upTo(1)),
-  trap("BrokerRegistrationRequest", ["previousBrokerEpoch"], 7n, upTo(2)),
-  trap("MetadataRequest", ["topics", 0, "topicId"], ID, upTo(9)),
-  trap("MetadataResponse", ["brokers", 0, "rack"], "r1", [0]),
-  trap("MetadataResponse", ["brokers", 0, "pod"], "p", upTo(10)),
-  trap("MetadataResponse", ["clusterId"], "c", upTo(1)),
-  trap("MetadataResponse", ["controllerId"], 1, [0]),
-  trap("MetadataResponse", ["throttleTimeMs"], 1, upTo(2)),
-  trap("MetadataResponse", ["topics", 0, "topicId"], ID, upTo(9)),
-  trap("MetadataResponse", ["topics", 0, "isInternal"], true, [0]),
-  trap("MetadataResponse", ["topics", 0, "partitions", 0, "leaderEpoch"], 5, upTo(6)),
-  trap("MetadataResponse", ["topics", 0, "partitions", 0, "offlineReplicas"], [1], upTo(4)),
-  trap("MetadataResponse", ["errorCode"], 41, upTo(12)),
-  trap("DescribeConfigsResponse", ["results", 0, "configs", 0, "configSource"], 5, [0]),
-  trap("DescribeConfigsResponse", ["results", 0, "configs", 0, "synonyms"], [
+const DROPPED: readonly FieldCase[] = [
+  fieldCase("BrokerRegistrationRequest", ["logDirs"], [DIR], upTo(1)),
+  fieldCase("BrokerRegistrationRequest", ["previousBrokerEpoch"], 7n, upTo(2)),
+  fieldCase("MetadataRequest", ["topics", 0, "topicId"], ID, upTo(9)),
+  fieldCase("MetadataResponse", ["brokers", 0, "rack"], "r1", [0]),
+  fieldCase("MetadataResponse", ["brokers", 0, "pod"], "p", upTo(10)),
+  fieldCase("MetadataResponse", ["clusterId"], "c", upTo(1)),
+  fieldCase("MetadataResponse", ["controllerId"], 1, [0]),
+  fieldCase("MetadataResponse", ["throttleTimeMs"], 1, upTo(2)),
+  fieldCase("MetadataResponse", ["topics", 0, "topicId"], ID, upTo(9)),
+  fieldCase("MetadataResponse", ["topics", 0, "isInternal"], true, [0]),
+  fieldCase("MetadataResponse", ["topics", 0, "partitions", 0, "leaderEpoch"], 5, upTo(6)),
+  fieldCase("MetadataResponse", ["topics", 0, "partitions", 0, "offlineReplicas"], [1], upTo(4)),
+  fieldCase("MetadataResponse", ["errorCode"], 41, upTo(12)),
+  fieldCase("DescribeConfigsResponse", ["results", 0, "configs", 0, "configSource"], 5, [0]),
+  fieldCase("DescribeConfigsResponse", ["results", 0, "configs", 0, "synonyms"], [
     { name: "k", value: "v", source: 5 },
   ], [0]),
-  trap("DescribeConfigsResponse", ["results", 0, "configs", 0, "configType"], 2, upTo(2)),
-  trap("DescribeConfigsResponse", ["results", 0, "configs", 0, "documentation"], "d", upTo(2)),
+  fieldCase("DescribeConfigsResponse", ["results", 0, "configs", 0, "configType"], 2, upTo(2)),
+  fieldCase("DescribeConfigsResponse", ["results", 0, "configs", 0, "documentation"], "d", upTo(2)),
 ];
 
-describe("protocol 6.5: a value that must not get lost", () => {
-  for (const { message, path, value, lacking } of REFUSED) {
-    it(`protocol 6.5: ${message} ${path.join(".")}`, () => {
+describe("a non-ignorable field in a version that lacks it", () => {
+  for (const { message, path, value, lacking } of INVALID) {
+    it(`is rejected: ${message} ${path.join(".")}`, () => {
       const codec = known.get(message)!;
       const given = withField(PLAIN[message]!, path, value);
-      for (const version of versionsOf(codec)) {
+      for (const version of listVersions(codec)) {
         if (lacking.includes(version)) {
-          expect(encodeError(() => codec.encode(given, version)).path).toEqual(path);
+          expect(catchEncodeError(() => codec.encode(given, version)).path).toEqual(path);
         } else expectSent(message, given, version);
       }
     });
   }
 });
 
-describe("protocol 6.5: a value that is dropped", () => {
+describe("an ignorable field in a version that lacks it", () => {
   for (const { message, path, value, lacking } of DROPPED) {
-    it(`protocol 6.5: ${message} ${path.join(".")}`, () => {
+    it(`is dropped: ${message} ${path.join(".")}`, () => {
       const codec = known.get(message)!;
       const given = withField(PLAIN[message]!, path, value);
-      for (const version of versionsOf(codec)) {
+      for (const version of listVersions(codec)) {
         if (lacking.includes(version)) {
           expect(encoded(message, given, version)).toBe(plain(message, version));
         } else expectSent(message, given, version);
@@ -127,21 +152,21 @@ function encoded(message: string, given: object, version: number): string {
   return toHex(known.get(message)!.encode(given, version));
 }
 
-function trap(
+function fieldCase(
   message: string,
   path: readonly (string | number)[],
   value: unknown,
   lacking: readonly number[],
-): Trap {
+): FieldCase {
   return { message, path, value, lacking };
 }
 
-/** 0 to `version`. */
+/** Returns the versions from 0 to `version`. */
 function upTo(version: number): number[] {
   return Array.from({ length: version + 1 }, (_, i) => i);
 }
 
-/** A copy with one field replaced. */
+/** Returns a copy with the value at one path replaced. */
 function withField(
   owner: object,
   [key, ...rest]: readonly (string | number)[],

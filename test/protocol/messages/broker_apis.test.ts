@@ -1,4 +1,4 @@
-// protocol.md 8.6: the messages that brokers and their configuration are found with.
+// Fixed vectors for the five codecs of the root entry.
 
 import { describe, expect, it } from "vitest";
 import {
@@ -31,40 +31,44 @@ import {
 } from "../../../codec/protocol/messages/register-broker-record.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import {
-  CFG,
-  cfgAt,
-  clu,
+  clusterResponse,
+  CONFIGS_RESPONSE,
+  configsResponseAt,
   DIR,
   ID,
-  meta,
-  metaAt,
+  metadataResponse,
+  metadataResponseAt,
   REC,
-  REG,
-  REG_ANSWER,
-  regAt,
+  REGISTRATION,
+  REGISTRATION_RESPONSE,
+  registrationAt,
   ZERO,
 } from "./focus_values.ts";
 import { FOCUS } from "./focus_vectors.ts";
-import { encodeError } from "./refusals.ts";
+import { catchEncodeError } from "../../support/codec_errors.ts";
 
 type Vector = keyof typeof FOCUS;
 
-describe("protocol 8.6: BrokerRegistration", () => {
+describe("BrokerRegistration", () => {
   for (const version of [0, 1, 2, 3, 4] as const) {
     const hex = FOCUS[`BR${version}`];
-    it(`protocol BR${version}: request v${version}`, () => {
-      expect(toHex(encodeBrokerRegistrationRequest(REG, version))).toBe(hex);
-      expect(decodeBrokerRegistrationRequest(fromHex(hex), version)).toEqual(regAt(version));
+    it(`encodes and decodes request v${version}`, () => {
+      expect(toHex(encodeBrokerRegistrationRequest(REGISTRATION, version))).toBe(hex);
+      expect(decodeBrokerRegistrationRequest(fromHex(hex), version)).toEqual(
+        registrationAt(version),
+      );
     });
-    it(`protocol BR5: response v${version}`, () => {
-      expect(toHex(encodeBrokerRegistrationResponse(REG_ANSWER, version))).toBe(FOCUS.BR5);
-      const answer = decodeBrokerRegistrationResponse(fromHex(FOCUS.BR5), version);
-      expect(answer).toEqual(REG_ANSWER);
+    it(`encodes and decodes response v${version}`, () => {
+      expect(toHex(encodeBrokerRegistrationResponse(REGISTRATION_RESPONSE, version))).toBe(
+        FOCUS.BR5,
+      );
+      const decodedResponse = decodeBrokerRegistrationResponse(fromHex(FOCUS.BR5), version);
+      expect(decodedResponse).toEqual(REGISTRATION_RESPONSE);
     });
   }
 });
 
-describe("protocol 8.6: RegisterBrokerRecord", () => {
+describe("RegisterBrokerRecord", () => {
   const rows: readonly [id: Vector, version: number, logDirs: readonly string[]][] = [
     ["K0", 0, []],
     ["K1", 1, []],
@@ -74,20 +78,22 @@ describe("protocol 8.6: RegisterBrokerRecord", () => {
     ["K4", 3, [DIR]],
   ];
   for (const [id, version, logDirs] of rows) {
-    it(`protocol ${id}: v${version}, ${logDirs.length} log directories`, () => {
+    it(`encodes and decodes v${version} with ${logDirs.length} log directories`, () => {
       const record = { ...REC, logDirs };
       expect(toHex(encodeRegisterBrokerRecord(record, version))).toBe(FOCUS[id]);
       expect(decodeRegisterBrokerRecord(fromHex(FOCUS[id]), version)).toEqual(record);
     });
   }
 
-  it("protocol K5: v2 with log directories cannot be said", () => {
-    const { path } = encodeError(() => encodeRegisterBrokerRecord({ ...REC, logDirs: [DIR] }, 2));
+  it("rejects log directories in v2", () => {
+    const { path } = catchEncodeError(() =>
+      encodeRegisterBrokerRecord({ ...REC, logDirs: [DIR] }, 2)
+    );
     expect(path).toEqual(["logDirs"]);
   });
 });
 
-describe("protocol 8.6: MetadataRequest", () => {
+describe("MetadataRequest", () => {
   const all = {
     topics: null,
     allowAutoTopicCreation: true,
@@ -119,39 +125,39 @@ describe("protocol 8.6: MetadataRequest", () => {
     ["Q9", 13, all],
   ] as const;
   for (const [id, version, request] of rows) {
-    it(`protocol ${id}: v${version}`, () => {
+    it(`encodes and decodes v${version}: ${FOCUS[id]}`, () => {
       expect(toHex(encodeMetadataRequest(request, version))).toBe(FOCUS[id]);
       expect(decodeMetadataRequest(fromHex(FOCUS[id]), version)).toEqual(request);
     });
   }
 
-  it("protocol Q10: v0 cannot say null topics, v3 not that topics must not be created", () => {
-    expect(encodeError(() => encodeMetadataRequest(all, 0)).path).toEqual(["topics"]);
+  it("rejects null topics in v0, and allowAutoTopicCreation: false in v3", () => {
+    expect(catchEncodeError(() => encodeMetadataRequest(all, 0)).path).toEqual(["topics"]);
     const request = { ...one, allowAutoTopicCreation: false };
-    expect(encodeError(() => encodeMetadataRequest(request, 3)).path).toEqual([
+    expect(catchEncodeError(() => encodeMetadataRequest(request, 3)).path).toEqual([
       "allowAutoTopicCreation",
     ]);
   });
 });
 
-describe("protocol 8.6: MetadataResponse", () => {
+describe("MetadataResponse", () => {
   for (const version of [0, 1, 2, 3, 5, 7, 8, 9, 10, 11, 12, 13] as const) {
     const hex = FOCUS[`P${version}`];
-    it(`protocol P${version}: v${version}`, () => {
-      expect(toHex(encodeMetadataResponse(meta(), version))).toBe(hex);
-      expect(decodeMetadataResponse(fromHex(hex), version)).toEqual(metaAt(version));
+    it(`encodes and decodes v${version}`, () => {
+      expect(toHex(encodeMetadataResponse(metadataResponse(), version))).toBe(hex);
+      expect(decodeMetadataResponse(fromHex(hex), version)).toEqual(metadataResponseAt(version));
     });
   }
 });
 
-describe("protocol 8.6: DescribeCluster", () => {
+describe("DescribeCluster", () => {
   const requests = [
     ["C0q", 0, false, 1, false],
     ["C1q", 1, true, 2, false],
     ["C2q", 2, false, 1, true],
   ] as const;
   for (const [id, version, operations, endpointType, includeFencedBrokers] of requests) {
-    it(`protocol ${id}: request v${version}`, () => {
+    it(`encodes and decodes request v${version}`, () => {
       const request = {
         includeClusterAuthorizedOperations: operations,
         endpointType,
@@ -168,20 +174,22 @@ describe("protocol 8.6: DescribeCluster", () => {
     true,
   ]] as const;
   for (const [id, version, isFenced] of responses) {
-    it(`protocol ${id}: response v${version}`, () => {
-      const response = clu(isFenced);
+    it(`encodes and decodes response v${version} with isFenced ${isFenced}`, () => {
+      const response = clusterResponse(isFenced);
       expect(toHex(encodeDescribeClusterResponse(response, version))).toBe(FOCUS[id]);
       expect(decodeDescribeClusterResponse(fromHex(FOCUS[id]), version)).toEqual(response);
     });
   }
 
-  it("protocol C5: v1 cannot say that a broker is fenced", () => {
-    const { path } = encodeError(() => encodeDescribeClusterResponse(clu(true), 1));
+  it("rejects a fenced broker in response v1", () => {
+    const { path } = catchEncodeError(() =>
+      encodeDescribeClusterResponse(clusterResponse(true), 1)
+    );
     expect(path).toEqual(["brokers", 0, "isFenced"]);
   });
 });
 
-describe("protocol 8.6: DescribeConfigs", () => {
+describe("DescribeConfigs", () => {
   const requestOf = (configurationKeys: readonly string[] | null, includeSynonyms: boolean) => ({
     resources: [{ resourceType: 4, resourceName: "1", configurationKeys }],
     includeSynonyms,
@@ -195,7 +203,7 @@ describe("protocol 8.6: DescribeConfigs", () => {
     ["D5q", 4, requestOf(["a", "b"], true)],
   ] as const;
   for (const [id, version, request] of requests) {
-    it(`protocol ${id}: request v${version}`, () => {
+    it(`encodes and decodes request v${version}: ${FOCUS[id]}`, () => {
       expect(toHex(encodeDescribeConfigsRequest(request, version))).toBe(FOCUS[id]);
       expect(decodeDescribeConfigsRequest(fromHex(FOCUS[id]), version)).toEqual(request);
     });
@@ -203,9 +211,11 @@ describe("protocol 8.6: DescribeConfigs", () => {
 
   for (const version of [0, 1, 3, 4] as const) {
     const hex = FOCUS[`D${version}`];
-    it(`protocol D${version}: response v${version}`, () => {
-      expect(toHex(encodeDescribeConfigsResponse(CFG, version))).toBe(hex);
-      expect(decodeDescribeConfigsResponse(fromHex(hex), version)).toEqual(cfgAt(version));
+    it(`encodes and decodes response v${version}`, () => {
+      expect(toHex(encodeDescribeConfigsResponse(CONFIGS_RESPONSE, version))).toBe(hex);
+      expect(decodeDescribeConfigsResponse(fromHex(hex), version)).toEqual(
+        configsResponseAt(version),
+      );
     });
   }
 });

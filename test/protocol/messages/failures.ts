@@ -1,23 +1,25 @@
-// Checks over many inputs that report every failure at once.
+// Helpers for checking many inputs and reporting all failures at once.
 
-/** What `check` says of each item, where it says something or throws; `label` tells the items apart. */
+/**
+ * Runs `check` on each item, and returns a labelled line for each non-empty result or exception.
+ */
 export function failures<T>(
   items: readonly T[],
   label: (item: T, index: number) => string,
   check: (item: T) => string,
 ): string[] {
   return items.flatMap((item, i) => {
-    const said = saidBy(() => check(item));
-    return said === "" ? [] : [`${label(item, i)}: ${said}`];
+    const problem = runCheck(() => check(item));
+    return problem === "" ? [] : [`${label(item, i)}: ${problem}`];
   });
 }
 
-/** Empty if two texts are the same. */
+/** Returns "" if two strings are equal, and otherwise describes the difference. */
 export function difference(expected: string, found: string): string {
   return expected === found ? "" : `expected ${expected}, found ${found}`;
 }
 
-function saidBy(check: () => string): string {
+function runCheck(check: () => string): string {
   try {
     return check();
   } catch (error) {

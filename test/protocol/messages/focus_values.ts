@@ -1,5 +1,5 @@
-// The values that protocol.md 8.6 names, as encoders take them, and what decoders give for them: fields that a
-// version lacks hold their default.
+// The messages that the vectors in focus_vectors.ts encode. The functions ending in `At` return a
+// message as it decodes in one version, with defaults in the fields that the version lacks.
 
 import type {
   BrokerRegistrationRequest,
@@ -10,17 +10,17 @@ import type { DescribeConfigsResponse } from "../../../codec/protocol/messages/d
 import type { MetadataResponse } from "../../../codec/protocol/messages/metadata.ts";
 import type { RegisterBrokerRecord } from "../../../codec/protocol/messages/register-broker-record.ts";
 
-/** Bytes 00 to 0f. */
+/** The UUID of bytes 00 to 0f. */
 export const ID = "AAECAwQFBgcICQoLDA0ODw";
-/** Bytes 10 to 1f. */
+/** The UUID of bytes 10 to 1f. */
 export const DIR = "EBESExQVFhcYGRobHB0eHw";
-/** Sixteen times 00. */
+/** The zero UUID. */
 export const ZERO = "AAAAAAAAAAAAAAAAAAAAAA";
 
 const listener = { name: "PLAINTEXT", host: "h", port: 9092, securityProtocol: 0 };
 
-/** *Reg*. */
-export const REG: BrokerRegistrationRequest = {
+/** A registration request without a pod. */
+export const REGISTRATION: BrokerRegistrationRequest = {
   brokerId: 1,
   clusterId: "c",
   incarnationId: ID,
@@ -33,19 +33,19 @@ export const REG: BrokerRegistrationRequest = {
   pod: null,
 };
 
-/** *Reg* as it reads. */
-export function regAt(version: number): BrokerRegistrationRequest {
-  return { ...REG, logDirs: version >= 2 ? [DIR] : [] };
+/** Returns `REGISTRATION` as it decodes in a version. */
+export function registrationAt(version: number): BrokerRegistrationRequest {
+  return { ...REGISTRATION, logDirs: version >= 2 ? [DIR] : [] };
 }
 
-/** The answer to *Reg*. */
-export const REG_ANSWER: BrokerRegistrationResponse = {
+/** A successful registration response. */
+export const REGISTRATION_RESPONSE: BrokerRegistrationResponse = {
   throttleTimeMs: 0,
   errorCode: 0,
   brokerEpoch: 7n,
 };
 
-/** *Rec*. */
+/** A broker's registration record without a pod. */
 export const REC: RegisterBrokerRecord = {
   brokerId: 1,
   isMigratingZkBroker: false,
@@ -72,8 +72,8 @@ const partition = {
   offlineReplicas: [],
 };
 
-/** *Meta*, with a pod or without. */
-export function meta(pod: string | null = null): MetadataResponse {
+/** Returns a Metadata response with one broker and one partition. */
+export function metadataResponse(pod: string | null = null): MetadataResponse {
   return {
     throttleTimeMs: 0,
     brokers: [{ ...broker, pod }],
@@ -92,11 +92,11 @@ export function meta(pod: string | null = null): MetadataResponse {
   };
 }
 
-/** *Meta* as it reads. */
-export function metaAt(version: number, pod: string | null = null): MetadataResponse {
-  const [topic] = meta().topics;
+/** Returns `metadataResponse(pod)` as it decodes in a version. */
+export function metadataResponseAt(version: number, pod: string | null = null): MetadataResponse {
+  const [topic] = metadataResponse().topics;
   return {
-    ...meta(version >= 11 ? pod : null),
+    ...metadataResponse(version >= 11 ? pod : null),
     clusterId: version >= 2 ? "c" : null,
     controllerId: version >= 1 ? 1 : -1,
     topics: [{
@@ -107,8 +107,11 @@ export function metaAt(version: number, pod: string | null = null): MetadataResp
   };
 }
 
-/** *Clu*. */
-export function clu(isFenced: boolean, pod: string | null = null): DescribeClusterResponse {
+/** Returns a DescribeCluster response with one broker. */
+export function clusterResponse(
+  isFenced: boolean,
+  pod: string | null = null,
+): DescribeClusterResponse {
   return {
     throttleTimeMs: 0,
     errorCode: 0,
@@ -121,11 +124,11 @@ export function clu(isFenced: boolean, pod: string | null = null): DescribeClust
   };
 }
 
-/** *Cfg*. */
-export const CFG: DescribeConfigsResponse = cfgAt(4);
+/** A DescribeConfigs response with one entry. */
+export const CONFIGS_RESPONSE: DescribeConfigsResponse = configsResponseAt(4);
 
-/** *Cfg* as it reads. */
-export function cfgAt(version: number): DescribeConfigsResponse {
+/** Returns `CONFIGS_RESPONSE` as it decodes in a version. */
+export function configsResponseAt(version: number): DescribeConfigsResponse {
   return {
     throttleTimeMs: 0,
     results: [{

@@ -1,6 +1,10 @@
-// The vectors of protocol.md 8.6, 8.7 and 9.2, by their ids. Kafka's own classes agree with every byte.
+// Hex vectors for the messages in focus_values.ts. Kafka's own classes produce the same bytes.
 
-/** 8.6: registration, metadata, cluster and configuration messages. */
+/**
+ * Message bodies, by prefix: BR is BrokerRegistration, K is RegisterBrokerRecord, Q and P are
+ * Metadata requests and responses, C is DescribeCluster, and D is DescribeConfigs. A trailing q
+ * marks a request.
+ */
 export const FOCUS = {
   BR0: "000000010263000102030405060708090a0b0c0d0e0f020a504c41494e54455854026823840000000211" +
     "6d657461646174612e76657273696f6e00010014000000",
@@ -78,7 +82,7 @@ export const FOCUS = {
   D4: "000000000200000004023102026b027600050002026b027605000200000000",
 } as const;
 
-/** 8.7: values of the metadata log, with the frame in front of the record. */
+/** Values of metadata log records, including the frame version, record type and version. */
 export const LOG = {
   L1: "0100030000000100000102030405060708090a0b0c0d0e0f0000000000000007020a504c41494e544558" +
     "540268238400000001037231010001001102101112131415161718191a1b1c1d1e1f",
@@ -89,7 +93,7 @@ export const LOG = {
   L4: "010c00116d657461646174612e76657273696f6e001400",
 } as const;
 
-/** 9.2: the same messages as in 8.6 with a pod. */
+/** The same messages as in `FOCUS`, with a pod (KIP-1095). */
 export const POD = {
   X1: "000000010263000102030405060708090a0b0c0d0e0f020a504c41494e54455854026823840000000211" +
     "6d657461646174612e76657273696f6e00010014000001000e0e63616e6172792d62726f6b6572",

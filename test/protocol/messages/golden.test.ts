@@ -1,69 +1,70 @@
-// Bodies that Kafka's own classes wrote, line by line, in both directions and in both forms.
+// Checks the codecs and the JSON mapping against bodies written by Kafka's own classes.
 
 import { describe, expect, it } from "vitest";
 import { formatJson, parseJson } from "../../../codec/protocol/json/mod.ts";
-import { type Known, known, versionsOf } from "./known.ts";
+import { type Known, known, listVersions } from "./known.ts";
 import { difference, failures } from "./failures.ts";
 import { type BodyLine, goldenBodies } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
 import { kafkaSpelling } from "../../support/json_text.ts";
-import { parsedAgain } from "./parsed.ts";
+import { roundTripJson } from "./json_round_trip.ts";
+import { encodeInto } from "../../../codec/protocol/wire/entry.ts";
 
 interface Golden {
   readonly name: string;
   readonly lines: number;
-  /** Lines that hold what Kafka's JSON does not show: unknown tagged fields, record batches. */
-  readonly partlyShown: number;
+  /** The number of lines with data that JSON omits: unknown tagged fields or record batches. */
+  readonly lossyLines: number;
 }
 
 const FILES: readonly Golden[] = [
-  { name: "kafka-4.4", lines: 3154, partlyShown: 592 },
-  { name: "kafka-3.9", lines: 502, partlyShown: 52 },
-  { name: "kafka-2024-10", lines: 5231, partlyShown: 0 },
-  { name: "pod", lines: 837, partlyShown: 0 },
+  { name: "kafka-4.4", lines: 3154, lossyLines: 592 },
+  { name: "kafka-3.9", lines: 502, lossyLines: 52 },
+  { name: "kafka-2024-10", lines: 5231, lossyLines: 0 },
+  { name: "pod", lines: 837, lossyLines: 0 },
 ];
 
-const ROOM = 3; // free bytes on both sides of what encodeInto() writes
+const MARGIN = 3; // Unused bytes before and after the output of encodeInto().
 
 const seen = new Set<string>();
 
-for (const { name, lines: count, partlyShown } of FILES) {
+for (const { name, lines: count, lossyLines } of FILES) {
   const lines = await goldenBodies(name);
   for (const { message, version } of lines) seen.add(`${message} v${version}`);
 
-  describe(`reliability R-03: golden ${name}`, () => {
-    it("has every line", () => expect(lines.length).toBe(count));
+  describe(`golden ${name}`, () => {
+    it("has the expected number of lines", () => expect(lines.length).toBe(count));
 
-    it("encode() gives the bytes that decode() took", () => {
+    it("round-trips every body to the same bytes", () => {
       expect(failing(lines, ({ body, version }, { decode, encode }) => {
         return difference(toHex(body), toHex(encode(decode(body, version), version)));
       })).toEqual([]);
     });
 
-    it("encodeInto() writes them where it is told to and gives their number", () => {
-      expect(failing(lines, ({ body, version }, { decode, encodeInto }) => {
-        const target = new Uint8Array(ROOM + body.length + ROOM);
-        const n = encodeInto(decode(body, version), version, target, ROOM);
+    it("encodeInto() writes the same bytes at an offset and returns their length", () => {
+      expect(failing(lines, ({ body, version }, codec) => {
+        const target = new Uint8Array(MARGIN + body.length + MARGIN);
+        const n = encodeInto(codec, codec.decode(body, version), version, target, MARGIN);
         const expected = new Uint8Array(target.length);
-        expected.set(body, ROOM);
+        expected.set(body, MARGIN);
         return difference(`${body.length}: ${toHex(expected)}`, `${n}: ${toHex(target)}`);
       })).toEqual([]);
     });
 
-    it("formatJson() gives Kafka's JSON", () => {
+    it("formatJson() matches Kafka's JSON", () => {
       expect(failing(lines, ({ body, version, json }, { decode, shape }) => {
         return difference(kafkaSpelling(json), formatJson(shape, decode(body, version), version));
       })).toEqual([]);
     });
 
-    it("parseJson() of Kafka's JSON gives what encodes to the bytes, or the part that is shown", () => {
-      expect(parsedAgain(lines)).toEqual({ failures: [], partlyShown });
+    it("parseJson() restores everything that Kafka's JSON contains", () => {
+      expect(roundTripJson(lines)).toEqual({ failures: [], lossyLines });
     });
   });
 }
 
 describe("golden files", () => {
-  it("show a tagged struct at its defaults only where it holds unknown tagged fields", async () => {
+  it("include a default tagged struct in JSON only because it has unknown tags", async () => {
     const odd = '"currentLeader":{"leaderId":-1,"leaderEpoch":-1}';
     const lines = (await goldenBodies("kafka-4.4")).filter(({ message, json }) =>
       message === "FetchResponse" && json.includes(odd)
@@ -76,9 +77,9 @@ describe("golden files", () => {
     expect(formatJson(shape, again, version)).not.toContain(odd);
   });
 
-  it("have every version of every message but SubscriptionInfoData", () => {
+  it("cover every version of every message except SubscriptionInfoData", () => {
     const all = [...known.values()].flatMap((codec) =>
-      versionsOf(codec).map((version) => `${codec.name} v${version}`)
+      listVersions(codec).map((version) => `${codec.name} v${version}`)
     );
     const missing = Array.from({ length: 11 }, (_, i) => `SubscriptionInfoData v${1 + i}`);
     expect(all.length).toBe(876);

@@ -1,5 +1,5 @@
-// What the compiler makes of the generated types: `deno check` reads the expectations, the assertions hold at
-// run time.
+// Tests of the generated types. The type checker verifies `Same` and the expected errors, and the
+// assertions verify the matching run-time behaviour.
 
 import { describe, expect, it } from "vitest";
 import {
@@ -33,15 +33,15 @@ import {
 } from "../../../codec/protocol/messages/register-broker-record.ts";
 import type { Api, MessageCodec, TaggedField } from "../../../codec/protocol/wire/mod.ts";
 
-/** Exactly the same type, not only assignable. */
+/** `true` if the types are identical, not merely assignable. */
 type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends (<T>() => T extends B ? 1 : 2) ? true
   : false;
 
-/** The fields that must be given. */
+/** The keys of the required properties. */
 type Required<T> = { [K in keyof T]-?: undefined extends T[K] ? never : K }[keyof T];
 
 describe("Init types", () => {
-  it("require a field that is there from version 0 on and has no default", () => {
+  it("require a field that exists in all versions and has no default", () => {
     const same: Same<
       Required<RegisterBrokerRecordInit>,
       "brokerId" | "incarnationId" | "brokerEpoch" | "endPoints" | "features" | "rack"
@@ -54,14 +54,14 @@ describe("Init types", () => {
       features: [],
       rack: null,
     };
-    // @ts-expect-error: nullable is not optional
+    // @ts-expect-error: a nullable field is still required
     const withoutRack: RegisterBrokerRecordInit = { ...record, rack: undefined };
     expect(same).toBe(true);
     expect(decodeRegisterBrokerRecord(encodeRegisterBrokerRecord(record, 0), 0).fenced).toBe(true);
     expect(() => encodeRegisterBrokerRecord(withoutRack, 0)).toThrow("RegisterBrokerRecord.rack");
   });
 
-  it("let a field of a later version, with a default or with a tag be left out", () => {
+  it("make a field optional if it was added later, has a default or is tagged", () => {
     const same: Same<Required<FetchRequestInit>, "maxWaitMs" | "minBytes" | "topics"> = true;
     const request: FetchRequestInit = { maxWaitMs: 500, minBytes: 1, topics: [] };
     const decoded = decodeFetchRequest(encodeFetchRequest(request, 18), 18);
@@ -73,12 +73,12 @@ describe("Init types", () => {
     ]);
   });
 
-  it("let undefined stand for a field that is left out", () => {
+  it("accept undefined for an optional field", () => {
     const response: MetadataResponseInit = { brokers: [], topics: [], clusterId: undefined };
     expect(decodeMetadataResponse(encodeMetadataResponse(response, 12), 12).clusterId).toBe(null);
   });
 
-  it("require a field that is there as long as its struct is: LeaderEndpoint.Host", () => {
+  it("require a field that exists in all versions of its struct", () => {
     const same: Same<
       Required<BeginQuorumEpochRequestLeaderEndpointInit>,
       "name" | "host" | "port"
@@ -96,11 +96,11 @@ describe("Init types", () => {
       .toThrow("BeginQuorumEpochRequest.leaderEndpoints[0].host");
   });
 
-  it("let topics be asked for by name alone or by id alone", () => {
+  it("require the topic name in a Metadata request but not the topic ID", () => {
     const request: MetadataRequestInit = {
       topics: [{ name: "t" }, { topicId: "AAECAwQFBgcICQoLDA0ODw", name: null }],
     };
-    // @ts-expect-error: the name has been there since version 0
+    // @ts-expect-error: name is required
     const nameless: MetadataRequestInit = { topics: [{ topicId: "AAECAwQFBgcICQoLDA0ODw" }] };
     expect(MetadataServer.decodeRequest(Metadata.encodeRequest(request, 12), 12).topics).toEqual([
       { topicId: "AAAAAAAAAAAAAAAAAAAAAA", name: "t" },
@@ -109,7 +109,7 @@ describe("Init types", () => {
     expect(() => Metadata.encodeRequest(nameless, 12)).toThrow("MetadataRequest.topics[0].name");
   });
 
-  it("know no other fields and no other kinds of value", () => {
+  it("reject unknown fields and values of the wrong type", () => {
     // @ts-expect-error: no such field
     const misspelt: MetadataResponseInit = { brokers: [], topics: [], clusterID: "c" };
     // @ts-expect-error: int64 is a bigint
@@ -121,7 +121,7 @@ describe("Init types", () => {
 describe("decoded types", () => {
   const response: MetadataResponse = decodeMetadataResponse(new Uint8Array(8), 0);
 
-  it("have every field", () => {
+  it("make every schema field required", () => {
     type Optional = Exclude<keyof MetadataResponse, Required<MetadataResponse>>;
     const same: Same<Optional, "unknownTaggedFields" | "invalidText"> = true;
     const fields: Same<FetchRequest["replicaState"]["replicaEpoch"], bigint> = true;
@@ -129,7 +129,7 @@ describe("decoded types", () => {
     expect([response.errorCode, response.controllerId, response.clusterId]).toEqual([0, -1, null]);
   });
 
-  it("are what encoders take, whole and in parts", () => {
+  it("are assignable to the Init types", () => {
     const whole: MetadataResponseInit = response;
     const part: MetadataResponseInit = { brokers: response.brokers, topics: response.topics };
     const record: (decoded: RegisterBrokerRecord) => RegisterBrokerRecordInit = (decoded) =>
@@ -139,9 +139,9 @@ describe("decoded types", () => {
     expect([record.length, request.length]).toEqual([1, 1]);
   });
 
-  it("have lists that are only read, and fields that may be set", () => {
+  it("have read-only arrays and writable fields", () => {
     const brokers = () => {
-      // @ts-expect-error: empty lists are shared, so none may grow
+      // @ts-expect-error: arrays are read-only because empty ones are shared
       response.brokers.push({ nodeId: 1, host: "h", port: 9092, rack: null, pod: null });
     };
     expect(brokers).toThrow(TypeError);
@@ -150,7 +150,7 @@ describe("decoded types", () => {
     expect([moved.brokers.length, response.brokers.length]).toEqual([1, 0]);
   });
 
-  it("have tagged fields of their own type", () => {
+  it("declare unknownTaggedFields as an optional TaggedField array", () => {
     const same: Same<MetadataResponse["unknownTaggedFields"], readonly TaggedField[] | undefined> =
       true;
     expect(same).toBe(true);
@@ -159,19 +159,19 @@ describe("decoded types", () => {
 });
 
 describe("Api constants", () => {
-  it("give the types of request and response", () => {
-    const answer = exchange(Metadata, { topics: null }, new Uint8Array(12));
-    const same: Same<typeof answer, MetadataResponse> = true;
-    expect([same, answer.brokers.length]).toEqual([true, 0]);
+  it("determine the request and response types", () => {
+    const decodedResponse = exchange(Metadata, { topics: null }, new Uint8Array(12));
+    const same: Same<typeof decodedResponse, MetadataResponse> = true;
+    expect([same, decodedResponse.brokers.length]).toEqual([true, 0]);
   });
 
-  it("refuse the request of another API", () => {
+  it("reject the request of another API", () => {
     // @ts-expect-error: a MetadataRequest
     const run = () => exchange(DescribeConfigs, { topics: null }, new Uint8Array(8));
     expect(run).toThrow("DescribeConfigsRequest.resources");
   });
 
-  it("are plain data that says what it is", () => {
+  it("expose the API's name, key and first flexible version", () => {
     expect([Metadata.name, Metadata.key, Metadata.flexibleFrom]).toEqual(["Metadata", 3, 9]);
     const codec: MessageCodec<MetadataResponse> = MetadataResponseCodec;
     const any: MessageCodec = codec;
@@ -179,8 +179,12 @@ describe("Api constants", () => {
   });
 });
 
-/** What a client of any API does, at version 1. */
-function exchange<Req, Res>(api: Api<Req, Res>, request: NoInfer<Req>, answer: Uint8Array): Res {
+/** Encodes a request and decodes a response in version 1, as a generic client would. */
+function exchange<Req, Res>(
+  api: Api<Req, Res>,
+  request: NoInfer<Req>,
+  decodedResponse: Uint8Array,
+): Res {
   api.encodeRequest(request, 1);
-  return api.decodeResponse(answer, 1);
+  return api.decodeResponse(decodedResponse, 1);
 }

@@ -1,31 +1,69 @@
-// From Kafka's JSON back to Kafka's bytes, as far as the JSON shows them.
+// Converts Kafka's JSON back to bytes and compares them with the golden bytes.
 
-import { parseJson } from "../../../codec/protocol/json/mod.ts";
+import { type FieldShape, parseJson, type StructShape } from "../../../codec/protocol/json/mod.ts";
 import type { BodyLine } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
 import { difference, failures } from "./failures.ts";
 import { known } from "./known.ts";
-import { asJsonShowsIt, sameValue } from "./shown.ts";
 
-/** What came of parsing and encoding the JSON of some lines. */
+/** The result of {@linkcode roundTripJson}. */
 export interface Parsed {
   readonly failures: readonly string[];
-  /** Lines that hold what JSON does not show; these must give the message without it, the others their bytes. */
-  readonly partlyShown: number;
+  /** The number of lines with data that JSON omits. They are compared without that data. */
+  readonly lossyLines: number;
 }
 
 /** Parses the JSON of each line and encodes it. */
-export function parsedAgain(lines: readonly BodyLine[]): Parsed {
-  let partlyShown = 0;
+export function roundTripJson(lines: readonly BodyLine[]): Parsed {
+  let lossyLines = 0;
   const label = ({ message, version }: BodyLine, i: number) => `${i + 1}, ${message} v${version}`;
   const found = failures(lines, label, ({ message, version, body, json }) => {
     const { decode, encode, shape } = known.get(message)!;
     const whole = decode(body, version);
-    const shown = asJsonShowsIt(shape, whole);
+    const shown = stripNonJsonData(shape, whole);
     const encoded = encode(parseJson(shape, json, version), version);
     if (sameValue(whole, shown)) return difference(toHex(body), toHex(encoded));
-    partlyShown++;
+    lossyLines++;
     return sameValue(decode(encoded, version), shown) ? "" : "another message";
   });
-  return { failures: found, partlyShown };
+  return { failures: found, lossyLines };
+}
+
+type Struct = Record<string, unknown>;
+
+/** Copies a message without its unknown tagged fields and with empty record batches. */
+function stripNonJsonData(shape: StructShape, message: object): object {
+  const { unknownTaggedFields: _, ...shown } = message as Struct;
+  for (const field of shape.fields) shown[field.name] = stripField(field, shown[field.name]);
+  return shown;
+}
+
+function stripField({ type, struct }: FieldShape, x: unknown): unknown {
+  if (x === null) return null;
+  if (type === "records") return new Uint8Array(0);
+  if (struct === undefined) return x;
+  return Array.isArray(x)
+    ? x.map((element) => stripNonJsonData(struct, element))
+    : stripNonJsonData(struct, x as object);
+}
+
+/** Deep equality with `Object.is` for primitives. */
+function sameValue(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return true;
+  if (a instanceof Uint8Array && b instanceof Uint8Array) return sameItems(a, b);
+  if (Array.isArray(a) && Array.isArray(b)) return sameItems(a, b);
+  if (!isStruct(a) || !isStruct(b)) return false;
+  const keys = Object.keys(a);
+  return keys.length === Object.keys(b).length &&
+    keys.every((key) => Object.hasOwn(b, key) && sameValue(a[key], b[key]));
+}
+
+function sameItems(a: ArrayLike<unknown>, b: ArrayLike<unknown>): boolean {
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i++) if (!sameValue(a[i], b[i])) return false;
+  return true;
+}
+
+function isStruct(x: unknown): x is Struct {
+  return typeof x === "object" && x !== null && !Array.isArray(x) && !(x instanceof Uint8Array);
 }

@@ -1,4 +1,4 @@
-// The one message without golden bytes. These were written by hand, field by field, from its schema.
+// This is the only message without golden vectors. These were written by hand from its schema.
 
 import { describe, expect, it } from "vitest";
 import { formatJson, parseJson } from "../../../codec/protocol/json/mod.ts";
@@ -10,7 +10,7 @@ import {
 } from "../../../codec/protocol/messages/subscription-info-data.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 
-/** What every version lacks some of. */
+/** The defaults of the fields that only some versions have. */
 const DEFAULTS = {
   latestSupportedVersion: -1,
   prevTasks: [],
@@ -101,13 +101,13 @@ const ROWS: readonly [version: number, SubscriptionInfoData, hex: string, json: 
 
 describe("SubscriptionInfoData", () => {
   for (const [version, message, hex, json] of ROWS) {
-    it(`encodeSubscriptionInfoData() and decodeSubscriptionInfoData() agree with v${version}`, () => {
+    it(`encodes and decodes v${version}`, () => {
       const bytes = fromHex(hex);
       expect(toHex(encodeSubscriptionInfoData(message, version))).toBe(toHex(bytes));
       expect(decodeSubscriptionInfoData(bytes, version)).toEqual(message);
     });
 
-    it(`formatJson() and parseJson() agree with v${version}`, () => {
+    it(`converts v${version} to and from JSON`, () => {
       expect(formatJson(subscriptionInfoDataShape, message, version)).toBe(json);
       expect(parseJson(subscriptionInfoDataShape, json, version)).toEqual(message);
     });

@@ -1,13 +1,13 @@
-// protocol.md 8.1: unsigned varints, each as the number of an unknown tagged field with no bytes.
+// Fixed vectors for unsigned varints, each used as the tag of an empty unknown tagged field.
 
 import { describe, expect, it } from "vitest";
 import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
 import { decodePrim, encodePrim, type PrimInit } from "../../support/synthetic/prim.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import { decodeError, encodeError } from "./refusals.ts";
+import { catchDecodeError, catchEncodeError } from "../../support/codec_errors.ts";
 
 const PRIM: PrimInit = { flag: true, s: "", n: null, b: new Uint8Array(0), l: null, p: null };
-const FIELDS = "01 01 00 01 00 ff"; // the same in version 1, without its tagged section
+const FIELDS = "01 01 00 01 00 ff"; // `PRIM` in version 1, without its tagged section.
 const TAG_AT = 7;
 
 const VALUES = [
@@ -24,31 +24,31 @@ const VALUES = [
   [268435456, "8080808001"],
 ] as const;
 
-describe("protocol 8.1", () => {
+describe("unsigned varints", () => {
   for (const [value, hex] of VALUES) {
-    it(`protocol 8.1: ${value} is ${hex}`, () => {
+    it(`represent ${value} as ${hex}`, () => {
       const unknownTaggedFields = [{ tag: value, data: new Uint8Array(0) }];
       const bytes = fromHex(`${FIELDS} 01 ${hex} 00`);
       expect(toHex(encodePrim({ ...PRIM, unknownTaggedFields }, 1))).toBe(toHex(bytes));
-      expect(tagsOf(hex)).toEqual(unknownTaggedFields);
+      expect(decodeTag(hex)).toEqual(unknownTaggedFields);
     });
   }
 
-  it("protocol 8.1: 2147483646 is the largest tag that can be written", () => {
+  it("encode the largest allowed tag, 2147483646", () => {
     const unknownTaggedFields = [{ tag: 2147483646, data: new Uint8Array(0) }];
     const hex = toHex(encodePrim({ ...PRIM, unknownTaggedFields }, 1));
     expect(hex).toBe(toHex(fromHex(`${FIELDS} 01 feffffff07 00`)));
   });
 
-  it("protocol 8.1: 2147483647 is ffffffff07", () => {
-    const unknownTaggedFields = tagsOf("ffffffff07");
+  it("decode tag 2147483647 but do not encode it", () => {
+    const unknownTaggedFields = decodeTag("ffffffff07");
     expect(unknownTaggedFields).toEqual([{ tag: 2147483647, data: new Uint8Array(0) }]);
-    const { path } = encodeError(() => encodePrim({ ...PRIM, unknownTaggedFields }, 1));
+    const { path } = catchEncodeError(() => encodePrim({ ...PRIM, unknownTaggedFields }, 1));
     expect(path).toEqual(["unknownTaggedFields", 0, "tag"]);
   });
 
-  it("protocol 8.1: 4294967295 is ffffffff0f, which is no tag", () => {
-    expect(decodeError(() => tagsOf("ffffffff0f"))).toMatchObject({
+  it("reject 4294967295 as a tag", () => {
+    expect(catchDecodeError(() => decodeTag("ffffffff0f"))).toMatchObject({
       reason: "varint-range",
       path: ["taggedFields"],
       offset: TAG_AT,
@@ -56,8 +56,8 @@ describe("protocol 8.1", () => {
   });
 
   for (const [hex, value] of [["8000", 0], ["8200", 2], ["8080808000", 0]] as const) {
-    it(`protocol 8.1: ${hex} is read as ${value}`, () => {
-      expect(tagsOf(hex)).toEqual([{ tag: value, data: new Uint8Array(0) }]);
+    it(`decode the non-minimal form ${hex} as ${value}`, () => {
+      expect(decodeTag(hex)).toEqual([{ tag: value, data: new Uint8Array(0) }]);
     });
   }
 
@@ -68,8 +68,8 @@ describe("protocol 8.1", () => {
     ["ffffffff7f", "three bits beyond the 32nd"],
   ] as const;
   for (const [hex, what] of TOO_LONG) {
-    it(`protocol 8.1: ${hex} is refused: ${what}`, () => {
-      expect(decodeError(() => tagsOf(hex))).toMatchObject({
+    it(`reject ${hex}, which has ${what}`, () => {
+      expect(catchDecodeError(() => decodeTag(hex))).toMatchObject({
         reason: "varint-range",
         path: ["taggedFields"],
         offset: TAG_AT,
@@ -79,9 +79,9 @@ describe("protocol 8.1", () => {
     });
   }
 
-  it("protocol 8.1: 80 at the end of the input is truncated", () => {
+  it("report truncation if the input ends after a continuation bit", () => {
     const bytes = fromHex(`${FIELDS} 01 0b 80`); // the size of tag 11
-    expect(decodeError(() => decodePrim(bytes, 1))).toMatchObject({
+    expect(catchDecodeError(() => decodePrim(bytes, 1))).toMatchObject({
       reason: "truncated",
       path: ["taggedFields"],
       offset: TAG_AT + 1,
@@ -91,6 +91,6 @@ describe("protocol 8.1", () => {
   });
 });
 
-function tagsOf(tag: string): readonly TaggedField[] | undefined {
+function decodeTag(tag: string): readonly TaggedField[] | undefined {
   return decodePrim(fromHex(`${FIELDS} 01 ${tag} 00`), 1).unknownTaggedFields;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { formatBase64, parseBase64 } from "../../../codec/protocol/wire/base64.ts";
+import { sameBytes } from "../../support/same.ts";
 
 const ascii = (text: string) => Uint8Array.from(text, (c) => c.charCodeAt(0));
 
@@ -14,25 +15,25 @@ describe("base64", () => {
     ["foobar", "Zm9vYmFy"],
   ];
   for (const [text, base64] of rfc4648) {
-    it(`formatBase64() and parseBase64() agree with RFC 4648 on ${JSON.stringify(text)}`, () => {
+    it(`encodes and decodes the RFC 4648 vector ${JSON.stringify(text)}`, () => {
       expect(formatBase64(ascii(text))).toBe(base64);
       expect(parseBase64(base64)).toEqual(ascii(text));
     });
   }
-  it("uses every digit of the standard alphabet", () => {
+  it("round-trips every character of the standard alphabet", () => {
     const all = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     expect(formatBase64(parseBase64(all)!)).toBe(all);
     expect(formatBase64(Uint8Array.of(0xfb, 0xff, 0xbf))).toBe("+/+/");
   });
-  it("takes views and long bytes", () => {
+  it("round-trips a long view with an offset", () => {
     const long = Uint8Array.from({ length: 100_001 }, (_, i) => i * 7);
-    expect(parseBase64(formatBase64(long.subarray(3)))).toEqual(long.subarray(3));
+    expect(sameBytes(parseBase64(formatBase64(long.subarray(3)))!, long.subarray(3))).toBe(true);
   });
-  it("parseBase64() ignores spare bits", () => {
+  it("parseBase64() ignores unused bits in the last character", () => {
     expect(parseBase64("Zh==")).toEqual(ascii("f"));
     expect(parseBase64("Zm9=")).toEqual(ascii("fo"));
   });
-  it("parseBase64() refuses everything else", () => {
+  it("parseBase64() rejects bad padding and characters outside the alphabet", () => {
     const bad = ["Z", "Zg", "Zg=", "Zg===", "=", "==", "====", "A===", "Zg==Zg==", "Zm=v", "=m9v"];
     for (const text of [...bad, "Zm9-", "Zm9_", "Zm\nv", "Zm9v\n", "Zm9\u0141", "Zm9\0"]) {
       expect(parseBase64(text)).toBeUndefined();

@@ -4,10 +4,10 @@ import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts
 import { allMessageVersions } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";
 import { createFullMessage } from "../../support/values.ts";
-import { LEAST } from "./kitchen.ts";
+import { MINIMAL } from "./kitchen.ts";
 
 describe("detach()", () => {
-  it("gives an equal message that shares no memory with the input, for every message", () => {
+  it("returns an equal copy that shares no memory with the input, for every message type", () => {
     const failures: string[] = [];
     for (const { name, codec, version, plan } of allMessageVersions()) {
       const body = codec.encode(createFullMessage(plan), version);
@@ -21,41 +21,41 @@ describe("detach()", () => {
     }
     expect(failures).toEqual([]);
   });
-  it("gives each view memory of its own size", () => {
-    const body = encodeKitchen({ ...LEAST, b: Uint8Array.of(1, 2), nB: Uint8Array.of(3) }, 1);
+  it("copies each view into a buffer of exactly its size", () => {
+    const body = encodeKitchen({ ...MINIMAL, b: Uint8Array.of(1, 2), nB: Uint8Array.of(3) }, 1);
     const sizes = buffersIn(detach(decodeKitchen(body, 1))).map((buffer) => buffer.byteLength);
     expect(sizes).toEqual([2, 1]);
   });
-  it("leaves the message as it was", () => {
-    const body = encodeKitchen({ ...LEAST, b: Uint8Array.of(1, 2), aI: [1] }, 1);
+  it("does not modify the original message", () => {
+    const body = encodeKitchen({ ...MINIMAL, b: Uint8Array.of(1, 2), aI: [1] }, 1);
     const message = decodeKitchen(body, 1);
     const copy = detach(message);
     expect(copy).toEqual(message);
     expect(copy).not.toBe(message);
     expect(message.b.buffer).toBe(body.buffer);
   });
-  it("copies what stands beside ill-formed text", () => {
-    const body = encodeKitchen({ ...LEAST, s: "xx" }, 1).map((byte) => byte === 120 ? 255 : byte);
+  it("copies the bytes in invalidText", () => {
+    const body = encodeKitchen({ ...MINIMAL, s: "xx" }, 1).map((byte) => byte === 120 ? 255 : byte);
     const { invalidText } = detach(decodeKitchen(body, 1, { replaceInvalidUtf8: true }));
     expect(invalidText).toEqual([{ path: ["s"], data: Uint8Array.of(255, 255) }]);
     expect(invalidText![0]!.data.buffer.byteLength).toBe(2);
   });
   it("copies out of shared memory", () => {
     const { buffer } = new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });
-    const body = encodeKitchen({ ...LEAST, b: Uint8Array.of(1, 2) }, 1);
+    const body = encodeKitchen({ ...MINIMAL, b: Uint8Array.of(1, 2) }, 1);
     const shared = new Uint8Array(buffer).subarray(0, body.length);
     shared.set(body);
     const { b } = detach(decodeKitchen(shared, 1));
     expect(b.buffer).toBeInstanceOf(ArrayBuffer);
     expect(b).toEqual(Uint8Array.of(1, 2));
   });
-  it("keeps primitives, null, undefined and empty lists", () => {
+  it("preserves primitives, null, undefined and empty arrays", () => {
     const value = { a: 1, b: 2n, c: "x", d: true, e: null, f: undefined, g: [], h: NaN };
     expect(detach(value)).toEqual(value);
     expect(Object.keys(detach(value))).toEqual(Object.keys(value));
     expect([1, "a", null, undefined, 5n].map(detach)).toEqual([1, "a", null, undefined, 5n]);
   });
-  it("gives plain objects, also where a key is __proto__", () => {
+  it("treats a __proto__ key as an ordinary property", () => {
     const value = JSON.parse('{"__proto__": {"polluted": 1}, "a": 1}');
     const copy = detach(value);
     expect(Object.getPrototypeOf(copy)).toBe(Object.prototype);
@@ -64,7 +64,7 @@ describe("detach()", () => {
   });
 });
 
-/** The memory behind every view in a message, but that of empty ones. */
+/** Collects the buffers of all non-empty views in a message. */
 function buffersIn(value: unknown): ArrayBufferLike[] {
   if (value instanceof Uint8Array) return value.length > 0 ? [value.buffer] : [];
   if (typeof value !== "object" || value === null) return [];

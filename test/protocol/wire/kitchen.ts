@@ -1,4 +1,4 @@
-// A message with every type, for tests of readers and writers by what messages show of them.
+// Helpers for Kitchen, a synthetic message that has a field of every type.
 
 import {
   decodeKitchen,
@@ -6,10 +6,9 @@ import {
   type Kitchen,
   type KitchenInit,
 } from "../../support/synthetic/kitchen.ts";
-import { DecodeError, EncodeError } from "../../../codec/protocol/wire/mod.ts";
 
-/** Everything at its smallest. */
-export const LEAST: KitchenInit = {
+/** The Kitchen message with the shortest encoding. */
+export const MINIMAL: KitchenInit = {
   flag: false,
   i8: 0,
   i16: 0,
@@ -30,29 +29,7 @@ export const LEAST: KitchenInit = {
   nSt: null,
 };
 
-/** The message with these fields, encoded and decoded again; version 0 is not flexible, 1 is. */
-export function sentAs(fields: object, version: number): Kitchen {
-  return decodeKitchen(encodeKitchen({ ...LEAST, ...fields }, version), version);
-}
-
-/** The sentence of the error, or a complaint that there is none of the two families. */
-export function refusal(run: () => unknown): string {
-  try {
-    run();
-  } catch (error) {
-    if (error instanceof DecodeError || error instanceof EncodeError) return error.message;
-    return `untyped: ${error}`;
-  }
-  return "no error";
-}
-
-/** The reason and the byte of a DecodeError. */
-export function reasonOf(run: () => unknown): string {
-  try {
-    run();
-  } catch (error) {
-    if (error instanceof DecodeError) return `${error.reason} at ${error.offset}`;
-    return `untyped: ${error}`;
-  }
-  return "no error";
+/** Encodes and decodes a message with the given fields. Versions 1 and 2 are flexible. */
+export function roundTrip(fields: object, version: number): Kitchen {
+  return decodeKitchen(encodeKitchen({ ...MINIMAL, ...fields }, version), version);
 }

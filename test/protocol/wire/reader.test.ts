@@ -7,7 +7,8 @@ import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts
 import { allMessageVersions, type MessageVersion } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";
 import { createFullMessage } from "../../support/values.ts";
-import { LEAST, reasonOf, refusal, sentAs } from "./kitchen.ts";
+import { MINIMAL, roundTrip } from "./kitchen.ts";
+import { errorMessage, errorReason } from "../../support/codec_errors.ts";
 
 const BOUNDS: readonly [field: string, values: readonly unknown[]][] = [
   ["flag", [false, true]],
@@ -32,36 +33,36 @@ const BOUNDS: readonly [field: string, values: readonly unknown[]][] = [
 
 describe("decodeKitchen()", () => {
   for (const [field, values] of BOUNDS) {
-    it(`reads ${field} at its bounds`, () => {
+    it(`decodes the boundary values of field ${field}`, () => {
       for (const version of [0, 1, 2]) {
         for (const value of values) {
-          const decoded = sentAs({ [field]: value }, version) as unknown as Message;
+          const decoded = roundTrip({ [field]: value }, version) as unknown as Message;
           expect(decoded[field]).toEqual(value);
         }
       }
     });
   }
-  it("reads lists of every length around the sizes of a varint and of a growing list", () => {
+  it("decodes arrays whose lengths cross varint and preallocation boundaries", () => {
     for (const n of [0, 1, 3, 4, 5, 6, 16, 17, 18, 126, 127, 128, 1023, 1024, 1025, 65_537]) {
       const aI = Array.from({ length: n }, (_, i) => i * 7 - 9);
-      for (const version of [0, 1]) expect(sentAs({ aI }, version).aI).toEqual(aI);
+      for (const version of [0, 1]) expect(roundTrip({ aI }, version).aI).toEqual(aI);
     }
   });
-  it("shares one frozen empty list, and one empty view within a message", () => {
-    const a = sentAs({ nAS: [], nB: new Uint8Array(0) }, 1);
-    const b = sentAs({}, 0);
+  it("shares one frozen empty array globally, and one empty Uint8Array per message", () => {
+    const a = roundTrip({ nAS: [], nB: new Uint8Array(0) }, 1);
+    const b = roundTrip({}, 0);
     expect(a.aI).toBe(b.aI);
     expect(a.nAS).toBe(b.aI);
     expect(a.nB).toBe(a.b);
     expect(Object.isFrozen(a.aI)).toBe(true);
   });
-  it("keeps empty bytes usable when those of another message are transferred", () => {
-    const before = sentAs({}, 1);
-    detached(sentAs({}, 1).b);
-    for (const { b } of [before, sentAs({}, 1)]) expect(b.slice()).toEqual(new Uint8Array(0));
+  it("keeps empty bytes usable after those of another message are transferred", () => {
+    const before = roundTrip({}, 1);
+    detached(roundTrip({}, 1).b);
+    for (const { b } of [before, roundTrip({}, 1)]) expect(b.slice()).toEqual(new Uint8Array(0));
   });
-  it("gives views of the input", () => {
-    const body = encodeKitchen({ ...LEAST, b: Uint8Array.of(1, 2, 3) }, 1);
+  it("returns bytes as views of the input", () => {
+    const body = encodeKitchen({ ...MINIMAL, b: Uint8Array.of(1, 2, 3) }, 1);
     const { b } = decodeKitchen(body, 1);
     expect(b.buffer).toBe(body.buffer);
     body[b.byteOffset] = 9;
@@ -69,10 +70,10 @@ describe("decodeKitchen()", () => {
   });
 });
 
-describe("a decoder, given a part of a buffer", () => {
+describe("decoding a view into a larger buffer", () => {
   const vectors = allMessageVersions().filter(({ version, codec }) => version === codec.maxVersion);
 
-  it("reads every message alike at the offsets 0 to 7", () => {
+  it("returns the same message at byte offsets 0 to 7", () => {
     const failures = vectors.flatMap((place) =>
       [0, 1, 2, 3, 4, 5, 6, 7].flatMap((offset) => {
         const where = differenceAt(place, offset);
@@ -81,25 +82,25 @@ describe("a decoder, given a part of a buffer", () => {
     );
     expect(failures).toEqual([]);
   });
-  it("never reads beyond that part", () => {
+  it("never reads past the end of the view", () => {
     const failures = vectors.flatMap((place) => {
-      const body = bodyOf(place);
+      const body = encodeFullMessage(place);
       const larger = new Uint8Array(body.length + 16);
       larger.set(body, 3);
       const short = larger.subarray(3, 3 + body.length - 1);
-      const reason = reasonOf(() => place.codec.decode(short, place.version));
+      const reason = errorReason(() => place.codec.decode(short, place.version));
       return /^(truncated|length-out-of-range) at/.test(reason) ? [] : [`${place.name}: ${reason}`];
     });
     expect(failures).toEqual([]);
   });
 });
 
-function bodyOf({ plan, codec, version }: MessageVersion): Uint8Array {
+function encodeFullMessage({ plan, codec, version }: MessageVersion): Uint8Array {
   return codec.encode(createFullMessage(plan), version);
 }
 
 function differenceAt(place: MessageVersion, offset: number): string {
-  const body = bodyOf(place);
+  const body = encodeFullMessage(place);
   const larger = new Uint8Array(body.length + 16).fill(255);
   larger.set(body, offset);
   const part = larger.subarray(offset, offset + body.length);
@@ -107,41 +108,44 @@ function differenceAt(place: MessageVersion, offset: number): string {
   return difference(place.plan, createFullMessage(place.plan), decoded);
 }
 
-describe("a decoder, given memory that others may change", () => {
-  const body = encodeKitchen({ ...LEAST, s: "kafka é", b: Uint8Array.of(1, 2), aI: [1, 2] }, 1);
+describe("decoding unusual buffers", () => {
+  const body = encodeKitchen({ ...MINIMAL, s: "kafka é", b: Uint8Array.of(1, 2), aI: [1, 2] }, 1);
   const expected = decodeKitchen(body, 1);
   const noBytes = (found: string) =>
     new TypeError(`Cannot decode message: expected readable Uint8Array, found ${found}`);
 
-  it("reads shared memory", () => {
-    // No page has the constructor unless it is isolated, but every engine has the memory.
+  it("reads from shared memory", () => {
+    // Browsers expose SharedArrayBuffer only to isolated pages, but WebAssembly memory works
+    // everywhere.
     const { buffer } = new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });
     const shared = new Uint8Array(buffer).subarray(8, 8 + body.length);
     shared.set(body);
     expect(decodeKitchen(shared, 1)).toEqual(expected);
   });
-  it("reads resizable memory, and what is left when it has shrunk", () => {
+  it("reads a resizable buffer, and reports truncation after it shrinks", () => {
     const buffer = new ArrayBuffer(body.length, { maxByteLength: 2 * body.length });
     const bytes = new Uint8Array(buffer);
     bytes.set(body);
     expect(decodeKitchen(bytes, 1)).toEqual(expected);
     buffer.resize(body.length - 1);
-    expect(refusal(() => decodeKitchen(bytes, 1))).toMatch(/^Cannot decode Kitchen\.taggedFields /);
+    expect(errorMessage(() => decodeKitchen(bytes, 1))).toMatch(
+      /^Cannot decode Kitchen\.taggedFields /,
+    );
     const fixed = new Uint8Array(buffer, 0, 10);
     buffer.resize(5);
-    expect(reasonOf(() => decodeKitchen(fixed, 1))).toBe("truncated at 0");
+    expect(errorReason(() => decodeKitchen(fixed, 1))).toBe("truncated at 0");
   });
-  it("refuses memory that has been transferred", () => {
+  it("throws a TypeError for a detached buffer", () => {
     expect(() => decodeKitchen(detached(body.slice()), 1)).toThrow(noBytes("object"));
   });
-  it("refuses what is no Uint8Array", () => {
+  it("throws a TypeError for input that is not a typed array", () => {
     for (const input of [undefined, null, "", 7, [], {}, [0, 0], new ArrayBuffer(4)]) {
       expect(() => decodeMetadataResponse(input as never, 0)).toThrow(noBytes(typeof input));
     }
   });
 });
 
-/** Counts what it sees go by. */
+/** A reader that counts the fields, structs and bytes reported to it. */
 class CountingReader extends Reader {
   fields = 0;
   structs = 0;
@@ -164,7 +168,7 @@ class CountingReader extends Reader {
 }
 
 describe("DecodeOptions.reader", () => {
-  const body = encodeKitchen({ ...LEAST, s: "abc", aI: [1, 2, 3, 4, 5, 6], nSt: { y: 1 } }, 0);
+  const body = encodeKitchen({ ...MINIMAL, s: "abc", aI: [1, 2, 3, 4, 5, 6], nSt: { y: 1 } }, 0);
   const watched = (bytes: Uint8Array) => {
     const readers: CountingReader[] = [];
     const reader = (input: Uint8Array, options: DecodeOptions) => {
@@ -174,7 +178,7 @@ describe("DecodeOptions.reader", () => {
     return { readers, run: () => decodeKitchen(bytes, 0, { reader }) };
   };
 
-  it("sees the fields, the structs and the bytes of a message", () => {
+  it("observes every field, struct and byte of a message", () => {
     const { readers, run } = watched(body);
     expect(run()).toEqual(decodeKitchen(body, 0));
     expect(readers.length).toBe(1);
@@ -182,25 +186,25 @@ describe("DecodeOptions.reader", () => {
     expect(readers[0]!.structs).toBeGreaterThanOrEqual(2);
     expect(readers[0]!.bytesTaken).toBe(body.length);
   });
-  it("hands the text that it has replaced to the message", () => {
+  it("passes the strings that the custom reader replaced on to invalidText", () => {
     const message = decodeKitchen(body.map((byte) => byte === 0x62 ? 0xff : byte), 0, {
       replaceInvalidUtf8: true,
       reader: (input, options) => new Reader(input, options, "Kitchen"),
     });
     expect(message.invalidText).toEqual([{ path: ["s"], data: Uint8Array.of(0x61, 0xff, 0x63) }]);
   });
-  it("does not take the path from an error", () => {
+  it("preserves the path in errors", () => {
     const { run } = watched(body.subarray(0, 20));
-    expect(refusal(run)).toBe(
+    expect(errorMessage(run)).toBe(
       "Cannot decode Kitchen.i64 at byte 14: expected int64 (8 bytes), found 6 bytes",
     );
   });
-  it("is asked once, also where the decode fails", () => {
+  it("is called only once even if decoding fails", () => {
     const { readers, run } = watched(body.subarray(0, 3));
     expect(run).toThrow();
     expect(readers.length).toBe(1);
   });
-  it("lets errors of its own pass", () => {
+  it("propagates its own errors", () => {
     const reader = () => {
       throw new RangeError("not today");
     };
@@ -209,23 +213,23 @@ describe("DecodeOptions.reader", () => {
 });
 
 describe("DecodeOptions.allowTrailingBytes", () => {
-  const whole = encodeKitchen(LEAST, 0);
+  const whole = encodeKitchen(MINIMAL, 0);
 
-  it("leaves bytes behind the message alone", () => {
+  it("ignores bytes after the message", () => {
     const more = Uint8Array.from([...whole, ...whole]);
     expect(decodeKitchen(more, 0, { allowTrailingBytes: true })).toEqual(decodeKitchen(whole, 0));
-    expect(refusal(() => decodeKitchen(more, 0))).toBe(
+    expect(errorMessage(() => decodeKitchen(more, 0))).toBe(
       `Cannot decode Kitchen at byte ${whole.length}: expected end of message, found ${whole.length} bytes`,
     );
   });
-  it("does not excuse bytes that are missing", () => {
+  it("still rejects a truncated message", () => {
     const options = { allowTrailingBytes: true };
     for (let n = 0; n < whole.length; n++) {
-      expect(reasonOf(() => decodeKitchen(whole.subarray(0, n), 0, options)))
+      expect(errorReason(() => decodeKitchen(whole.subarray(0, n), 0, options)))
         .toMatch(/^(truncated|length-out-of-range) at/);
     }
   });
-  it("says to its reader where the message ended", () => {
+  it("leaves the reader's position at the end of the message", () => {
     let reader: Reader | undefined;
     const options: DecodeOptions = {
       allowTrailingBytes: true,
@@ -236,10 +240,10 @@ describe("DecodeOptions.allowTrailingBytes", () => {
   });
 });
 
-describe("a decoder, given a version", () => {
-  it("refuses those that the message does not have, before it looks at a byte", () => {
+describe("the version argument of a decoder", () => {
+  it("is checked before any byte is read", () => {
     for (const version of [-1, 5, 0.5, NaN, Infinity, 2 ** 31]) {
-      expect(refusal(() => decodeBrokerRegistrationRequest(new Uint8Array(0), version))).toBe(
+      expect(errorMessage(() => decodeBrokerRegistrationRequest(new Uint8Array(0), version))).toBe(
         `Cannot decode BrokerRegistrationRequest at byte 0: expected version 0 to 4, ` +
           `found version ${version}`,
       );

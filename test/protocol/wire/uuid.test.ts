@@ -3,51 +3,52 @@ import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { Random } from "../../support/random.ts";
-import { LEAST, refusal, sentAs } from "./kitchen.ts";
+import { MINIMAL, roundTrip } from "./kitchen.ts";
+import { errorMessage } from "../../support/codec_errors.ts";
 
-const AT = 30; // 1 + 1 + 2 + 2 + 4 + 4 + 8 + 8 bytes come first
+const AT = 30; // The offset of the UUID field in a Kitchen message.
 
-function bytesOfUuid(id: string): Uint8Array {
-  return encodeKitchen({ ...LEAST, id }, 0).subarray(AT, AT + 16);
+function encodeUuid(id: string): Uint8Array {
+  return encodeKitchen({ ...MINIMAL, id }, 0).subarray(AT, AT + 16);
 }
 
-function textOf(bytes: Uint8Array): string {
-  const body = encodeKitchen(LEAST, 0);
+function decodeUuid(bytes: Uint8Array): string {
+  const body = encodeKitchen(MINIMAL, 0);
   body.set(bytes, AT);
   return decodeKitchen(body, 0).id;
 }
 
-/** The same by what the platform knows of base64. */
+/** A reference implementation based on `btoa`. */
 function base64url(bytes: Uint8Array): string {
   return btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").slice(0, 22);
 }
 
-describe("a uuid", () => {
-  it("is the base64url of its bytes, without padding", () => {
+describe("UUIDs", () => {
+  it("are represented as unpadded base64url", () => {
     const random = new Random(16);
     for (let i = 0; i < 2000; i++) {
       const bytes = random.bytes(16);
       const text = base64url(bytes);
-      expect(textOf(bytes)).toBe(text);
-      expect(toHex(bytesOfUuid(text))).toBe(toHex(bytes));
+      expect(decodeUuid(bytes)).toBe(text);
+      expect(toHex(encodeUuid(text))).toBe(toHex(bytes));
     }
   });
-  it("has every digit at every place", () => {
+  it("round-trip each of their 128 bits", () => {
     for (let bit = 0; bit < 128; bit++) {
       const bytes = new Uint8Array(16);
       bytes[bit >> 3] = 128 >> (bit & 7);
-      expect(textOf(bytes)).toBe(base64url(bytes));
-      expect(bytesOfUuid(base64url(bytes))).toEqual(bytes);
+      expect(decodeUuid(bytes)).toBe(base64url(bytes));
+      expect(encodeUuid(base64url(bytes))).toEqual(bytes);
     }
   });
-  it("of zeros is ZERO_UUID, both ways", () => {
-    expect(textOf(new Uint8Array(16))).toBe(ZERO_UUID);
-    expect(bytesOfUuid(ZERO_UUID)).toEqual(new Uint8Array(16));
-    expect(sentAs({ id: ZERO_UUID }, 1).id).toBe(ZERO_UUID);
+  it("convert between 16 zero bytes and ZERO_UUID", () => {
+    expect(decodeUuid(new Uint8Array(16))).toBe(ZERO_UUID);
+    expect(encodeUuid(ZERO_UUID)).toEqual(new Uint8Array(16));
+    expect(roundTrip({ id: ZERO_UUID }, 1).id).toBe(ZERO_UUID);
   });
-  it("overwrites what the writer has written before", () => {
-    bytesOfUuid("_____________________w");
-    expect(bytesOfUuid(ZERO_UUID)).toEqual(new Uint8Array(16));
+  it("do not leak the previous message's bytes when they are zero", () => {
+    encodeUuid("_____________________w");
+    expect(encodeUuid(ZERO_UUID)).toEqual(new Uint8Array(16));
   });
 });
 
@@ -58,14 +59,14 @@ const NO_UUIDS: readonly unknown[] = [
   "AAAAAAAAAAAAAAAAAAAAAAA",
   "AAAAAAAAAAAAAAAAAAAAAA==",
   "AAAAAAAAAAAAAAAAAAAAA=",
-  "AAAAAAAAAAAAAAAAAAAAAB", // bits behind the last byte
+  "AAAAAAAAAAAAAAAAAAAAAB", // Unused bits are set.
   "AAAAAAAAAAAAAAAAAAAAAP",
   "+AAAAAAAAAAAAAAAAAAAAA",
   "/AAAAAAAAAAAAAAAAAAAAA",
   " AAAAAAAAAAAAAAAAAAAAA",
   "AAAAAAAAAA\0AAAAAAAAAAA",
   "AAAAAAAAAAéAAAAAAAAAAA",
-  "AAAAAAAAAA\u0141AAAAAAAAAAA", // A in its lower byte
+  "AAAAAAAAAA\u0141AAAAAAAAAAA", // Its low byte is "A".
   "AAAAAAAAAA\ud800AAAAAAAAAAA",
   "00000000-0000-0000-0000-000000000000",
   new Uint8Array(16),
@@ -80,21 +81,21 @@ const NO_UUIDS: readonly unknown[] = [
   Symbol("AAAAAAAAAAAAAAAAAAAAAA"),
 ];
 
-describe("what is no uuid", () => {
+describe("encoding an invalid UUID", () => {
   for (const [i, id] of NO_UUIDS.entries()) {
-    it(`is refused: ${i}, ${typeof id}`, () => {
-      expect(refusal(() => encodeKitchen({ ...LEAST, id: id as string }, 0))).toMatch(
+    it(`rejects sample ${i} (${typeof id})`, () => {
+      expect(errorMessage(() => encodeKitchen({ ...MINIMAL, id: id as string }, 0))).toMatch(
         /^Cannot encode Kitchen\.id: expected uuid \(22 characters of base64url\), found [a-z A-Z0-9]+$/,
       );
     });
   }
-  it("is every text with one character that is no digit", () => {
+  it("rejects every character outside the base64url alphabet", () => {
     for (let code = 0; code < 256; code++) {
       const letter = String.fromCharCode(code);
       const isDigit = /[A-Za-z0-9_-]/.test(letter);
       for (const at of [0, 1, 2, 3, 19, 20]) {
         const id = "A".repeat(at) + letter + "A".repeat(21 - at);
-        const message = refusal(() => encodeKitchen({ ...LEAST, id }, 0));
+        const message = errorMessage(() => encodeKitchen({ ...MINIMAL, id }, 0));
         expect([code, at, message === "no error"]).toEqual([code, at, isDigit]);
       }
     }
