@@ -1,4 +1,4 @@
-// The settings of a broker that somebody has set:
+// Prints the settings of a broker that differ from their defaults.
 //
 //   deno run --allow-net --allow-sys docs/examples/describe_configs.ts localhost:9092 1
 
@@ -6,8 +6,8 @@ import process from "node:process";
 import { connectBroker } from "kafka-wire/node";
 import { DescribeConfigs } from "kafka-wire/messages/describe-configs";
 
-const BROKER = 4; // the type of the resource
-const DEFAULT_CONFIG = 5; // the source of a value that nobody has set
+const BROKER = 4; // ConfigResource.Type.BROKER
+const DEFAULT_CONFIG = 5; // ConfigSource.DEFAULT_CONFIG
 
 const [bootstrap, brokerId = "1"] = process.argv.slice(2);
 if (bootstrap === undefined) throw new Error("Usage: describe_configs.ts HOST:PORT [NODE]");

@@ -1,4 +1,4 @@
-// A fake broker on a port of this machine, for clients in any language:
+// Serves a fake broker with the given topics on a local port, for clients in any language.
 //
 //   deno run --allow-net docs/examples/fake_broker.ts 9092 orders payments
 

@@ -1,5 +1,5 @@
-// The brokers of a cluster by pod (KIP-1095) and rack. Brokers without pod, and all those of a Kafka that knows no pods,
-// come under "no pod":
+// Lists the brokers by pod (KIP-1095) and rack, using DescribeCluster on a single connection.
+// Kafka versions without pods report every broker under "no pod".
 //
 //   deno run --allow-net --allow-sys docs/examples/list_brokers.ts localhost:9092
 

@@ -1,5 +1,5 @@
-// A cluster by pod (KIP-1095) and rack: which nodes there are, and how many partitions of which topics each of them
-// leads. Brokers without pod, and all those of a Kafka that knows no pods, come under "no pod":
+// Lists the brokers by pod (KIP-1095) and rack, with the partitions that each one leads.
+// Kafka versions without pods report every broker under "no pod".
 //
 //   deno run --allow-net --allow-sys docs/examples/list_cluster.ts localhost:9092,localhost:9093
 
@@ -17,13 +17,17 @@ for (const [pod, nodeIds] of view.nodesByPod()) {
   console.log(pod === null ? "no pod" : `pod ${pod}`);
   for (const { nodeId, host, port, rack } of view.nodes) {
     if (!nodeIds.includes(nodeId)) continue;
-    console.log(`  ${nodeId} at ${host}:${port}, rack ${rack ?? "none"}${ledBy(nodeId)}`);
+    console.log(
+      `  ${nodeId} at ${host}:${port}, rack ${rack ?? "none"}${formatLeaderships(nodeId)}`,
+    );
   }
 }
 
-function ledBy(nodeId: number): string {
+function formatLeaderships(nodeId: number): string {
   return view.topics.map((topic) => {
     const led = view.partitionsOf(topic).filter(({ leaderId }) => leaderId === nodeId);
-    return led.length === 0 ? "" : `, leads ${topic}: ${led.map((one) => one.partition).join(" ")}`;
+    return led.length === 0
+      ? ""
+      : `, leads ${topic}: ${led.map(({ partition }) => partition).join(" ")}`;
   }).join("");
 }

@@ -1,11 +1,10 @@
-// Reaches a broker by the name it advertises, through a forwarded port, by a rule of `broker.redirector`:
+// Reaches a broker through a forwarded port by redirecting its advertised name.
 //
 //   deno run --allow-net --allow-sys docs/examples/port_forward.ts broker-1.internal:9092 '*.internal => 127.0.0.1:19092'
 
 import process from "node:process";
-import { ClientError, connectBroker } from "kafka-wire/node";
+import { ClientError, connectBroker, parseRedirector } from "kafka-wire/node";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
-import { parseRedirector } from "kafka-wire/node";
 
 const [advertised, rule = ""] = process.argv.slice(2);
 if (advertised === undefined) throw new Error("Usage: port_forward.ts HOST:PORT [RULE]");
@@ -22,6 +21,6 @@ try {
   await client.close();
 } catch (error) {
   if (!(error instanceof ClientError)) throw error;
-  console.error(error.message); // names phase, advertised and dialled address
+  console.error(error.message); // Includes the advertised and the redirected address.
   process.exitCode = 1;
 }

@@ -1,8 +1,7 @@
-// Writes lines to partition 0 of a topic and reads back what the partition holds from there on:
+// Produces lines to partition 0 of a topic and fetches them back. It connects to one broker, which
+// must be the leader of that partition.
 //
 //   deno run --allow-net --allow-sys docs/examples/produce_consume.ts localhost:9092 orders "first line" "second line"
-//
-// It talks to one broker, which must lead the partition.
 
 import process from "node:process";
 import { connectBroker } from "kafka-wire/node";
@@ -18,13 +17,13 @@ if (bootstrap === undefined || name === undefined) {
 const { hostname: host, port } = new URL(`kafka://${bootstrap}`);
 const client = await connectBroker({ host, port: Number(port) });
 
-// Newer versions of Produce and Fetch call a topic by its id.
+// From version 13, Produce and Fetch identify a topic by its ID.
 const { topics } = await client.call(Metadata, {
   topics: [{ name }],
   allowAutoTopicCreation: false,
 });
-const { errorCode: unknown, topicId } = topics[0]!;
-if (unknown !== 0) throw new Error(`Cannot find topic ${name}: error ${unknown}`);
+const { errorCode: topicError, topicId } = topics[0]!;
+if (topicError !== 0) throw new Error(`Cannot find topic ${name}: error ${topicError}`);
 
 const timestamp = BigInt(Date.now());
 const records = lines.map((line) => ({ timestamp, value: new TextEncoder().encode(line) }));

@@ -1,19 +1,19 @@
-// Writes numbered lines to partition 0 of a topic, each exactly once, whatever happens to brokers meanwhile: stop and
-// start them while it runs.
+// Produces numbered lines to partition 0 of a topic without duplicates, even if brokers restart
+// while it runs.
 //
 //   deno run --allow-net --allow-sys docs/examples/produce_idempotently.ts localhost:9092 orders 100
 //
-// With a producer id the leader knows each batch by its sequence number. A batch that was sent when the connection was
-// lost may be sent again: the leader drops what it has.
+// The leader recognizes a batch by its producer ID and sequence number and drops duplicates, so it
+// is safe to resend a request after a lost connection.
 
 import process from "node:process";
+import { ErrorCode } from "kafka-wire";
 import { connectCluster } from "kafka-wire/node";
 import { InitProducerId, type InitProducerIdResponse } from "kafka-wire/messages/init-producer-id";
 import { Produce } from "kafka-wire/messages/produce";
 import { encodePlainBatch } from "kafka-wire/records";
 
 const PARTITION = 0;
-const COORDINATOR_LOAD_IN_PROGRESS = 14;
 
 const [bootstrapServers, topic, count = "10"] = process.argv.slice(2);
 if (bootstrapServers === undefined || topic === undefined) {
@@ -24,21 +24,21 @@ const client = await connectCluster({
   topics: [topic],
 });
 
-const { producerId, producerEpoch } = await identity();
+const { producerId, producerEpoch } = await initProducerId();
 for (let sequence = 0; sequence < Number(count); sequence++) {
   const offset = await produce(`line ${sequence}`, sequence);
   console.log(`line ${sequence} at offset ${offset}`);
 }
 await client.close();
 
-/** Who produces. A fresh cluster may need a moment for its first one. */
-async function identity(): Promise<InitProducerIdResponse> {
+/** Gets a producer ID. A cluster that has just started may need a moment to assign one. */
+async function initProducerId(): Promise<InitProducerIdResponse> {
   const message = { transactionalId: null, transactionTimeoutMs: 0 };
   for (;;) {
-    const answer = await client.call(InitProducerId, message, { idempotent: true });
-    if (answer.errorCode === 0) return answer;
-    if (answer.errorCode !== COORDINATOR_LOAD_IN_PROGRESS) {
-      throw new Error(`Cannot get a producer id: error ${answer.errorCode}`);
+    const response = await client.call(InitProducerId, message, { idempotent: true });
+    if (response.errorCode === 0) return response;
+    if (response.errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
+      throw new Error(`Cannot get a producer id: error ${response.errorCode}`);
     }
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
@@ -51,7 +51,7 @@ async function produce(line: string, baseSequence: number): Promise<bigint> {
     baseSequence,
     records: [{ timestamp: BigInt(Date.now()), value: new TextEncoder().encode(line) }],
   });
-  const topicId = client.view().topicIdOf(topic); // newer versions of Produce call a topic by its id
+  const topicId = client.view().topicIdOf(topic); // Required from Produce version 13.
   const { responses } = await client.call(
     Produce,
     {

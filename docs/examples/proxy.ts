@@ -1,7 +1,7 @@
-// A proxy: clients connect to it in place of the brokers. It decodes every frame, encodes it again, and says its own
-// addresses where brokers say theirs. What it does with frames is in proxy/conversation.ts; here it is set up.
+// A Kafka proxy that decodes and re-encodes every frame, and replaces the advertised addresses of
+// the brokers with its own. This file sets it up; proxy/conversation.ts handles the frames.
 //
-// Deno runs it from a clone (deno run --allow-net), Node from 22.18 on when the package is built.
+//   deno run --allow-net docs/examples/proxy.ts 127.0.0.1:19092=localhost:9092
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
@@ -19,42 +19,42 @@ import { relay } from "./proxy/relay.ts";
 
 const USAGE = `Usage: proxy.ts LISTEN=BROKER... [--rules RULES]
 
-Listens on every LISTEN, passes Kafka's protocol on to its BROKER, and rewrites the addresses that
-brokers advertise. LISTEN and BROKER are host:port, without TLS.
+Listens on each LISTEN address, forwards the traffic to its BROKER, and rewrites the addresses that
+the brokers advertise. Both are host:port. TLS is not supported.
 
-  --rules RULES   what to advertise in place of what, as docs/guide/redirect.md describes it;
-                  by default LISTEN in place of its BROKER
-  --help          this text
+  --rules RULES   redirect rules for the advertised addresses (see docs/guide/redirect.md);
+                  by default each BROKER is replaced with its LISTEN address
+  --help          print this help
 
 Example: proxy.ts 127.0.0.1:19092=b1.internal:9092 127.0.0.1:29092=b2.internal:9092`;
 
-/** Where to listen, and for which broker. */
+/** A listening address and the broker that it forwards to. */
 export interface Route {
-  /** Port 0 is any free one. */
+  /** Port 0 selects a free port. */
   readonly listen: Endpoint;
-  /** Where to connect to. */
+
   readonly broker: Endpoint;
 }
 
-/** What to start. */
+/** The options of `startProxy`. */
 export interface ProxyOptions {
-  /** One for each broker. */
+  /** One route per broker. */
   readonly routes: readonly Route[];
-  /** What to advertise in place of what. Default: where a route listens in place of its broker. */
+  /** Rewrites advertised addresses. By default, each broker maps to the listener of its route. */
   readonly rules?: string | readonly RedirectRule[];
-  /** Size of the largest frame in bytes. Default 104,857,600, as in brokers. */
+  /** The maximum frame size in bytes. Default 104,857,600, as on a broker. */
   readonly maxFrameSize?: number;
-  /** Learns what happens. It must not throw. */
-  readonly tell?: (event: ProxyEvent) => void;
+  /** Receives every event. It must not throw. */
+  readonly onEvent?: (event: ProxyEvent) => void;
 }
 
-/** What happens. Connections are numbered from 1; the broker sees one come from `local`. */
+/** Connections are numbered from 1. `local` is the source address that the broker sees. */
 export type ProxyEvent =
   | { type: "opened"; connection: number; client: string; local: string; broker: string }
   | { type: "frame"; connection: number; frame: PassedFrame }
   | { type: "closed"; connection: number; error: Error | null };
 
-/** Starts a proxy. It throws if it cannot listen, or the rules are wrong; then nothing is left open. */
+/** Starts a proxy. If it cannot listen or the rules are invalid, it closes again and throws. */
 export async function startProxy(options: ProxyOptions): Promise<KafkaProxy> {
   const proxy = new KafkaProxy(options);
   try {
@@ -68,15 +68,15 @@ export async function startProxy(options: ProxyOptions): Promise<KafkaProxy> {
 
 const TCP = { allowHalfOpen: true, noDelay: true, keepAlive: true, keepAliveInitialDelay: 60_000 };
 const MAX_FRAME_SIZE = 104_857_600;
-const MAX_CONNECTIONS = 1_000; // for each route
+const MAX_CONNECTIONS = 1_000; // Per route.
 
-/** A proxy. Whatever goes wrong on a connection ends that connection, and no other. */
+/** A running proxy. An error on one connection closes only that connection. */
 export class KafkaProxy {
-  /** What has passed, by the name of the API. */
+  /** Traffic statistics by API name. */
   readonly counts: Map<string, Counts> = new Map();
-  /** Where the routes listen, in their order, once they do. */
+  /** The listening address of each route, once started. */
   endpoints: readonly Endpoint[] = [];
-  /** The rules, once every route listens. */
+  /** Resolves with the rules when every route is listening. */
   readonly started: Promise<RedirectRules>;
   readonly #options: ProxyOptions;
   readonly #servers: readonly Server[];
@@ -88,7 +88,7 @@ export class KafkaProxy {
     this.#options = options;
     this.#servers = options.routes.map(({ listen, broker }) => {
       const server = createServer(TCP, (client) => this.#accept(client, broker));
-      server.on("error", () => {}); // of one client, once it listens: it could not be accepted
+      server.on("error", () => {}); // A failed accept must not stop the proxy.
       server.maxConnections = MAX_CONNECTIONS;
       return server.listen(listen.port, listen.host);
     });
@@ -102,13 +102,13 @@ export class KafkaProxy {
       return { host, port };
     });
     const ownRules = routes.map(({ broker }, i) => ({
-      match: { exact: textOf(broker) },
-      to: textOf(this.endpoints[i]!),
+      match: { exact: formatEndpoint(broker) },
+      to: formatEndpoint(this.endpoints[i]!),
     }));
     return parseRedirector(rules ?? ownRules);
   }
 
-  /** Stops listening and ends all connections. */
+  /** Stops listening and closes all connections. */
   async close(): Promise<void> {
     const closed = this.#servers.map((server) => new Promise((done) => server.close(done)));
     for (const socket of this.#sockets) socket.destroy();
@@ -128,21 +128,21 @@ export class KafkaProxy {
 
   async #serve(client: Socket, broker: Socket): Promise<void> {
     const connection = ++this.#connections;
-    const { maxFrameSize, tell = () => {} } = this.#options;
+    const { maxFrameSize, onEvent = () => {} } = this.#options;
     broker.once("connect", () => {
-      tell({
+      onEvent({
         type: "opened",
         connection,
-        client: far(client),
-        local: near(broker),
-        broker: far(broker),
+        client: formatRemote(client),
+        local: formatLocal(broker),
+        broker: formatRemote(broker),
       });
     });
     let error: Error | null = null;
     try {
       const conversation = new Conversation(await this.started, this.counts);
       await relay(client, broker, conversation, maxFrameSize ?? MAX_FRAME_SIZE, (frame) => {
-        tell({ type: "frame", connection, frame });
+        onEvent({ type: "frame", connection, frame });
         return frame.after;
       });
     } catch (cause) {
@@ -150,23 +150,23 @@ export class KafkaProxy {
     }
     client.destroy();
     broker.destroy();
-    tell({ type: "closed", connection, error });
+    onEvent({ type: "closed", connection, error });
   }
 }
 
-function far({ remoteAddress: host = "gone", remotePort: port = 0 }: Socket): string {
-  return textOf({ host, port });
+function formatRemote({ remoteAddress: host = "gone", remotePort: port = 0 }: Socket): string {
+  return formatEndpoint({ host, port });
 }
 
-function near({ localAddress: host = "gone", localPort: port = 0 }: Socket): string {
-  return textOf({ host, port });
+function formatLocal({ localAddress: host = "gone", localPort: port = 0 }: Socket): string {
+  return formatEndpoint({ host, port });
 }
 
-function textOf({ host, port }: Endpoint): string {
+function formatEndpoint({ host, port }: Endpoint): string {
   return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-function endpointOf(text: string): Endpoint {
+function parseEndpoint(text: string): Endpoint {
   const colon = text.lastIndexOf(":");
   const host = text.slice(0, colon).replace(/^\[(.*)\]$/, "$1");
   const port = Number(text.slice(colon + 1));
@@ -174,12 +174,12 @@ function endpointOf(text: string): Endpoint {
   throw new Error(`Cannot read the address ${JSON.stringify(text)}: expected host:port`);
 }
 
-function routeOf(text: string): Route {
+function parseRoute(text: string): Route {
   const [listen = "", broker = ""] = text.split("=");
-  return { listen: endpointOf(listen), broker: endpointOf(broker) };
+  return { listen: parseEndpoint(listen), broker: parseEndpoint(broker) };
 }
 
-/** Does what the command line says, until it is interrupted; then prints what has passed. */
+/** Runs the proxy until it is interrupted, and then prints the statistics. */
 async function main(args: string[]): Promise<void> {
   const options = { rules: { type: "string" }, help: { type: "boolean" } } as const;
   const { values: { rules, help }, positionals } = parseArgs({
@@ -189,10 +189,10 @@ async function main(args: string[]): Promise<void> {
   });
   if (help) return console.log(USAGE);
   if (positionals.length === 0) throw new Error(USAGE);
-  const routes = positionals.map(routeOf);
-  const proxy = await startProxy({ routes, ...(rules !== undefined && { rules }), tell: log });
+  const routes = positionals.map(parseRoute);
+  const proxy = await startProxy({ routes, ...(rules !== undefined && { rules }), onEvent: log });
   proxy.endpoints.forEach((endpoint, i) => {
-    console.log(`${textOf(endpoint)} is for ${textOf(routes[i]!.broker)}`);
+    console.log(`${formatEndpoint(endpoint)} is for ${formatEndpoint(routes[i]!.broker)}`);
   });
   process.once("SIGINT", async () => {
     await proxy.close();

@@ -1,11 +1,10 @@
-// Prints what a topic holds, each partition from its leader. Where brokers cannot be reached at the addresses that they
-// advertise, rules of `broker.redirector` say where to dial instead:
+// Prints all records of a topic, fetching each partition from its leader. The optional redirect
+// rules are for brokers that cannot be reached at their advertised addresses.
 //
 //   deno run --allow-net --allow-sys docs/examples/read_topic.ts localhost:9092 orders "*.internal => localhost"
 
 import process from "node:process";
-import { parseRedirector } from "kafka-wire";
-import { connectCluster } from "kafka-wire/node";
+import { connectCluster, parseRedirector } from "kafka-wire/node";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { ListOffsets } from "kafka-wire/messages/list-offsets";
 import { openBatch, readBatches } from "kafka-wire/records";
@@ -31,11 +30,11 @@ try {
 }
 
 async function readPartition(partition: number): Promise<void> {
-  const end = await offsetAt(partition, LATEST);
-  for (let next = await offsetAt(partition, EARLIEST); next < end;) {
+  const end = await listOffset(partition, LATEST);
+  for (let next = await listOffset(partition, EARLIEST); next < end;) {
     for (const batch of readBatches(await fetchFrom(partition, next))) {
       for (const { offset, value } of await openBatch(batch)) {
-        if (offset < next) continue; // a batch may begin before what was asked for
+        if (offset < next) continue; // A batch can start before the fetch offset.
         console.log(`${partition}/${offset}: ${new TextDecoder().decode(value ?? undefined)}`);
       }
       next = batch.lastOffset + 1n;
@@ -43,9 +42,9 @@ async function readPartition(partition: number): Promise<void> {
   }
 }
 
-// Reads may be repeated: after a lost connection, or when the leader has moved, they are.
+// Both requests only read, so they are marked idempotent and are retried after a lost connection.
 
-async function offsetAt(partition: number, timestamp: bigint): Promise<bigint> {
+async function listOffset(partition: number, timestamp: bigint): Promise<bigint> {
   const partitions = [{ partitionIndex: partition, timestamp }];
   const { topics } = await client.call(
     ListOffsets,
@@ -58,7 +57,7 @@ async function offsetAt(partition: number, timestamp: bigint): Promise<bigint> {
 }
 
 async function fetchFrom(partition: number, fetchOffset: bigint): Promise<Uint8Array> {
-  const topicId = client.view().topicIdOf(topic); // newer versions of Fetch call a topic by its id
+  const topicId = client.view().topicIdOf(topic); // Required from Fetch version 13.
   const partitions = [{ partition, fetchOffset, partitionMaxBytes: 1 << 20 }];
   const { responses } = await client.call(
     Fetch,

@@ -66,10 +66,8 @@ describe("the programs of docs/examples", () => {
     const rule = `*.invalid => 127.0.0.1:${port}`;
     const failed = await printed("port_forward.ts", "broker-1.invalid:9092", rule).catch((e) => e);
     expect(failed.code).toBe(1);
-    expect(failed.stderr).toBe(
-      "Cannot connect: CONNECT_REFUSED in tcp: advertised broker-1.invalid:9092, " +
-        `dialled 127.0.0.1:${port}: cannot connect: ECONNREFUSED\n`,
-    );
+    expect(failed.stderr).toMatch(/^Cannot connect \(CONNECT_REFUSED\): .*broker-1.invalid:9092/);
+    expect(failed.stderr).toContain(`127.0.0.1:${port}`);
   });
   it("say how they are called", async () => {
     const programs = [

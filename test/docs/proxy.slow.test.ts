@@ -34,8 +34,8 @@ class Bench {
     const listener = await Listener.start();
     const events: ProxyEvent[] = [];
     const routes = [{ listen: ANY, broker: listener.endpoint }];
-    const tell = (event: ProxyEvent) => void events.push(event);
-    return new Bench(listener, await startProxy({ routes, tell, ...options }), events);
+    const onEvent = (event: ProxyEvent) => void events.push(event);
+    return new Bench(listener, await startProxy({ routes, onEvent, ...options }), events);
   }
 
   private constructor(listener: Listener, proxy: KafkaProxy, events: ProxyEvent[]) {

@@ -21,7 +21,7 @@ const proxy = await startProxy({
     broker: { host: "127.0.0.1", port },
   })),
   rules: upstream.map((port, i) => `127.0.0.1:${port} => localhost:${listening[i]}`).join("\n"),
-  tell: traffic.tell,
+  onEvent: traffic.tell,
 });
 const brokers = listening.slice(0, 3);
 const controllers = listening.slice(3);

@@ -13,7 +13,7 @@ export class Traffic {
   changedRequests = 0;
   readonly #changed = new Map<string, Set<string>>();
 
-  /** For the option `tell` of a proxy. */
+  /** For the option `onEvent` of a proxy. */
   readonly tell = (event: ProxyEvent): void => {
     if (event.type === "opened") this.connections.add(`${event.broker}-${event.local}`);
     if (event.type === "frame") this.#frame(event.frame);

@@ -211,7 +211,7 @@ describe("FakeCluster.stop(), freeze() and start()", () => {
       .catch((error) => error);
     await clock.advance(50);
     kafka.freeze(1);
-    expect((await clock.run(call)).reason).toBe("REQUEST_TIMEOUT");
+    expect((await clock.run(call)).reason).toBe("CALL_TIMEOUT");
     expect(clock.nowMs()).toBe(5_000);
     await clock.run(client.close());
   });

@@ -1,4 +1,4 @@
-// Where an answer says how to reach a broker, and what a proxy says there instead.
+// Rewrites the broker addresses in a decoded response.
 
 import { judgeDecision, type RedirectInput, type RedirectRules } from "kafka-wire/client";
 
@@ -6,39 +6,38 @@ interface Struct {
   readonly [field: string]: unknown;
 }
 
-/** A struct that says where something listens. */
+/** A struct with an address. */
 interface Address {
   host: string;
   port: number;
 }
 
-/** What the structs around an address say of the node: rules may ask for it. */
+/** The properties of the node that an address belongs to. Rules can match on them. */
 type Node = Pick<RedirectInput, "nodeId" | "rack" | "pod">;
 
 /**
  * Rewrites the addresses of brokers in a decoded response, in place.
  *
- * It needs no list of APIs. Whatever has a field Host and a field Port in Kafka's schemas is a place to dial, no
- * address is said in any other way (a member's ClientHost has no port), and the decoded fields keep these names.
- * So the walk also finds the addresses of APIs that are still to come. One place is no broker's: UserEndpoint,
- * where the instances of a Kafka Streams application find each other. They are not behind the proxy.
+ * It needs no list of APIs, because every address in Kafka's schemas is a pair of Host and Port
+ * fields. The one pair that is not a broker is UserEndpoint, through which the instances of a Kafka
+ * Streams application find each other, so that is skipped.
  *
- * @returns How many addresses have changed.
- * @throws {Error} If the rules refuse an address, since a client must not be sent there.
+ * @returns The number of addresses that changed.
+ * @throws {Error} If the rules reject an address.
  */
 export function rewriteAddresses(message: object, rules: RedirectRules): number {
   return walk(message, rules, { nodeId: null, rack: null, pod: null });
 }
 
-function walk(value: unknown, rules: RedirectRules, around: Node): number {
+function walk(value: unknown, rules: RedirectRules, parent: Node): number {
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return 0;
   let changed = 0;
   if (Array.isArray(value)) {
-    for (const element of value) changed += walk(element, rules, around);
+    for (const element of value) changed += walk(element, rules, parent);
     return changed;
   }
   const struct = value as Struct;
-  const node = nodeOf(struct, around);
+  const node = getNode(struct, parent);
   if (isAddress(value) && rewrite(value, rules, node)) changed++;
   for (const field in struct) {
     if (field !== "userEndpoint") changed += walk(struct[field], rules, node);
@@ -46,26 +45,26 @@ function walk(value: unknown, rules: RedirectRules, around: Node): number {
   return changed;
 }
 
-/** DescribeQuorum has the id a level above the addresses; the others have it beside them. */
-function nodeOf({ nodeId, brokerId, leaderId, rack, pod }: Struct, around: Node): Node {
+/** The node ID is next to the address, except in DescribeQuorum, where it is one level up. */
+function getNode({ nodeId, brokerId, leaderId, rack, pod }: Struct, parent: Node): Node {
   const id = nodeId ?? brokerId ?? leaderId;
   return {
-    nodeId: typeof id === "number" ? id : around.nodeId,
-    rack: typeof rack === "string" ? rack : around.rack,
-    pod: typeof pod === "string" ? pod : around.pod,
+    nodeId: typeof id === "number" ? id : parent.nodeId,
+    rack: typeof rack === "string" ? rack : parent.rack,
+    pod: typeof pod === "string" ? pod : parent.pod,
   };
 }
 
 function isAddress(struct: object): struct is Address {
   if (!("host" in struct && "port" in struct)) return false;
   const { host, port } = struct;
-  // Beside an error, FindCoordinator names no node: "" and −1.
+  // On an error, FindCoordinator returns the placeholder "" and -1.
   return typeof host === "string" && host !== "" && typeof port === "number" && port > 0;
 }
 
 function rewrite(address: Address, rules: RedirectRules, node: Node): boolean {
   const { host, port } = address;
-  const input = inputOf(address, node);
+  const input = toRedirectInput(address, node);
   const { decision } = rules.evaluate(input);
   if (decision.type === "keep") return false;
   const judged = judgeDecision(decision, input);
@@ -73,20 +72,20 @@ function rewrite(address: Address, rules: RedirectRules, node: Node): boolean {
     const why = judged.type === "reject" ? judged.message : judged.detail;
     throw new Error(`Cannot pass on the address ${host}:${port}: ${why}`);
   }
-  const target = judged.targets[0]!; // one field holds one address, so the first of several
+  const target = judged.targets[0]!; // The response can hold only one of the candidates.
   address.host = target.host;
   address.port = target.port;
   return target.host !== host || target.port !== port;
 }
 
-/** Every address is one of a broker here, so that it is rewritten in the same way wherever it stands. */
-function inputOf({ host, port }: Address, node: Node): RedirectInput {
+/** Always uses the purpose "broker", so that an address is rewritten the same way in every API. */
+function toRedirectInput({ host, port }: Address, node: Node): RedirectInput {
   return {
     ...node,
     purpose: "broker",
     host,
     port,
-    // For functions in place of rules; rules look at the host themselves.
+    // Only redirector functions read these two fields.
     hostKind: host.includes(":") ? "ipv6" : /^[\d.]+$/.test(host) ? "ipv4" : "name",
     canonicalHost: host.toLowerCase(),
     clusterId: null,

@@ -1,7 +1,8 @@
-// What a proxy does with frames: one connection, without its sockets.
+// Translates the frames of one proxied connection. It performs no I/O.
 
 import {
   type Api,
+  ApiKey,
   apis,
   DecodeError,
   decodeRequestFrame,
@@ -17,43 +18,43 @@ import { registry } from "kafka-wire/messages";
 import type { RedirectRules } from "kafka-wire/client";
 import { rewriteAddresses } from "./addresses.ts";
 
-/** What has passed of one API. */
+/** The traffic statistics of one API. */
 export interface Counts {
   requests: number;
   responses: number;
   /** Addresses that were rewritten. */
   addresses: number;
-  /** Frames that do not decode. They went on as they were. */
+  /** Frames that could not be decoded and were forwarded unchanged. */
   opaque: number;
-  /** Frames that decode, but do not encode to the same bytes again. It should be 0. */
+  /** Frames whose re-encoding differed from the original. This should be 0. */
   different: number;
 }
 
-/** A frame that has passed. */
+/** A forwarded frame. */
 export interface PassedFrame {
   readonly direction: "request" | "response";
-  /** Kafka's name of the API; "unknown" for others, and for tokens. */
+  /** The API name, or "unknown" for an unknown API or a raw SASL token. */
   readonly api: string;
   /** The version of request and response. */
   readonly version: number;
-  /** As it came in. */
+  /** The bytes that were received. */
   readonly before: Uint8Array;
-  /** As it went on. */
+  /** The bytes that were forwarded. */
   readonly after: Uint8Array;
 }
 
 interface InFlight {
   readonly correlationId: number;
   readonly apiVersion: number;
-  /** Absent if it is not known here. */
-  readonly api: BothHalves | undefined;
-  /** The request did not decode. */
+  /** `undefined` for an unknown API. */
+  readonly api: FullApi | undefined;
+  /** Whether the request could not be decoded. */
   readonly opaque: boolean;
 }
 
-type BothHalves = Api<object, object> & ServerApi<object, object>;
+type FullApi = Api<object, object> & ServerApi<object, object>;
 
-const APIS: ReadonlyMap<number, BothHalves> = new Map(apis.map((info) => {
+const APIS: ReadonlyMap<number, FullApi> = new Map(apis.map((info) => {
   const { request, response } = registry.api(info.key)!;
   return [info.key, {
     ...info,
@@ -63,72 +64,72 @@ const APIS: ReadonlyMap<number, BothHalves> = new Map(apis.map((info) => {
     decodeResponse: response.decode,
   }];
 }));
-const PRODUCE = 0;
 const MAX_IN_FLIGHT = 20_000;
-const NO_ID = 0; // a request that does not decode is remembered under this one
+const NO_ID = 0; // Stands in for the correlation ID of an undecodable request.
 const NO_REQUEST = { apiKey: -1, apiVersion: -1 };
 
-/** One connection: a client's frames go through `request` to the broker, the broker's through `response` back. */
+/** Pass each frame from the client to `request`, and each frame from the broker to `response`. */
 export class Conversation {
   readonly #rules: RedirectRules;
   readonly #counts: Map<string, Counts>;
   readonly #inFlight: InFlight[] = [];
 
-  /** Counts by name of API, which conversations may share. */
+  /** @param counts Statistics by API name. Several conversations can share the map. */
   constructor(rules: RedirectRules, counts: Map<string, Counts>) {
     this.#rules = rules;
     this.#counts = counts;
   }
 
-  /** Requests that wait for their response. */
+  /** The number of requests that await a response. */
   get inFlight(): number {
     return this.#inFlight.length;
   }
 
   /**
-   * What to send to the broker: the same bytes. Addresses in requests are those that a node says of itself.
+   * Returns the request to forward. Its bytes never change, because an address in a request is one
+   * that a node reports about itself.
    *
-   * A frame that does not decode goes on as it is, and the next answer is taken for its own. It may be a token,
-   * which after SaslHandshake 0 has no header, or come from a newer Kafka; if it is neither, the broker closes.
+   * A frame that cannot be decoded is forwarded too and paired with the next response. It may be a
+   * raw SASL token after SaslHandshake v0, or come from a newer client.
    *
    * @throws {Error} If too many requests are in flight.
    */
   request(before: Uint8Array): PassedFrame {
-    const read = attempt(() => readRequest(before));
-    const { apiKey, apiVersion } = attempt(() => peekRequestFrame(before)) ?? NO_REQUEST;
+    const read = tryCodec(() => readRequest(before));
+    const { apiKey, apiVersion } = tryCodec(() => peekRequestFrame(before)) ?? NO_REQUEST;
     const api = APIS.get(apiKey);
-    if (!read || isAnswered(apiKey, read.body)) {
+    if (!read || hasResponse(apiKey, read.body)) {
       if (this.inFlight >= MAX_IN_FLIGHT) {
         throw new Error(`Cannot pass on a request: ${MAX_IN_FLIGHT} are in flight`);
       }
       const correlationId = read ? read.header.correlationId : NO_ID;
       this.#inFlight.push({ correlationId, apiVersion, api, opaque: !read });
     }
-    const counts = this.#countsOf(api);
+    const counts = this.#getCounts(api);
     counts.requests++;
-    const after = onward(counts, before, read?.encoded);
-    return { direction: "request", api: nameOf(api), version: apiVersion, before, after };
+    const after = chooseOutput(counts, before, read?.encoded);
+    return { direction: "request", api: getName(api), version: apiVersion, before, after };
   }
 
   /**
-   * What to send to the client: the same bytes but for the addresses.
+   * Returns the response to forward, with its addresses rewritten.
    *
-   * @throws {Error} If it is the response to no request, or the rules refuse an address.
+   * @throws {Error} If the response matches no request, or the rules reject an address.
    */
   response(before: Uint8Array): PassedFrame {
-    const { api, apiVersion } = this.#requestOf(before);
-    const read = api && attempt(() => readResponse(api, before, apiVersion));
-    const counts = this.#countsOf(api);
+    const { api, apiVersion } = this.#takeRequest(before);
+    const read = api && tryCodec(() => readResponse(api, before, apiVersion));
+    const counts = this.#getCounts(api);
     counts.responses++;
-    let after = onward(counts, before, read?.encoded);
+    let after = chooseOutput(counts, before, read?.encoded);
     const addresses = read ? rewriteAddresses(read.body, this.#rules) : 0;
     if (read && addresses > 0) after = read.encode();
     counts.addresses += addresses;
-    return { direction: "response", api: nameOf(api), version: apiVersion, before, after };
+    return { direction: "response", api: getName(api), version: apiVersion, before, after };
   }
 
-  /** A response says neither API nor version, but the broker answers in the order of the requests. */
-  #requestOf(response: Uint8Array): InFlight {
+  /** A response has no API key or version, but responses arrive in the order of the requests. */
+  #takeRequest(response: Uint8Array): InFlight {
     const oldest = this.#inFlight[0];
     const id = oldest?.opaque ? NO_ID : peekResponseFrame(response).correlationId;
     if (oldest?.correlationId === id) return this.#inFlight.shift()!;
@@ -137,44 +138,48 @@ export class Conversation {
     throw new Error(`Cannot pass on a response: its correlation id is ${reason}`);
   }
 
-  #countsOf(api: BothHalves | undefined): Counts {
-    let counts = this.#counts.get(nameOf(api));
+  #getCounts(api: FullApi | undefined): Counts {
+    let counts = this.#counts.get(getName(api));
     if (!counts) {
       counts = { requests: 0, responses: 0, addresses: 0, opaque: 0, different: 0 };
-      this.#counts.set(nameOf(api), counts);
+      this.#counts.set(getName(api), counts);
     }
     return counts;
   }
 }
 
-function nameOf(api: BothHalves | undefined): string {
+function getName(api: FullApi | undefined): string {
   return api?.name ?? "unknown";
 }
 
-/** Every request is, but Produce with acks = 0. */
-function isAnswered(apiKey: number, body: object): boolean {
-  return !(apiKey === PRODUCE && "acks" in body && body.acks === 0);
+/** Only Produce with acks=0 has no response. */
+function hasResponse(apiKey: number, body: object): boolean {
+  return !(apiKey === ApiKey.Produce && "acks" in body && body.acks === 0);
 }
 
-/** The parts of a request, and what they encode to; nothing for an API that is not known here. */
+/** Decodes and re-encodes a request. Returns `undefined` for an unknown API. */
 function readRequest(frame: Uint8Array) {
   const { apiKey, apiVersion } = peekRequestFrame(frame);
   const api = APIS.get(apiKey);
   if (!api) return undefined;
-  // Brokers do not mind bytes after the last field. To re-encode the request without them would show.
+  // Brokers ignore trailing bytes. Such a request is counted as `different` and forwarded as it is.
   const { header, body } = decodeRequestFrame(api, frame, { allowTrailingBytes: true });
   return { header, body, encoded: encodeRequestFrame(api, header, body, apiVersion) };
 }
 
-/** A broker that does not know the version of an ApiVersions request answers at version 0: hence `version`. */
-function readResponse(api: BothHalves, frame: Uint8Array, requestVersion: number) {
+/** `version` can differ from the request's: an unsupported ApiVersions request gets a v0 response. */
+function readResponse(api: FullApi, frame: Uint8Array, requestVersion: number) {
   const { header, body, version } = decodeResponseFrame(api, frame, requestVersion);
   const encode = () => encodeResponseFrame(api, header, body, version);
   return { body, encode, encoded: encode() };
 }
 
-/** The frame encoded again, or the original where that is not possible or not the same. */
-function onward(counts: Counts, frame: Uint8Array, encoded: Uint8Array | undefined): Uint8Array {
+/** Returns the re-encoded frame if it equals the original, and otherwise counts the mismatch. */
+function chooseOutput(
+  counts: Counts,
+  frame: Uint8Array,
+  encoded: Uint8Array | undefined,
+): Uint8Array {
   if (!encoded) counts.opaque++;
   else if (isSame(frame, encoded)) return encoded;
   else counts.different++;
@@ -187,8 +192,8 @@ function isSame(a: Uint8Array, b: Uint8Array): boolean {
   return true;
 }
 
-/** What `read` gives, or nothing if the bytes are not such a message. */
-function attempt<T>(read: () => T): T | undefined {
+/** Returns the result of `read`, or `undefined` if the message is invalid. */
+function tryCodec<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {

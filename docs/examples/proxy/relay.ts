@@ -1,4 +1,4 @@
-// What a proxy does with sockets: one connection, both directions.
+// Pipes the two sockets of one proxied connection through a Conversation.
 
 import type { Socket } from "node:net";
 import { Transform, type TransformCallback } from "node:stream";
@@ -6,45 +6,53 @@ import { pipeline } from "node:stream/promises";
 import { FrameReader } from "kafka-wire";
 import type { Conversation, PassedFrame } from "./conversation.ts";
 
-const MAX_IN_FLIGHT = 1_000; // a client that sends more requests has to wait for answers
+const MAX_IN_FLIGHT = 1_000; // Beyond this, the proxy stops reading from the client.
 const LINGER_MS = 1_000;
 
-/** Passes on what comes from either side until both have ended. Whichever side is slow slows the other down. */
+/** Forwards frames in both directions, with backpressure, until both sides have ended. */
 export async function relay(
   client: Socket,
   broker: Socket,
   conversation: Conversation,
   maxSize: number,
-  sent: (frame: PassedFrame) => Uint8Array,
+  onFrame: (frame: PassedFrame) => Uint8Array,
 ): Promise<void> {
-  let held: TransformCallback | undefined; // what makes `requests` go on
+  let held: TransformCallback | undefined; // Resumes `requests`.
   const release = () => {
-    const goOn = conversation.inFlight < MAX_IN_FLIGHT ? held : undefined;
-    if (goOn) held = undefined;
-    goOn?.();
+    const resume = conversation.inFlight < MAX_IN_FLIGHT ? held : undefined;
+    if (resume) held = undefined;
+    resume?.();
   };
-  const requests = translator(maxSize, (frame) => sent(conversation.request(frame)), (done) => {
-    held = done;
-    release();
-  });
-  const responses = translator(maxSize, (frame) => sent(conversation.response(frame)), (done) => {
-    release();
-    done();
-  });
+  const requests = createTranslator(
+    maxSize,
+    (frame) => onFrame(conversation.request(frame)),
+    (done) => {
+      held = done;
+      release();
+    },
+  );
+  const responses = createTranslator(
+    maxSize,
+    (frame) => onFrame(conversation.response(frame)),
+    (done) => {
+      release();
+      done();
+    },
+  );
   await Promise.all([
     pipeline(client, requests, broker),
-    // A client may say that it has no more requests and wait. A broker that ends is done with the connection.
+    // A client may half-close and still read. When the broker closes, the connection is over.
     pipeline(broker, responses, client).then(() =>
       client.setTimeout(LINGER_MS, () => client.destroy())
     ),
   ]);
 }
 
-/** Cuts what comes from one side into frames, and gives the bytes for the other. */
-function translator(
+/** Returns a stream that splits its input into frames and translates each one. */
+function createTranslator(
   maxSize: number,
   pass: (frame: Uint8Array) => Uint8Array,
-  goOn: (done: TransformCallback) => void,
+  resume: (done: TransformCallback) => void,
 ): Transform {
   const reader = new FrameReader({ maxSize });
   return new Transform({
@@ -52,7 +60,7 @@ function translator(
       try {
         reader.push(chunk);
         for (let frame; (frame = reader.next()) !== undefined;) this.push(pass(frame));
-        goOn(done);
+        resume(done);
       } catch (error) {
         done(error as Error);
       }

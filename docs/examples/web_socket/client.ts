@@ -1,6 +1,7 @@
-// The brokers of a cluster, through a tunnel such as tunnel.ts. In a browser only the two addresses come from elsewhere:
+// Lists the brokers through a WebSocket tunnel such as tunnel.ts. Apart from `Deno.args`, the same
+// code runs in a browser.
 //
-//   deno run --allow-net docs/examples/drivers/web_socket.ts ws://127.0.0.1:8080 localhost:9092
+//   deno run --allow-net docs/examples/web_socket/client.ts ws://127.0.0.1:8080 localhost:9092
 
 import { connectBroker, webSocketDialer } from "kafka-wire/client";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
