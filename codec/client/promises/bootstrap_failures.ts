@@ -1,5 +1,5 @@
-import type { ClusterConnectionEvent, ClusterEvent } from "../cluster/mod.ts";
-import { isRetriable } from "../connection/mod.ts";
+import type { ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
+import { isRetriable } from "../connection/failure.ts";
 import type { Failure } from "./errors.ts";
 
 type Disconnected = Extract<ClusterConnectionEvent, { readonly type: "disconnected" }>;

@@ -1,20 +1,19 @@
 import type { Api } from "../../protocol/wire/mod.ts";
-import {
-  Connection,
-  type ConnectionEvent,
-  type ConnectionInput,
-  type ConnectionOptions,
-  type ConnectionPhase,
-  type ConnectionState,
-  createSendCommand,
-  isRetriable,
-  type SendCommand,
-  type VersionTable,
-} from "../connection/mod.ts";
+import { createSendCommand } from "../connection/calls.ts";
+import { Connection } from "../connection/connection.ts";
+import type {
+  ConnectionEvent,
+  ConnectionPhase,
+  ConnectionState,
+  VersionTable,
+} from "../connection/effects.ts";
+import { isRetriable } from "../connection/failure.ts";
+import type { ConnectionInput, SendCommand } from "../connection/inputs.ts";
+import type { ConnectionOptions } from "../connection/options.ts";
 import { CONNECTION_OPTIONS, CONNECTION_SETTINGS } from "../connection/settings.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { applyDefaults } from "../machine/settings.ts";
-import type { Endpoint } from "../redirect/mod.ts";
+import type { Endpoint } from "../redirect/decision.ts";
 import { CallQueue } from "./call_queue.ts";
 import { BaseClient, type Client, CLOSED, MAX_PENDING_CALLS } from "./client.ts";
 import { type Failure, rejectOperation, withLastFailure } from "./errors.ts";

@@ -1,6 +1,7 @@
 import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
-import type { ConnectionAction, Machine, Tick } from "../connection/mod.ts";
+import type { ConnectionAction } from "../connection/effects.ts";
+import type { Machine, Tick } from "../machine/machine.ts";
 import { Driver, type MachineEvent } from "./driver.ts";
 import type { Failure } from "./errors.ts";
 import { EventHub } from "./event_hub.ts";

@@ -7,15 +7,11 @@ import {
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import { EncodeError } from "../../protocol/wire/mod.ts";
-import {
-  type CallFailedEvent,
-  Cluster,
-  type ClusterConnectionEvent,
-  type ClusterEvent,
-  type ClusterInput,
-  type ClusterOptions,
-  type ClusterView,
-} from "../cluster/mod.ts";
+import { Cluster } from "../cluster/cluster.ts";
+import type { CallFailedEvent, ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
+import type { ClusterInput } from "../cluster/inputs.ts";
+import type { ClusterOptions } from "../cluster/options.ts";
+import type { ClusterView } from "../cluster/view.ts";
 import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";

@@ -1,11 +1,7 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
-import type {
-  CommandResult,
-  ConnectionAction,
-  ConnectionState,
-  Machine,
-} from "../connection/mod.ts";
-import type { RedirectInput } from "../redirect/mod.ts";
+import type { ConnectionAction, ConnectionState } from "../connection/effects.ts";
+import type { CommandResult, Machine } from "../machine/machine.ts";
+import type { RedirectInput } from "../redirect/decision.ts";
 import { DeadlineTimer } from "./clock.ts";
 import type { ClientConfig } from "./options.ts";
 import { type ActionOf, type Report, Transport } from "./transport.ts";

@@ -38,7 +38,7 @@ const ADVICE: { readonly [Reason in ClientErrorReason]?: string } = {
   FRAME_TOO_LARGE: "Send less data per request, or increase receiveMaxFrameBytes.",
 };
 
-/** Rejects an operation with a {@linkcode ClientError} that says what failed, why and what to do. */
+/** Rejects an operation with a {@linkcode ClientError} whose message includes a remedy. */
 export function rejectOperation(operation: Operation, { why, ...details }: Failure): void {
   if (operation.isSettled) return;
   const { reason, sent, lastFailure } = details;

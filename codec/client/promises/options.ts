@@ -14,11 +14,11 @@ import {
   nullable,
   throwOnErrors,
 } from "../../protocol/options/validate.ts";
-import type { Route } from "../cluster/mod.ts";
-import type { ConnectionOptions } from "../connection/mod.ts";
+import type { Route } from "../cluster/inputs.ts";
+import type { ConnectionOptions } from "../connection/options.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { settingError } from "../machine/settings.ts";
-import type { RedirectDecision, RedirectInput } from "../redirect/mod.ts";
+import type { RedirectDecision, RedirectInput } from "../redirect/decision.ts";
 import type { SaslAuthenticator } from "../sasl/authenticator.ts";
 import { aClock, type Clock, systemClock } from "./clock.ts";
 

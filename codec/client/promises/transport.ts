@@ -1,5 +1,6 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
-import type { ConnectionAction, ConnectionReport, TlsNames } from "../connection/mod.ts";
+import type { ConnectionAction, TlsNames } from "../connection/effects.ts";
+import type { ConnectionReport } from "../connection/inputs.ts";
 import type { Dialer, Duplex } from "../dialers/dialer.ts";
 import type { SaslExchange } from "../sasl/authenticator.ts";
 

@@ -20,7 +20,7 @@ const GS2_HEADER = "n,,";
  *
  * The username and password are read at the start of every exchange. As in Kafka, they are encoded
  * as UTF-8 without SASLprep. Authentication fails if the broker cannot prove that it knows the
- * password, or asks for fewer than 4,096 or more than 1,000,000 iterations.
+ * password, or requests fewer than 4,096 or more than 1,000,000 iterations.
  *
  * @throws {OptionsError} If the mechanism is unknown, or the username or password is missing.
  * @example

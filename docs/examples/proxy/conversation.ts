@@ -65,7 +65,7 @@ const APIS: ReadonlyMap<number, FullApi> = new Map(apis.map((info) => {
   }];
 }));
 const MAX_IN_FLIGHT = 20_000;
-const NO_ID = 0; // Stands in for the correlation ID of an undecodable request.
+const NO_ID = 0; // The placeholder correlation ID of an undecodable request.
 const NO_REQUEST = { apiKey: -1, apiVersion: -1 };
 
 /** Pass each frame from the client to `request`, and each frame from the broker to `response`. */

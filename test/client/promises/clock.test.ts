@@ -23,12 +23,12 @@ const ONE_IN_FLIGHT: Partial<BrokerOptions> = { maxInFlightRequestsPerConnection
 describe("the timer of a BrokerClient", () => {
   it("is the only one, and always has a valid delay", async () => {
     const broker = new TestBroker();
-    let refuses = false;
+    let isDown = false;
     const world = await connected(
       { ...ONE_IN_FLIGHT, retry: true, reconnectBackoffMaxMs: 1000 },
       broker,
       (target, signal) =>
-        refuses ? Promise.reject(platformError("ECONNREFUSED")) : broker.dial(target, signal),
+        isDown ? Promise.reject(platformError("ECONNREFUSED")) : broker.dial(target, signal),
     );
     const { client, clock } = world;
     for (let round = 0; round < 5; round++) {
@@ -39,9 +39,9 @@ describe("the timer of a BrokerClient", () => {
       if (broker.session.pendingRequests > 0) broker.session.respond();
       await clock.advance(500);
       broker.session.fail("ECONNRESET");
-      refuses = true;
+      isDown = true;
       await clock.advance(2000);
-      refuses = false;
+      isDown = false;
       await clock.advance(2000);
     }
     expect(clock.maxTimers).toBe(1);

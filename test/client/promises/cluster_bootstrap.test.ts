@@ -17,7 +17,7 @@ function disconnected(host: string, reason: FailureReason): object {
 const DOWN = { type: "allNodesDown" };
 const READY = { type: "ready" };
 
-it("BootstrapFailures gives up only after every server has failed", () => {
+it("BootstrapFailures stops only after every server has failed", () => {
   for (const retry of [false, true]) {
     expect(after(disconnected("a", "AUTH_FAILED")).shouldGiveUp(retry)).toBe(false);
     expect(after(disconnected("a", "AUTH_FAILED"), DOWN).shouldGiveUp(retry)).toBe(true);

@@ -4,7 +4,7 @@ import { DescribeCluster } from "../../../codec/protocol/messages/describe-clust
 import { ListGroups, ListGroupsServer } from "../../../codec/protocol/messages/list-groups.ts";
 import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { type Api } from "../../../codec/protocol/wire/mod.ts";
+import type { Api } from "../../../codec/protocol/wire/mod.ts";
 import { ClusterWorld } from "./cluster_kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };

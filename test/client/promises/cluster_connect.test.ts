@@ -45,7 +45,7 @@ describe("connectCluster", () => {
     await all.end();
   });
 
-  it("tries the next bootstrap server if one refuses, each at most once", async () => {
+  it("tries the next bootstrap server if one is down, each at most once", async () => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
       const world = faulty("refuse", 1, 3);
       await world.begin({ seed, retryBackoffMaxMs: 100 });

@@ -72,7 +72,7 @@ describe("a dialer with resolve, open and secure", () => {
     expectNothingLeft(world);
   });
 
-  it("is not asked to secure a plaintext connection", async () => {
+  it("skips secure for a plaintext connection", async () => {
     const calls: Calls = { resolved: [], secured: [] };
     const broker = new TestBroker();
     const { client } = await connected({}, broker, recording(broker, calls));

@@ -49,7 +49,7 @@ describe("ClientError", () => {
     await client.close();
   });
 
-  it("gives the remedy for the connection failure that caused a timeout", async () => {
+  it("suggests the remedy for the connection failure that caused a timeout", async () => {
     expect(await getMessage({ reason: "CALL_TIMEOUT", why: "late.", lastFailure: "AUTH_FAILED" }))
       .toBe("Cannot connect (CALL_TIMEOUT): late. Check the credentials.");
     expect(await getMessage({ reason: "ABORTED", why: "aborted", lastFailure: "AUTH_FAILED" }))

@@ -19,18 +19,18 @@ import {
 type Decision = { readonly type: "keep" } | { readonly type: "to"; readonly host: string };
 const COMMON = { advertised: ADVERTISED, dialled: ADVERTISED };
 
-/** A network that a test can make refuse connections or hang. */
+/** A network that a test can make fail or hang. */
 class Network {
-  refuses: string | null = null;
+  errorCode: string | null = null;
   hangs = false;
   readonly dial: Dial;
 
   constructor(broker: TestBroker) {
     this.dial = (target, signal) => {
-      if (!this.refuses && !this.hangs) return broker.dial(target, signal);
+      if (!this.errorCode && !this.hangs) return broker.dial(target, signal);
       broker.targets.push(target);
       broker.signals.push(signal);
-      return this.refuses ? Promise.reject(platformError(this.refuses)) : never();
+      return this.errorCode ? Promise.reject(platformError(this.errorCode)) : never();
     };
   }
 }
@@ -152,7 +152,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     const network = new Network(broker);
     const world = await connected({}, broker, network.dial);
     const { client, clock } = world;
-    network.refuses = "ECONNREFUSED";
+    network.errorCode = "ECONNREFUSED";
     broker.session.disconnect();
     await flush();
     const short = track(client.call(Echo, "short", { timeoutMs: 500 }));
@@ -169,7 +169,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
       lastFailure: "CONNECT_REFUSED",
     });
     expect(long.state).toBe("pending");
-    network.refuses = null;
+    network.errorCode = null;
     await clock.advance(1000);
     broker.session.respond();
     await flush();

@@ -3,7 +3,7 @@ import type { BrokerOptions } from "../../../codec/client/promises/broker_client
 import { decodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
 import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../../codec/protocol/messages/sasl-handshake.ts";
-import { type SaslExchange } from "../../../codec/client/promises/mod.ts";
+import type { SaslExchange } from "../../../codec/client/promises/mod.ts";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { rfc7677 } from "../sasl/exchanges.ts";
 import {

@@ -64,8 +64,8 @@ describe("a BrokerClient whose broker stops reading", () => {
     broker.session.stall();
     const calls = ["a", "b"].map((text) => track(client.call(Echo, text, { timeoutMs: 1000 })));
     await clock.advance(1000);
-    const facts = calls.map(({ error }) => getDetails(error));
-    expect(facts.map(({ reason, sent }) => ({ reason, sent }))).toEqual([
+    const details = calls.map(({ error }) => getDetails(error));
+    expect(details.map(({ reason, sent }) => ({ reason, sent }))).toEqual([
       { reason: "CALL_TIMEOUT", sent: "maybe" },
       { reason: "CALL_TIMEOUT", sent: "no" },
     ]);
@@ -104,12 +104,12 @@ describe("the bytes from a dialer", () => {
     const { client, pipe } = await piped();
     const call = track(client.call(Echo, "x"));
     await flush();
-    const frame = responseFrame(0, new TextEncoder().encode("answer"));
+    const frame = responseFrame(0, new TextEncoder().encode("response"));
     for (let i = 0; i < 100; i++) pipe.push(new Uint8Array(0));
     class Buffer extends Uint8Array {}
     pipe.push(new Buffer(frame));
     await flush();
-    expect(call.value).toBe("answer");
+    expect(call.value).toBe("response");
     await client.close();
   });
 

@@ -18,7 +18,7 @@ function createCluster(nodes: number) {
 for (const [option, other, advice] of KINDS) {
   describe(`connectCluster with the wrong kind of node in ${option}`, () => {
     for (const [nodes, more] of [[1, ""], [3, ""], [5, ""], [2, ",unknown:1"]] as const) {
-      it(`rejects quickly with ${nodes} such nodes${more && " and one that refuses"}`, async () => {
+      it(`rejects quickly with ${nodes} such nodes${more && " and one that is down"}`, async () => {
         for (let seed = 0; seed < 10; seed++) {
           const { clock, kafka, connect } = createCluster(nodes);
           const error = await connect({ [option]: kafka[other] + more, seed }).catch((e) => e);
