@@ -3,7 +3,7 @@ import { Progress } from "../../support/progress.ts";
 import { Runs } from "../../client/cluster/simulation/runs.ts";
 import { dayOf } from "../../client/cluster/simulation/scenario.ts";
 import { ClusterSimulation } from "../../client/cluster/simulation/simulation.ts";
-import { Ledger, textOf } from "../../client/connection/simulation/ledger.ts";
+import { Ledger, textOf } from "../../client/cluster/simulation/ledger.ts";
 
 const SEEDS = 100_000;
 const AT_ONCE = 10_000;

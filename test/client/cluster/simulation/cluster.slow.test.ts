@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { Ledger, textOf } from "../../connection/simulation/ledger.ts";
-import { TraceHash } from "../../connection/simulation/trace_hash.ts";
+import { Ledger, textOf } from "./ledger.ts";
+import { TraceHash } from "./trace_hash.ts";
 import { Runs } from "./runs.ts";
 import { dayOf } from "./scenario.ts";
 import { ClusterSimulation } from "./simulation.ts";

@@ -5,7 +5,7 @@ import type {
   ClusterOptions,
   ClusterView,
 } from "../../../../codec/client/cluster/mod.ts";
-import type { Check } from "../../connection/simulation/ledger.ts";
+import type { Check } from "./ledger.ts";
 import type { Scenario } from "./scenario.ts";
 
 type LaneEffect = Extract<ClusterEffect, { connection: string }>;

@@ -10,8 +10,8 @@ import {
   type ClusterView,
 } from "../../../../codec/client/cluster/mod.ts";
 import type { CommandResult } from "../../../../codec/client/connection/mod.ts";
-import type { Check, Ledger } from "../../connection/simulation/ledger.ts";
-import { Transports } from "../../connection/simulation/transports.ts";
+import type { Check, Ledger } from "./ledger.ts";
+import { Transports } from "./transports.ts";
 import { APIS, isRefusal, saidIn, throttleIn, tokenIn } from "./calls.ts";
 import { LaneWatch } from "./lane_watch.ts";
 import type { Receptions } from "./receptions.ts";

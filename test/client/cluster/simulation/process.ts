@@ -13,7 +13,7 @@ import type {
   NetworkEmulator,
 } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
-import type { Ledger } from "../../connection/simulation/ledger.ts";
+import type { Ledger } from "./ledger.ts";
 import type { Oracle } from "./oracle.ts";
 
 /** What a process is made of. */

@@ -2,7 +2,7 @@
 
 import type { ClusterCommand, ClusterOptions } from "../../../../codec/client/cluster/mod.ts";
 import type { Tick } from "../../../../codec/client/connection/mod.ts";
-import type { Check } from "../../connection/simulation/ledger.ts";
+import type { Check } from "./ledger.ts";
 import type { Sent, WireTap } from "./wire_tap.ts";
 
 /** Watches refreshes. */

@@ -1,6 +1,6 @@
 // Many runs, and what is looked at in each of them.
 
-import { Ledger, textOf } from "../../connection/simulation/ledger.ts";
+import { Ledger, textOf } from "./ledger.ts";
 import { scenarioOf } from "./scenario.ts";
 import { ClusterSimulation, type RunSettings } from "./simulation.ts";
 

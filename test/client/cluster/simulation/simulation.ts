@@ -8,8 +8,8 @@ import {
 } from "../../../../codec/client/cluster/mod.ts";
 import { ClockFaultInjector } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
-import type { Ledger } from "../../connection/simulation/ledger.ts";
-import type { TraceHash } from "../../connection/simulation/trace_hash.ts";
+import type { Ledger } from "./ledger.ts";
+import type { TraceHash } from "./trace_hash.ts";
 import { Caller } from "./caller.ts";
 import { GROUPS } from "./calls.ts";
 import { Oracle } from "./oracle.ts";
