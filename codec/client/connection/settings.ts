@@ -176,7 +176,7 @@ export function resolveOptions(options: ConnectionOptions): ResolvedOptions {
 }
 
 /** Returns a copy whose credentials `console.log` and `JSON.stringify` skip. */
-export function hideCredentials({ mechanism, plain }: SaslOptions): SaslOptions {
+function hideCredentials({ mechanism, plain }: SaslOptions): SaslOptions {
   return Object.freeze(Object.defineProperty({ mechanism }, "plain", { value: plain }));
 }
 

@@ -12,14 +12,8 @@ export class Random {
 
   /** Returns the next number, from 0 inclusive to 1 exclusive. */
   draw(): number {
-    const value = this.next;
     this.state = (this.state + INCREMENT) >>> 0;
-    return value;
-  }
-
-  /** The number that the next `draw` will return. */
-  get next(): number {
-    let bits = (this.state + INCREMENT) >>> 0;
+    let bits = this.state;
     bits = Math.imul(bits ^ bits >>> 16, 0x85ebca6b);
     bits = Math.imul(bits ^ bits >>> 13, 0xc2b2ae35);
     return ((bits ^ bits >>> 16) >>> 0) / 2 ** 32;
