@@ -31,8 +31,8 @@ import {
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { ID, REC } from "../protocol/messages/focus_values.ts";
 import { POD } from "../protocol/messages/focus_vectors.ts";
-import { actionsTo, ask, bytesOf, hexOf } from "./asking.ts";
-import * as byHand from "./by_hand.ts";
+import { actionsTo, ask, bytesOf, hexOf } from "./requests.ts";
+import * as byHand from "./expected_bytes.ts";
 import { START, withClusters } from "./controller_client.ts";
 
 /** A controller and brokers 0, 1, … that have joined it. */

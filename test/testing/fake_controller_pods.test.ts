@@ -16,8 +16,8 @@ import { readMetadataFrame } from "../../codec/protocol/records/metadata_record.
 import { readRegistrations } from "../../codec/protocol/records/mod.ts";
 import { readBatches, readRecords } from "../../codec/protocol/records/mod.ts";
 import { type FakeControllerOptions, type FakeTopic } from "../../codec/testing/mod.ts";
-import { actionsTo, hexOf } from "./asking.ts";
-import * as byHand from "./by_hand.ts";
+import { actionsTo, hexOf } from "./requests.ts";
+import * as byHand from "./expected_bytes.ts";
 import {
   type Cluster,
   type Facts,

@@ -15,9 +15,9 @@ import {
   type FakeSession,
 } from "../../codec/testing/mod.ts";
 import { bytesOf as fileOf } from "../support/read_file.ts";
-import { ask, bytesOf, hexOf } from "./asking.ts";
-import { withPod } from "./by_hand.ts";
-import { type Exchange, exchangesIn } from "./recorded.ts";
+import { ask, bytesOf, hexOf } from "./requests.ts";
+import { withPod } from "./expected_bytes.ts";
+import { type Exchange, exchangesIn } from "./recordings.ts";
 
 const LOG = "test/fixtures/captures/logs/single/__cluster_metadata-0/00000000000000000000.log";
 

@@ -5,7 +5,7 @@ import { type BrokerClient, ClientError, connectBroker } from "../../codec/clien
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, type Fault, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
-import { actionsTo, ask, hexOf } from "./asking.ts";
+import { actionsTo, ask, hexOf } from "./requests.ts";
 
 const REQUEST_TIMEOUT_MS = 5_000;
 const CONNECT_TIMEOUT_MS = 2_000;

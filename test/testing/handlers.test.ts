@@ -11,7 +11,7 @@ import {
   memoryDial,
   type RequestContext,
 } from "../../codec/testing/mod.ts";
-import { actionsTo, ask } from "./asking.ts";
+import { actionsTo, ask } from "./requests.ts";
 
 const closed = [{ type: "close", afterMs: 0 }];
 

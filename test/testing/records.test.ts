@@ -16,7 +16,7 @@ import {
 import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
 import { PartitionLog } from "../../codec/testing/partition_log.ts";
 import { Random } from "../support/random.ts";
-import { actionsTo, ask } from "./asking.ts";
+import { actionsTo, ask } from "./requests.ts";
 
 const text = (value: string) => new TextEncoder().encode(value);
 

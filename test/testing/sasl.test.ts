@@ -12,7 +12,7 @@ import {
   memoryDial,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
-import { actionsTo, ask, bytesOf, hexOf } from "./asking.ts";
+import { actionsTo, ask, bytesOf, hexOf } from "./requests.ts";
 
 const sasl = { users: { alice: "alice-secret", admin: "admin-secret" } };
 const LATE_MS = 300;

@@ -8,7 +8,7 @@ import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { type FakeAction, FakeBroker, type Fault } from "../../codec/testing/mod.ts";
 import { Random } from "../support/random.ts";
-import { ask, hexOf } from "./asking.ts";
+import { ask, hexOf } from "./requests.ts";
 
 const sasl = { users: { alice: "alice-secret" } };
 const token = new TextEncoder().encode("\0alice\0alice-secret");

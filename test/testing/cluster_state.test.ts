@@ -7,7 +7,7 @@ import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, FakeCluster, type FakeTopicInit } from "../../codec/testing/mod.ts";
-import { ask } from "./asking.ts";
+import { ask } from "./requests.ts";
 
 function three(topics: readonly FakeTopicInit[] = []): [FakeCluster, FakeBroker[]] {
   const cluster = new FakeCluster({ topics });

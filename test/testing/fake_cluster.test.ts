@@ -18,7 +18,7 @@ import {
   memoryDial,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
-import { ask } from "./asking.ts";
+import { ask } from "./requests.ts";
 
 const ORDERS = { name: "orders", partitions: 6 };
 

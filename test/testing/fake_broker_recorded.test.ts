@@ -5,8 +5,8 @@ import { decodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { FakeBroker, FakeCluster, type FakeSession } from "../../codec/testing/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
-import { bytesOf, hexOf } from "./asking.ts";
-import { type Exchange, exchangesIn, topicsIn } from "./recorded.ts";
+import { bytesOf, hexOf } from "./requests.ts";
+import { type Exchange, exchangesIn, topicsIn } from "./recordings.ts";
 
 const CLUSTER_ID = "a2Fma2Etd2lyZS10ZXN0MQ";
 

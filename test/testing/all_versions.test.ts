@@ -17,7 +17,7 @@ import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
 import { type Api, ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
-import { ask } from "./asking.ts";
+import { ask } from "./requests.ts";
 
 const THROTTLE_MS = 42;
 const TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAMQ";

@@ -2,7 +2,7 @@
 
 import { toHex } from "../support/hex.ts";
 import { varint as varintBytes } from "../support/varint.ts";
-import { bytesOf } from "./asking.ts";
+import { bytesOf } from "./requests.ts";
 
 /** A number in big-endian bytes. */
 function int(value: number | bigint, size: number): string {

@@ -9,7 +9,7 @@ import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
-import { actionsTo, ask, bytesOf, hexOf } from "./asking.ts";
+import { actionsTo, ask, bytesOf, hexOf } from "./requests.ts";
 
 const MALFORMED =
   "This most likely occurs because of a request being malformed by the client library or the " +
