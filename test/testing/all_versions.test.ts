@@ -1,4 +1,4 @@
-// What a broker is born with, at every version that it offers.
+// Calls every built-in API of FakeBroker at every supported version.
 
 import { describe, expect, it } from "vitest";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
@@ -17,7 +17,7 @@ import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
 import { type Api, ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
-import { ask } from "./requests.ts";
+import { call } from "./requests.ts";
 
 const THROTTLE_MS = 42;
 const TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAMQ";
@@ -26,22 +26,22 @@ const CLUSTER_ID = "a2Fma2Etd2lyZS10ZXN0MQ";
 interface Row {
   readonly api: Api<never, unknown>;
   readonly versions: readonly [from: number, to: number];
-  /** First version with a throttle in its response. */
+  /** The first version whose response has a throttle time. */
   readonly throttlesFrom: number;
-  ask(broker: FakeBroker, version: number): { throttleTimeMs?: number };
-  /** What the answer is at a version, apart from what the version has not. */
+  call(broker: FakeBroker, version: number): { throttleTimeMs?: number };
+  /** The expected response. Fields that a version lacks have their default values. */
   expected(version: number): object;
 }
 
 function row<Req, Res extends object>(
   api: Api<Req, Res>,
-  facts: Pick<Row, "versions" | "throttlesFrom"> & {
+  spec: Pick<Row, "versions" | "throttlesFrom"> & {
     request: (version: number) => Req;
     expected: (version: number) => object;
   },
 ): Row {
-  const { request, ...rest } = facts;
-  return { ...rest, api, ask: (broker, version) => ask(broker, api, request(version), version) };
+  const { request, ...rest } = spec;
+  return { ...rest, api, call: (broker, version) => call(broker, api, request(version), version) };
 }
 
 const node = { host: "localhost", port: 9092 };
@@ -175,7 +175,7 @@ const rows: readonly Row[] = [
     expected: (version) => ({
       errorCode: 0,
       apiKeys: new FakeBroker().supportedApis
-        .map((offer) => offer.apiKey === 0 ? { ...offer, minVersion: 0 } : offer),
+        .map((api) => api.apiKey === 0 ? { ...api, minVersion: 0 } : api),
       finalizedFeaturesEpoch: version < 3 ? -1n : 0n,
     }),
   }),
@@ -320,8 +320,8 @@ function newBroker(throttleTimeMs = 0): FakeBroker {
   return broker;
 }
 
-describe("the answers of a fake broker", () => {
-  it("are all in this table", () => {
+describe("FakeBroker's built-in APIs", () => {
+  it("are all covered by this version matrix", () => {
     expect(
       rows.map(({ api, versions: [minVersion, maxVersion] }) => ({
         apiKey: api.key,
@@ -331,11 +331,11 @@ describe("the answers of a fake broker", () => {
     )
       .toEqual(new FakeBroker().supportedApis);
   });
-  for (const { api, versions: [from, to], throttlesFrom, ask, expected } of rows) {
+  for (const { api, versions: [from, to], throttlesFrom, call, expected } of rows) {
     for (let version = from; version <= to; version++) {
-      it(`${api.name} ${version} says what that version can say`, () => {
+      it(`${api.name} v${version} returns the expected response`, () => {
         const broker = newBroker();
-        expect(ask(broker, version)).toMatchObject(expected(version));
+        expect(call(broker, version)).toMatchObject(expected(version));
         expect(broker.closeReasons).toEqual([]);
         expect(broker.requests).toMatchObject([{
           apiName: api.name,
@@ -345,8 +345,8 @@ describe("the answers of a fake broker", () => {
           clientId: "test",
         }]);
       });
-      it(`${api.name} ${version} ${version < throttlesFrom ? "carries no" : "carries a"} throttle`, () => {
-        const { throttleTimeMs } = ask(newBroker(THROTTLE_MS), version);
+      it(`${api.name} v${version} ${version < throttlesFrom ? "omits" : "reports"} the throttle time`, () => {
+        const { throttleTimeMs } = call(newBroker(THROTTLE_MS), version);
         expect(throttleTimeMs ?? 0).toBe(version < throttlesFrom ? 0 : THROTTLE_MS);
       });
     }

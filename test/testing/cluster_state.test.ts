@@ -7,9 +7,9 @@ import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, FakeCluster, type FakeTopicInit } from "../../codec/testing/mod.ts";
-import { ask } from "./requests.ts";
+import { call } from "./requests.ts";
 
-function three(topics: readonly FakeTopicInit[] = []): [FakeCluster, FakeBroker[]] {
+function createThreeBrokers(topics: readonly FakeTopicInit[] = []): [FakeCluster, FakeBroker[]] {
   const cluster = new FakeCluster({ topics });
   const brokers = [3, 1, 2].map((nodeId) =>
     new FakeBroker({ cluster, nodeId, host: `b${nodeId}`, port: 9090 + nodeId })
@@ -19,13 +19,13 @@ function three(topics: readonly FakeTopicInit[] = []): [FakeCluster, FakeBroker[
 
 const CLUSTER_REQUEST = { includeClusterAuthorizedOperations: false };
 
-describe("brokers of one cluster", () => {
-  it("tell the same nodes, in the order of their ids", () => {
-    const [, brokers] = three();
+describe("Brokers in a cluster without a controller", () => {
+  it("report the same nodes, sorted by ID", () => {
+    const [, brokers] = createThreeBrokers();
     for (const broker of brokers) {
-      const { brokers, controllerId } = ask(broker, DescribeCluster, CLUSTER_REQUEST);
+      const { brokers, controllerId } = call(broker, DescribeCluster, CLUSTER_REQUEST);
       expect(brokers.map(({ host }) => host)).toEqual(["b1", "b2", "b3"]);
-      expect(ask(broker, Metadata, { topics: [] }).brokers.map(({ port }) => port)).toEqual([
+      expect(call(broker, Metadata, { topics: [] }).brokers.map(({ port }) => port)).toEqual([
         9091,
         9092,
         9093,
@@ -33,77 +33,77 @@ describe("brokers of one cluster", () => {
       expect(controllerId).toBe(1);
     }
   });
-  it("share topics: leaders go round, replicas follow", () => {
-    const [cluster, [broker]] = three([{ name: "orders", partitions: 4, replicationFactor: 2 }]);
-    const { topics } = ask(broker!, Metadata, { topics: null });
+  it("assign replicas round-robin", () => {
+    const [cluster, [broker]] = createThreeBrokers([{ name: "orders", partitions: 4, replicationFactor: 2 }]);
+    const { topics } = call(broker!, Metadata, { topics: null });
     const expected = [[1, 2], [2, 3], [3, 1], [1, 2]];
     expect(topics[0]!.partitions.map(({ replicaNodes }) => replicaNodes)).toEqual(expected);
     expect(topics[0]!.partitions.map(({ leaderId }) => leaderId)).toEqual([1, 2, 3, 1]);
     expect(cluster.topic("orders")?.partitions.map(({ isr }) => isr)).toEqual(expected);
   });
-  it("keep leaders where they are when a node comes later", () => {
-    const [cluster] = three([{ name: "orders", partitions: 4 }]);
+  it("keep existing leaders when a broker is added", () => {
+    const [cluster] = createThreeBrokers([{ name: "orders", partitions: 4 }]);
     const leaders = () => cluster.topic("orders")!.partitions.map(({ leaderId }) => leaderId);
     const before = leaders();
     new FakeBroker({ cluster, nodeId: 0 });
     expect(leaders()).toEqual(before);
   });
-  it("are told elsewhere than they are reached, if the test says so", () => {
+  it("report the advertised address instead of the listening address", () => {
     const broker = new FakeBroker({
       port: 19092,
       advertised: { host: "kafka.internal", port: 9092 },
     });
     expect([broker.host, broker.port]).toEqual(["localhost", 19092]);
-    expect(ask(broker, Metadata, { topics: [] }).brokers[0])
+    expect(call(broker, Metadata, { topics: [] }).brokers[0])
       .toMatchObject({ host: "kafka.internal", port: 9092 });
   });
-  it("show what a test changes", () => {
-    const [cluster, [broker]] = three([{ name: "orders", partitions: 3 }]);
-    cluster.topic("orders"); // partitions have not been read yet
-    ask(broker!, Metadata, { topics: null });
+  it("report changes that the test makes to nodes and partitions", () => {
+    const [cluster, [broker]] = createThreeBrokers([{ name: "orders", partitions: 3 }]);
+    cluster.topic("orders"); // The replicas are assigned by the next request.
+    call(broker!, Metadata, { topics: null });
     cluster.controllerId = 3;
     cluster.nodes.get(2)!.rack = "r2";
     cluster.nodes.get(1)!.isFenced = true;
     cluster.topic("orders")!.partitions[1]!.leaderId = 3;
     cluster.topic("orders")!.partitions[1]!.leaderEpoch++;
-    const { brokers, controllerId, topics } = ask(broker!, Metadata, { topics: null });
+    const { brokers, controllerId, topics } = call(broker!, Metadata, { topics: null });
     expect(controllerId).toBe(3);
     expect(brokers.map(({ nodeId, rack }) => [nodeId, rack])).toEqual([[2, "r2"], [3, null]]);
     const partitions = topics[0]!.partitions.map((p) => [p.errorCode, p.leaderId, p.leaderEpoch]);
     expect(partitions).toEqual([[5, -1, 0], [0, 3, 1], [0, 3, 0]]);
     expect(topics[0]!.partitions[0]!.offlineReplicas).toEqual([1]);
   });
-  it("without a live node have no controller, and nobody coordinates", () => {
+  it("report no controller and no coordinator if all nodes are fenced", () => {
     const broker = new FakeBroker();
     broker.node.isFenced = true;
-    expect(ask(broker, Metadata, { topics: [] }).controllerId).toBe(-1);
-    const { coordinators } = ask(broker, FindCoordinator, { coordinatorKeys: ["g"] });
+    expect(call(broker, Metadata, { topics: [] }).controllerId).toBe(-1);
+    const { coordinators } = call(broker, FindCoordinator, { coordinatorKeys: ["g"] });
     expect(coordinators).toEqual([
       { key: "g", nodeId: -1, host: "", port: -1, errorCode: 15, errorMessage: "" },
     ]);
   });
 });
 
-describe("FindCoordinator", () => {
-  it("names one node for a key, and not the same for all", () => {
-    const [, brokers] = three();
+describe("FakeBroker FindCoordinator", () => {
+  it("maps a key to the same node on every broker and spreads keys over all nodes", () => {
+    const [, brokers] = createThreeBrokers();
     const coordinatorKeys = Array.from({ length: 30 }, (_, i) => `group-${i}`);
-    const answers = brokers.map((broker) =>
-      ask(broker, FindCoordinator, { coordinatorKeys }).coordinators.map(({ nodeId }) => nodeId)
+    const results = brokers.map((broker) =>
+      call(broker, FindCoordinator, { coordinatorKeys }).coordinators.map(({ nodeId }) => nodeId)
     );
-    expect(answers[0]).toEqual(answers[1]);
-    expect(new Set(answers[0]).size).toBe(3);
+    expect(results[0]).toEqual(results[1]);
+    expect(new Set(results[0]).size).toBe(3);
     for (const [i, key] of coordinatorKeys.entries()) {
-      expect(ask(brokers[2]!, FindCoordinator, { key }, 3).nodeId).toBe(answers[0]![i]);
+      expect(call(brokers[2]!, FindCoordinator, { key }, 3).nodeId).toBe(results[0]![i]);
     }
   });
-  it("knows groups, transactions and share groups, and no other type", () => {
+  it("accepts the group, transaction and share key types and rejects others", () => {
     const codes = [0, 1, 2, 3, -1].map((keyType) =>
-      ask(new FakeBroker(), FindCoordinator, { keyType, coordinatorKeys: ["k"] }).coordinators[0]!
+      call(new FakeBroker(), FindCoordinator, { keyType, coordinatorKeys: ["k"] }).coordinators[0]!
         .errorCode
     );
     expect(codes).toEqual([0, 0, 0, 42, 42]);
-    expect(ask(new FakeBroker(), FindCoordinator, { keyType: 3, key: "k" }, 3)).toMatchObject({
+    expect(call(new FakeBroker(), FindCoordinator, { keyType: 3, key: "k" }, 3)).toMatchObject({
       errorCode: 42,
       nodeId: -1,
       errorMessage: null,
@@ -111,39 +111,39 @@ describe("FindCoordinator", () => {
   });
 });
 
-describe("Metadata", () => {
+describe("FakeBroker Metadata", () => {
   const broker = new FakeBroker({ topics: [{ name: "a" }, { name: "b", isInternal: true }] });
-  const namesOf = (topics: { name: string }[] | null, version: number) =>
-    ask(broker, Metadata, { topics }, version).topics.map((
+  const getTopics = (topics: { name: string }[] | null, version: number) =>
+    call(broker, Metadata, { topics }, version).topics.map((
       { name, errorCode },
     ) => [name, errorCode]);
-  it("tells all topics, some, or none", () => {
-    expect(namesOf(null, 13)).toEqual([["a", 0], ["b", 0]]);
-    expect(namesOf([], 13)).toEqual([]);
-    expect(namesOf([], 1)).toEqual([]);
-    expect(namesOf([], 0)).toEqual([["a", 0], ["b", 0]]);
-    expect(namesOf([{ name: "b" }, { name: "x" }], 4)).toEqual([["b", 0], ["x", 3]]);
+  it("returns all topics, the requested topics or no topics", () => {
+    expect(getTopics(null, 13)).toEqual([["a", 0], ["b", 0]]);
+    expect(getTopics([], 13)).toEqual([]);
+    expect(getTopics([], 1)).toEqual([]);
+    expect(getTopics([], 0)).toEqual([["a", 0], ["b", 0]]);
+    expect(getTopics([{ name: "b" }, { name: "x" }], 4)).toEqual([["b", 0], ["x", 3]]);
   });
-  it("finds topics by id, and has error 100 for another", () => {
+  it("finds topics by ID and returns UNKNOWN_TOPIC_ID for an unknown one", () => {
     const { topicId } = broker.cluster.topic("b")!;
     const absent = "AAAAAAAAAAAAAAAAAAAAAQ";
-    const asked = [{ name: null, topicId }, { name: null, topicId: absent }];
-    const { topics } = ask(broker, Metadata, { topics: asked }, 12);
+    const requested = [{ name: null, topicId }, { name: null, topicId: absent }];
+    const { topics } = call(broker, Metadata, { topics: requested }, 12);
     expect(topics).toMatchObject([
       { name: "b", topicId, errorCode: 0, isInternal: true },
       { name: null, topicId: absent, errorCode: 100, partitions: [] },
     ]);
   });
-  it("does not create topics", () => {
-    ask(broker, Metadata, { topics: [{ name: "new" }], allowAutoTopicCreation: true });
+  it("does not auto-create topics", () => {
+    call(broker, Metadata, { topics: [{ name: "new" }], allowAutoTopicCreation: true });
     expect(broker.cluster.topic("new")).toBe(undefined);
   });
-  it("tells the operations that are allowed to those who ask", () => {
+  it("includes the authorized operations on request", () => {
     const request = {
       includeClusterAuthorizedOperations: true,
       includeTopicAuthorizedOperations: true,
     };
-    const { clusterAuthorizedOperations, topics } = ask(
+    const { clusterAuthorizedOperations, topics } = call(
       broker,
       Metadata,
       { ...request, topics: [{ name: "a" }, { name: "x" }] },
@@ -154,17 +154,17 @@ describe("Metadata", () => {
   });
 });
 
-describe("CreateTopics and DeleteTopics", () => {
+describe("FakeBroker CreateTopics and DeleteTopics", () => {
   const creatable = { numPartitions: -1, replicationFactor: -1, assignments: [], configs: [] };
   const create = (broker: FakeBroker, topic: object, validateOnly = false) =>
-    ask(broker, CreateTopics, {
+    call(broker, CreateTopics, {
       topics: [{ ...creatable, name: "new", ...topic }],
       timeoutMs: 1,
       validateOnly,
     })
       .topics[0]!;
-  it("create with the numbers asked for, and with configurations", () => {
-    const [cluster, [broker]] = three();
+  it("creates a topic with the requested partitions, replicas and configs", () => {
+    const [cluster, [broker]] = createThreeBrokers();
     const configs = [{ name: "retention.ms", value: "5" }];
     expect(create(broker!, { numPartitions: 2, replicationFactor: 3, configs })).toMatchObject({
       errorCode: 0,
@@ -179,8 +179,8 @@ describe("CreateTopics and DeleteTopics", () => {
       1,
     ]]);
   });
-  it("create with the assignments asked for, in whatever order", () => {
-    const [cluster, [broker]] = three();
+  it("sorts manual assignments by partition index", () => {
+    const [cluster, [broker]] = createThreeBrokers();
     const assignments = [{ partitionIndex: 1, brokerIds: [2, 1] }, {
       partitionIndex: 0,
       brokerIds: [3, 2],
@@ -188,7 +188,7 @@ describe("CreateTopics and DeleteTopics", () => {
     create(broker!, { assignments });
     expect(cluster.topic("new")!.partitions.map(({ leaderId }) => leaderId)).toEqual([3, 2]);
   });
-  it("create nothing to validate", () => {
+  it("creates nothing with validateOnly", () => {
     const broker = new FakeBroker();
     expect(create(broker, {}, true)).toMatchObject({
       errorCode: 0,
@@ -197,7 +197,7 @@ describe("CreateTopics and DeleteTopics", () => {
     });
     expect(broker.cluster.topics).toEqual([]);
   });
-  const rows: [what: string, topic: object, errorCode: number, message: string][] = [
+  const rows: [name: string, topic: object, errorCode: number, message: string][] = [
     ["a topic that is there", { name: "old" }, 36, "Topic 'old' already exists."],
     [
       "no partition",
@@ -218,19 +218,19 @@ describe("CreateTopics and DeleteTopics", () => {
       "Unable to replicate the partition 2 time(s): The target replication factor of 2 cannot be reached because only 1 broker(s) are registered.",
     ],
   ];
-  for (const [what, topic, errorCode, errorMessage] of rows) {
-    it(`refuse ${what} with error ${errorCode}`, () => {
+  for (const [name, topic, errorCode, errorMessage] of rows) {
+    it(`rejects ${what} with error ${errorCode}`, () => {
       const broker = new FakeBroker({ topics: [{ name: "old" }] });
       expect(create(broker, topic)).toMatchObject({ errorCode, errorMessage });
       expect(broker.cluster.topics.length).toBe(1);
     });
   }
-  it("delete topics with their records and configurations; a new one of the name has another id", () => {
+  it("deletes a topic's configs and assigns a new ID when it is recreated", () => {
     const broker = new FakeBroker({ topics: [{ name: "new", configs: { "retention.ms": "5" } }] });
     const { topicId } = broker.cluster.topic("new")!;
     const absent = "AAAAAAAAAAAAAAAAAAAAAQ";
-    const asked = [{ name: null, topicId }, { name: null, topicId: absent }];
-    const { responses } = ask(broker, DeleteTopics, { topics: asked, timeoutMs: 1 });
+    const requested = [{ name: null, topicId }, { name: null, topicId: absent }];
+    const { responses } = call(broker, DeleteTopics, { topics: requested, timeoutMs: 1 });
     expect(responses).toMatchObject([
       { name: "new", topicId, errorCode: 0 },
       {
@@ -246,20 +246,20 @@ describe("CreateTopics and DeleteTopics", () => {
   });
 });
 
-describe("FakeCluster", () => {
-  it("takes each name once", () => {
+describe("Fake topic names", () => {
+  it("must be unique", () => {
     expect(() => new FakeCluster({ topics: [{ name: "a" }, { name: "a" }] }))
       .toThrow(new RangeError('Cannot create topic "a": it already exists.'));
   });
-  it("takes names that every object has", () => {
+  it("can be names of Object.prototype properties", () => {
     const broker = new FakeBroker({ topics: [{ name: "__proto__" }] });
-    const asked = [{ name: "__proto__" }, { name: "constructor" }];
-    const { topics } = ask(broker, Metadata, { topics: asked });
+    const requested = [{ name: "__proto__" }, { name: "constructor" }];
+    const { topics } = call(broker, Metadata, { topics: requested });
     expect(topics.map(({ errorCode }) => errorCode)).toEqual([0, 3]);
   });
 });
 
-describe("configurations", () => {
+describe("FakeBroker configs", () => {
   const broker = () =>
     new FakeBroker({
       configs: {
@@ -269,8 +269,8 @@ describe("configurations", () => {
       },
       defaultConfigs: { "log.retention.ms": "2", "min.insync.replicas": "2" },
     });
-  const describeOf = (broker: FakeBroker, resourceName: string, resourceType = 4) =>
-    ask(broker, DescribeConfigs, {
+  const describeConfigs = (broker: FakeBroker, resourceName: string, resourceType = 4) =>
+    call(broker, DescribeConfigs, {
       resources: [{ resourceType, resourceName, configurationKeys: null }],
       includeSynonyms: true,
     }).results[0]!.configs.map(({ name, value, configSource, synonyms }) => [
@@ -279,35 +279,35 @@ describe("configurations", () => {
       configSource,
       synonyms.map(({ value, source }) => `${source}:${value}`).join(" "),
     ]);
-  const alter = (broker: FakeBroker, resourceName: string, configs: object[], more: object = {}) =>
-    ask(broker, IncrementalAlterConfigs, {
-      resources: [{ resourceType: 4, resourceName, configs: configs as never, ...more }],
+  const alter = (broker: FakeBroker, resourceName: string, configs: object[], overrides: object = {}) =>
+    call(broker, IncrementalAlterConfigs, {
+      resources: [{ resourceType: 4, resourceName, configs: configs as never, ...overrides }],
       validateOnly: false,
-      ...more,
+      ...overrides,
     }).responses[0]!;
-  it("of a broker: what was set for it, then for all, then its file, then the default", () => {
+  it("resolve in the order per-broker, cluster-wide, static, default", () => {
     const one = broker();
-    expect(describeOf(one, "1")).toEqual([
+    expect(describeConfigs(one, "1")).toEqual([
       ["log.retention.ms", "2", 3, "3:2 4:1"],
       ["min.insync.replicas", "2", 3, "3:2"],
       ["ssl.keystore.password", null, 4, "4:null"],
       ["num.io.threads", "8", 5, "5:8"],
     ]);
     alter(one, "1", [{ name: "log.retention.ms", configOperation: 0, value: "3" }]);
-    expect(describeOf(one, "1")[0]).toEqual(["log.retention.ms", "3", 2, "2:3 3:2 4:1"]);
+    expect(describeConfigs(one, "1")[0]).toEqual(["log.retention.ms", "3", 2, "2:3 3:2 4:1"]);
     alter(one, "1", [{ name: "log.retention.ms", configOperation: 1, value: null }]);
     alter(one, "", [{ name: "log.retention.ms", configOperation: 1, value: null }]);
-    expect(describeOf(one, "1").at(-2)).toEqual(["ssl.keystore.password", null, 4, "4:null"]);
-    expect(describeOf(one, "1")[1]).toEqual(["log.retention.ms", "1", 4, "4:1"]);
+    expect(describeConfigs(one, "1").at(-2)).toEqual(["ssl.keystore.password", null, 4, "4:null"]);
+    expect(describeConfigs(one, "1")[1]).toEqual(["log.retention.ms", "1", 4, "4:1"]);
   });
-  it("of all brokers", () => {
-    expect(describeOf(broker(), "")).toEqual([
+  it("are described as cluster-wide defaults for the empty broker name", () => {
+    expect(describeConfigs(broker(), "")).toEqual([
       ["log.retention.ms", "2", 3, "3:2"],
       ["min.insync.replicas", "2", 3, "3:2"],
     ]);
   });
-  it("tell of what is sensitive, read only and typed", () => {
-    const { results } = ask(broker(), DescribeConfigs, {
+  it("report sensitivity, read-only status and type, and hide sensitive values", () => {
+    const { results } = call(broker(), DescribeConfigs, {
       resources: [{
         resourceType: 4,
         resourceName: "1",
@@ -325,15 +325,15 @@ describe("configurations", () => {
       },
     ]);
   });
-  it("take items into lists, and out of them", () => {
+  it("support the APPEND and SUBTRACT operations", () => {
     const one = new FakeBroker({ configs: { "log.cleanup.policy": "delete" } });
-    const policy = () => describeOf(one, "1")[0]![1];
+    const policy = () => describeConfigs(one, "1")[0]![1];
     alter(one, "1", [{ name: "log.cleanup.policy", configOperation: 2, value: "compact,delete" }]);
     expect(policy()).toBe("delete,compact");
     alter(one, "1", [{ name: "log.cleanup.policy", configOperation: 3, value: "delete" }]);
     expect(policy()).toBe("compact");
   });
-  it("of groups, client metrics and loggers have sources of their own", () => {
+  it("have their own sources for groups, client metrics and loggers", () => {
     const one = new FakeBroker();
     for (const [resourceType, name] of [[32, "g"], [16, "m"], [8, "1"]] as const) {
       const resources = [{
@@ -341,12 +341,12 @@ describe("configurations", () => {
         resourceName: name,
         configs: [{ name: "a", configOperation: 0, value: "b" }],
       }];
-      ask(one, IncrementalAlterConfigs, { resources, validateOnly: false });
+      call(one, IncrementalAlterConfigs, { resources, validateOnly: false });
     }
-    expect([describeOf(one, "g", 32), describeOf(one, "m", 16), describeOf(one, "1", 8)])
+    expect([describeConfigs(one, "g", 32), describeConfigs(one, "m", 16), describeConfigs(one, "1", 8)])
       .toEqual([8, 7, 6].map((source) => [["a", "b", source, `${source}:b`]]));
   });
-  it("are left alone to validate, and by what is refused", () => {
+  it("are not changed by validateOnly or by a rejected request", () => {
     const one = new FakeBroker();
     const configs = [{ name: "a", configOperation: 0, value: "b" }];
     expect(alter(one, "1", configs, { validateOnly: true }).errorCode).toBe(0);
@@ -358,6 +358,6 @@ describe("configurations", () => {
       errorCode: 42,
       errorMessage: "Unknown operation type 4",
     });
-    expect(describeOf(one, "1")).toEqual([]);
+    expect(describeConfigs(one, "1")).toEqual([]);
   });
 });

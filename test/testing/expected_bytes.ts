@@ -1,10 +1,12 @@
-// The bytes of the metadata log and of two answers, written down from protocol.md 2, 5 and 9 without the library.
+// Encodes metadata records and responses as hex by hand, so that tests do not rely on the codecs.
 
-import { toHex } from "../support/hex.ts";
 import { varint as varintBytes } from "../support/varint.ts";
-import { bytesOf } from "./requests.ts";
+import { fromHex, toHex } from "../support/hex.ts";
 
-/** A number in big-endian bytes. */
+/** The end offset of a new metadata log: three control records and eight bootstrap records. */
+export const BOOTSTRAP_END_OFFSET = 11;
+
+/** A big-endian integer of `size` bytes. */
 function int(value: number | bigint, size: number): string {
   const bits = BigInt.asUintN(size * 8, BigInt(value));
   return bits.toString(16).padStart(size * 2, "0");
@@ -14,7 +16,7 @@ function uvarint(value: number): string {
   return toHex(Uint8Array.from(varintBytes(value)));
 }
 
-/** Of a number that is not negative. */
+/** The zigzag encoding of a non-negative number. */
 function varint(value: number): string {
   return uvarint(value * 2);
 }
@@ -23,7 +25,7 @@ function utf8(text: string): string {
   return Array.from(new TextEncoder().encode(text), (byte) => int(byte, 1)).join("");
 }
 
-/** A compact string; null is 0. */
+/** A compact nullable string. */
 function text(value: string | null): string {
   if (value === null) return "00";
   const hex = utf8(value);
@@ -39,7 +41,7 @@ function array<T>(items: readonly T[], element: (item: T) => string): string {
   return uvarint(items.length + 1) + items.map(element).join("");
 }
 
-/** A tagged section; a field without a payload is not sent. */
+/** A tagged field section. Fields without a payload are omitted. */
 function tags(fields: readonly (readonly [tag: number, payload: string | undefined])[]): string {
   const sent = fields.filter(([, payload]) => payload !== undefined);
   const entries = sent.map(([tag, payload]) =>
@@ -48,12 +50,12 @@ function tags(fields: readonly (readonly [tag: number, payload: string | undefin
   return uvarint(sent.length) + entries.join("");
 }
 
-/** protocol 9.2: absent is null, and so is not sent; the empty text is. */
-export function podTag(tag: number, pod: string | null): string {
+/** A tagged field section with the pod. A null pod is omitted, but an empty one is not. */
+function podTag(tag: number, pod: string | null): string {
   return tags([[tag, pod === null ? undefined : text(pod)]]);
 }
 
-/** CRC-32C, bit by bit. */
+/** A bitwise CRC-32C. */
 function crc32c(bytes: Uint8Array): number {
   let crc = 0xffffffff;
   for (const byte of bytes) {
@@ -68,7 +70,7 @@ function record(value: string, offsetDelta: number): string {
   return varint(body.length / 2) + body;
 }
 
-/** protocol 5.2: the batch that a controller writes of these values. */
+/** A record batch with these values, as a controller writes it. */
 export function batch(
   baseOffset: number,
   leaderEpoch: number,
@@ -77,45 +79,45 @@ export function batch(
 ): string {
   const covered = int(0, 2) + int(values.length - 1, 4) + int(time, 8) + int(time, 8) +
     int(-1, 8) + int(-1, 2) + int(-1, 4) + int(values.length, 4) + values.map(record).join("");
-  const checked = `02${int(crc32c(bytesOf(covered)), 4)}${covered}`;
+  const checked = `02${int(crc32c(fromHex(covered)), 4)}${covered}`;
   return int(baseOffset, 8) + int(checked.length / 2 + 4, 4) + int(leaderEpoch, 4) + checked;
 }
 
-/** What RegisterBrokerRecord says. */
-export interface Registered {
+/** The fields of a RegisterBrokerRecord. */
+export interface Registration {
   readonly brokerId: number;
   readonly incarnationId: string;
   readonly epoch: number;
   readonly host: string;
   readonly port: number;
-  readonly features: readonly { name: string; min: number; max: number }[];
+  readonly features: readonly { name: string; minSupportedVersion: number; maxSupportedVersion: number }[];
   readonly rack: string | null;
   readonly fenced: boolean;
   readonly logDirs: readonly string[];
   readonly pod: string | null;
 }
 
-/** Version 4 of record 0; tag 0 are the directories, tag 2 is the pod. */
-export function registerBroker(r: Registered): string {
+/** RegisterBrokerRecord v4. Tag 0 is the log directories and tag 2 is the pod. */
+export function registerBroker(r: Registration): string {
   const endPoint = `${text("PLAINTEXT")}${text(r.host)}${int(r.port, 2)}${int(0, 2)}00`;
   return "010004" + int(r.brokerId, 4) + "00" + uuid(r.incarnationId) + int(r.epoch, 8) +
     "02" + endPoint +
-    array(r.features, ({ name, min, max }) => `${text(name)}${int(min, 2)}${int(max, 2)}00`) +
+    array(r.features, ({ name, minSupportedVersion: min, maxSupportedVersion: max }) => `${text(name)}${int(min, 2)}${int(max, 2)}00`) +
     text(r.rack) + (r.fenced ? "01" : "00") + "00" +
     tags([[0, array(r.logDirs, uuid)], [2, r.pod === null ? undefined : text(r.pod)]]);
 }
 
-/** Version 0 of record 17: 1 fences, -1 unfences. */
+/** BrokerRegistrationChangeRecord v0. 1 fences the broker and -1 unfences it. */
 export function fencing(brokerId: number, epoch: number, fenced: 1 | -1): string {
   return `011100${int(brokerId, 4)}${int(epoch, 8)}${tags([[0, int(fenced, 1)]])}`;
 }
 
-/** Version 0 of record 2. */
+/** TopicRecord v0. */
 export function topic(name: string, topicId: string): string {
   return `010200${text(name)}${uuid(topicId)}00`;
 }
 
-/** Version 2 of record 3, of a new partition that all its replicas are in sync with. */
+/** PartitionRecord v2 for a new partition whose replicas are all in sync. */
 export function partition(
   topicId: string,
   index: number,
@@ -127,29 +129,29 @@ export function partition(
     `${int(0, 4)}${int(0, 4)}${array(directories, uuid)}00`;
 }
 
-/** A broker that Metadata and DescribeCluster tell of. */
-export interface Told {
-  readonly id: number;
+/** A broker in a Metadata or DescribeCluster response. */
+interface Broker {
+  readonly nodeId: number;
   readonly host: string;
   readonly port: number;
   readonly rack: string | null;
   readonly pod: string | null;
 }
 
-/** A frame with response header 1, correlation id 7. */
+/** A response frame with header v1 and correlation ID 7. */
 function frame(body: string): string {
   return int(body.length / 2 + 5, 4) + int(7, 4) + "00" + body;
 }
 
-/** The answer to Metadata 9 to 13 without topics; the pod is tag 0 of a broker, from version 11 on. */
+/** A Metadata response (v9 to v13) without topics. From v11, tag 0 of a broker is its pod. */
 export function metadata(
   version: number,
   clusterId: string,
   controllerId: number,
-  brokers: readonly Told[],
+  brokers: readonly Broker[],
 ): string {
-  const broker = ({ id, host, port, rack, pod }: Told) =>
-    int(id, 4) + text(host) + int(port, 4) + text(rack) + podTag(0, version < 11 ? null : pod);
+  const broker = ({ nodeId, host, port, rack, pod }: Broker) =>
+    int(nodeId, 4) + text(host) + int(port, 4) + text(rack) + podTag(0, version < 11 ? null : pod);
   const operations = version < 11 ? int(-2147483648, 4) : "";
   const errorCode = version < 13 ? "" : int(0, 2);
   return frame(
@@ -159,15 +161,15 @@ export function metadata(
   );
 }
 
-/** The answer to DescribeCluster; the pod is tag 0 of a broker, in every version. */
+/** A DescribeCluster response. In every version, tag 0 of a broker is its pod. */
 export function describeCluster(
   version: number,
   clusterId: string,
   controllerId: number,
-  brokers: readonly Told[],
+  brokers: readonly Broker[],
 ): string {
-  const broker = ({ id, host, port, rack, pod }: Told) =>
-    int(id, 4) + text(host) + int(port, 4) + text(rack) + (version < 2 ? "" : "00") +
+  const broker = ({ nodeId, host, port, rack, pod }: Broker) =>
+    int(nodeId, 4) + text(host) + int(port, 4) + text(rack) + (version < 2 ? "" : "00") +
     podTag(0, pod);
   const endpointType = version < 1 ? "" : "01";
   return frame(
@@ -177,8 +179,8 @@ export function describeCluster(
 }
 
 /**
- * A batch of one RegisterBrokerRecord 4 that Kafka wrote, which has one directory and no pod, as it would be with one:
- * the last 20 bytes of the value are the tagged section, and behind the value is the number of headers.
+ * Adds a pod to a batch that contains one RegisterBrokerRecord v4 with one directory and no pod.
+ * Its tagged fields are the last 20 bytes of the value, which is followed by the header count.
  */
 export function withPod(hex: string, pod: string): string {
   const offset = Number.parseInt(hex.slice(0, 16), 16);

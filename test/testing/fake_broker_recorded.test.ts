@@ -1,30 +1,30 @@
-// A fake broker gets what a real one got, and says what that said, byte for byte.
+// Replays recorded requests against fake brokers and compares the responses byte for byte.
 
 import { describe, expect, it } from "vitest";
 import { decodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { FakeBroker, FakeCluster, type FakeSession } from "../../codec/testing/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
-import { bytesOf, hexOf } from "./requests.ts";
-import { type Exchange, exchangesIn, topicsIn } from "./recordings.ts";
+import { fromHex, toHex } from "../support/hex.ts";
+import { type Exchange, readExchanges, findTopics } from "./recordings.ts";
 
 const CLUSTER_ID = "a2Fma2Etd2lyZS10ZXN0MQ";
 
-function answerOf(session: FakeSession, { frame }: Exchange): string | undefined {
+function replayRequest(session: FakeSession, { frame }: Exchange): string | undefined {
   const [action] = session.receive(frame);
-  return action?.type === "send" ? hexOf(action.bytes) : undefined;
+  return action?.type === "send" ? toHex(action.bytes) : undefined;
 }
 
-/** How many answers are equal, by API and version; the others are told. */
+/** Counts the matching responses per API and version, and collects the mismatches. */
 class Tally {
   readonly equal: Record<string, number> = {};
-  readonly others: string[] = [];
+  readonly mismatches: string[] = [];
 
-  add({ apiName, apiVersion, answer }: Exchange, found: string | undefined): void {
+  add({ apiName, apiVersion, responseFrame }: Exchange, found: string | undefined): void {
     const key = `${apiName} ${apiVersion}`;
-    const expected = answer && hexOf(answer);
+    const expected = responseFrame && toHex(responseFrame);
     if (found === expected) this.equal[key] = (this.equal[key] ?? 0) + 1;
-    else this.others.push(`${key}: expected ${expected}, found ${found}`);
+    else this.mismatches.push(`${key}: expected ${expected}, found ${found}`);
   }
 }
 
@@ -34,24 +34,24 @@ const nodes = [
   { port: 19122, nodeId: 3, rack: "r3" },
 ];
 
-describe("errors.pcap, a broker listener", () => {
-  const answers = async () => {
-    const exchanges = (await exchangesIn("errors.pcap")).filter(({ port }) => port === 19092);
+describe("FakeBroker replaying errors.pcap", () => {
+  const replayErrors = async () => {
+    const exchanges = (await readExchanges("errors.pcap")).filter(({ port }) => port === 19092);
     return exchanges.map((exchange) => {
       const options = { clusterId: CLUSTER_ID, host: "127.0.0.1", port: 19092, rack: "r1" };
-      return { exchange, found: answerOf(new FakeBroker(options).accept(), exchange) };
+      return { exchange, found: replayRequest(new FakeBroker(options).accept(), exchange) };
     });
   };
-  // What these answers hold is what that broker had: 77 APIs, hundreds of configurations, nodes that were fenced.
-  const own = [170, 4667, 1986, 112018, 119];
-  const isOwn = ({ apiName, answer }: Exchange) =>
-    own.includes(answer?.length ?? 0) || (apiName === "ApiVersions" && (answer?.length ?? 0) > 20);
-  it("every answer that is not of what that broker had is the same, and so is every silence", async () => {
+  // Responses of these sizes depend on the real broker's state: its APIs, configs and fenced nodes.
+  const statefulSizes = [170, 4667, 1986, 112018, 119];
+  const dependsOnState = ({ apiName, responseFrame }: Exchange) =>
+    statefulSizes.includes(responseFrame?.length ?? 0) || (apiName === "ApiVersions" && (responseFrame?.length ?? 0) > 20);
+  it("sends the same bytes as the real broker, and also no response where it sent none", async () => {
     const tally = new Tally();
-    for (const { exchange, found } of await answers()) {
-      if (!isOwn(exchange)) tally.add(exchange, found);
+    for (const { exchange, found } of await replayErrors()) {
+      if (!dependsOnState(exchange)) tally.add(exchange, found);
     }
-    expect(tally.others).toEqual([]);
+    expect(tally.mismatches).toEqual([]);
     expect(tally.equal).toEqual({
       "-1 0": 1,
       "193 0": 1,
@@ -67,13 +67,13 @@ describe("errors.pcap, a broker listener", () => {
       "undefined undefined": 2,
     });
   });
-  it("ApiVersions tells the same of the APIs that there are, and the same features", async () => {
+  it("reports the same version ranges and features as the real broker", async () => {
     let compared = 0;
-    for (const { exchange, found } of await answers()) {
-      const { apiName, apiVersion, answer } = exchange;
-      if (apiName !== "ApiVersions" || !isOwn(exchange)) continue;
-      const real = decodeResponseFrame(ApiVersions, answer!, apiVersion).body;
-      const fake = decodeResponseFrame(ApiVersions, bytesOf(found!), apiVersion).body;
+    for (const { exchange, found } of await replayErrors()) {
+      const { apiName, apiVersion, responseFrame } = exchange;
+      if (apiName !== "ApiVersions" || !dependsOnState(exchange)) continue;
+      const real = decodeResponseFrame(ApiVersions, responseFrame!, apiVersion).body;
+      const fake = decodeResponseFrame(ApiVersions, fromHex(found!), apiVersion).body;
       const keys = fake.apiKeys.map(({ apiKey }) => apiKey);
       expect(sortedBy(real.apiKeys.filter(({ apiKey }) => keys.includes(apiKey)), "apiKey"))
         .toEqual(fake.apiKeys);
@@ -89,29 +89,29 @@ function sortedBy<T, K extends keyof T>(all: readonly T[], key: K): T[] {
   return [...all].sort((a, b) => a[key] < b[key] ? -1 : 1);
 }
 
-const changing = ["Produce", "CreateTopics", "DeleteTopics", "IncrementalAlterConfigs"];
+const WRITE_APIS = ["Produce", "CreateTopics", "DeleteTopics", "IncrementalAlterConfigs"];
 
-/** What a cluster of fake brokers says to all that clients say in a recording. */
+/** Replays a recording against three fake brokers and compares the responses of `apis`. */
 async function replay(name: string, apis: readonly string[]): Promise<Tally> {
-  const exchanges = await exchangesIn(name);
-  const played = [...changing, ...apis];
-  const topics = topicsIn(exchanges);
+  const exchanges = await readExchanges(name);
+  const replayed = [...WRITE_APIS, ...apis];
+  const topics = findTopics(exchanges);
   const cluster = new FakeCluster({ clusterId: CLUSTER_ID });
   const brokers = nodes.map((node) => new FakeBroker({ cluster, host: "127.0.0.1", ...node }));
   for (const topic of topics.values()) {
-    if (!createdIn(exchanges).has(topic.name)) cluster.createTopic(topic);
+    if (!getCreatedNames(exchanges).has(topic.name)) cluster.createTopic(topic);
   }
   const sessions = new Map<number, FakeSession>();
   const tally = new Tally();
   for (const exchange of exchanges) {
     const broker = brokers.find(({ port }) => port === exchange.port);
-    if (!broker || !played.includes(exchange.apiName) || isOfBrokers(exchange)) continue;
+    if (!broker || !replayed.includes(exchange.apiName) || isReplicaFetch(exchange)) continue;
     if (!sessions.has(exchange.connection)) sessions.set(exchange.connection, broker.accept());
-    cluster.controllerId = controllerIn(exchange);
-    const found = answerOf(sessions.get(exchange.connection)!, exchange);
-    if (apis.includes(exchange.apiName) && !isBesideThePoint(exchange)) tally.add(exchange, found);
-    for (const { name, topicId } of createdBy(exchange)) {
-      cluster.deleteTopic(name); // the real one chose other leaders and another id
+    cluster.controllerId = getControllerId(exchange);
+    const found = replayRequest(sessions.get(exchange.connection)!, exchange);
+    if (apis.includes(exchange.apiName) && !isNotComparable(exchange)) tally.add(exchange, found);
+    for (const { name, topicId } of getCreatedTopics(exchange)) {
+      cluster.deleteTopic(name); // Recreate it with the ID and replicas that the real cluster chose.
       cluster.createTopic({
         ...topics.get(name)!,
         ...topicId && topicId !== ZERO_UUID && { topicId },
@@ -121,7 +121,7 @@ async function replay(name: string, apis: readonly string[]): Promise<Tally> {
   return tally;
 }
 
-interface Facts {
+interface MessageFields {
   readonly replicaId?: number;
   readonly replicaState?: { readonly replicaId: number };
   readonly sessionEpoch?: number;
@@ -137,64 +137,64 @@ interface Facts {
     | null;
 }
 
-const createdBy = ({ apiName, request, response }: Exchange) =>
-  apiName === "CreateTopics" && !(request as Facts).validateOnly
-    ? (response as Facts).topics!.filter(({ errorCode }) => errorCode === 0)
+const getCreatedTopics = ({ apiName, request, response }: Exchange) =>
+  apiName === "CreateTopics" && !(request as MessageFields).validateOnly
+    ? (response as MessageFields).topics!.filter(({ errorCode }) => errorCode === 0)
     : [];
 
-const createdIn = (exchanges: readonly Exchange[]) =>
-  new Set(exchanges.flatMap(createdBy).map(({ name }) => name));
+const getCreatedNames = (exchanges: readonly Exchange[]) =>
+  new Set(exchanges.flatMap(getCreatedTopics).map(({ name }) => name));
 
-/** Brokers fetch from each other, too. */
-const isOfBrokers = ({ request }: Exchange) => {
-  const { replicaId = -1, replicaState } = (request ?? {}) as Facts;
+/** Returns whether a request is a replica fetch between brokers. */
+const isReplicaFetch = ({ request }: Exchange) => {
+  const { replicaId = -1, replicaState } = (request ?? {}) as MessageFields;
   return replicaId >= 0 || (replicaState?.replicaId ?? -1) >= 0;
 };
 
-/** What the fake broker does otherwise, or the recording does not tell. */
-const isBesideThePoint = ({ apiName, request, response }: Exchange) => {
-  const { sessionEpoch = -1, topics } = request as Facts;
+/** Returns whether the fake is known to differ, or the recording has no response. */
+const isNotComparable = ({ apiName, request, response }: Exchange) => {
+  const { sessionEpoch = -1, topics } = request as MessageFields;
   switch (apiName) {
-    case "Fetch": // no sessions; and some clients left before they were answered
+    case "Fetch": // The fake has no fetch sessions, and some clients disconnected while waiting.
       return sessionEpoch > -1 || !response;
-    case "Metadata": // all topics, in an order of the broker's own
+    case "Metadata": // The real broker lists all topics in an unspecified order.
       return topics === null || topics?.length === 0;
-    case "IncrementalAlterConfigs": // it does not know which names there are
-      return (response as Facts).responses!.some(({ errorCode }) => errorCode === UNKNOWN_CONFIG);
+    case "IncrementalAlterConfigs": // The fake does not validate config names.
+      return (response as MessageFields).responses!.some(({ errorCode }) => errorCode === INVALID_CONFIG);
   }
   return false;
 };
-const UNKNOWN_CONFIG = 40;
+const INVALID_CONFIG = 40;
 
-/** "Some live broker", so each answer may name another one. */
-const controllerIn = ({ response }: Exchange) => (response as Facts | undefined)?.controllerId ?? 1;
+/** KRaft brokers report a random live broker as the controller, so copy it from the response. */
+const getControllerId = ({ response }: Exchange) => (response as MessageFields | undefined)?.controllerId ?? 1;
 
 const records = ["Produce", "Fetch", "ListOffsets", "Metadata", "DescribeCluster"];
-const old = [...records, "CreateTopics"]; // before version 5, which tells the configurations too
+const oldClientApis = [...records, "CreateTopics"]; // These clients use CreateTopics before v5, which omits the configs.
 
 const rows: readonly (readonly [name: string, apis: readonly string[], equal: object])[] = [
-  ["client-kafkajs.pcap", old, {
+  ["client-kafkajs.pcap", oldClientApis, {
     "Metadata 6": 4,
     "CreateTopics 3": 1,
     "Produce 7": 2,
     "ListOffsets 3": 6,
     "Fetch 11": 7,
   }],
-  ["client-kafka-python-old.pcap", old, {
+  ["client-kafka-python-old.pcap", oldClientApis, {
     "Metadata 1": 3,
     "CreateTopics 3": 1,
     "Produce 7": 2,
     "ListOffsets 1": 2,
     "Fetch 4": 22,
   }],
-  ["client-librdkafka-old.pcapng", old, {
+  ["client-librdkafka-old.pcapng", oldClientApis, {
     "Metadata 4": 3,
     "CreateTopics 4": 1,
     "Produce 7": 2,
     "ListOffsets 2": 2,
     "Fetch 11": 2,
   }],
-  ["client-librdkafka.pcap", old, {
+  ["client-librdkafka.pcap", oldClientApis, {
     "Metadata 13": 2,
     "CreateTopics 4": 1,
     "Produce 10": 2,
@@ -222,34 +222,34 @@ const rows: readonly (readonly [name: string, apis: readonly string[], equal: ob
   ["describe.pcap", ["Metadata", "DescribeCluster"], { "Metadata 13": 1, "DescribeCluster 2": 3 }],
 ];
 
-describe("a cluster of fake brokers says what the recorded one said", () => {
+describe("FakeCluster sends the same bytes as the real cluster in a recording", () => {
   for (const [name, apis, equal] of rows) {
     it(name, async () => {
       const tally = await replay(name, apis);
-      expect(tally.others).toEqual([]);
+      expect(tally.mismatches).toEqual([]);
       expect(tally.equal).toEqual(equal);
     });
   }
 });
 
-describe("sasl.pcap", () => {
-  const nobody = () => () => ({});
+describe("FakeBroker replaying sasl.pcap", () => {
+  const stubMechanism = () => () => ({});
   const sasl = {
     users: { alice: "alice-secret" },
-    mechanisms: { "SCRAM-SHA-512": nobody, "SCRAM-SHA-256": nobody },
+    mechanisms: { "SCRAM-SHA-512": stubMechanism, "SCRAM-SHA-256": stubMechanism },
   };
-  it("SaslHandshake and PLAIN are the same, with the right and the wrong password", async () => {
+  it("sends the same SaslHandshake and PLAIN responses for valid and invalid passwords", async () => {
     const tally = new Tally();
     const sessions = new Map<number, FakeSession>();
-    for (const exchange of await exchangesIn("sasl.pcap")) {
+    for (const exchange of await readExchanges("sasl.pcap")) {
       const { connection, apiName, request } = exchange;
       if (!apiName.startsWith("Sasl")) continue;
       if (!sessions.has(connection)) sessions.set(connection, new FakeBroker({ sasl }).accept());
-      const found = answerOf(sessions.get(connection)!, exchange);
+      const found = replayRequest(sessions.get(connection)!, exchange);
       const isScram = (request as { authBytes?: Uint8Array }).authBytes?.[0]! > 0;
       if (!isScram) tally.add(exchange, found);
     }
-    expect(tally.others).toEqual([]);
+    expect(tally.mismatches).toEqual([]);
     expect(tally.equal).toEqual({ "SaslHandshake 1": 11, "SaslAuthenticate 2": 7 });
   });
 });

@@ -18,13 +18,13 @@ import {
   memoryDial,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
-import { ask } from "./requests.ts";
+import { call } from "./requests.ts";
 
 const ORDERS = { name: "orders", partitions: 6 };
 
-/** The nodes that a broker tells clients of. */
-function told(broker: FakeBroker) {
-  return ask(broker, Metadata, { topics: null }).brokers;
+/** Returns the brokers in a Metadata response. */
+function getBrokers(broker: FakeBroker) {
+  return call(broker, Metadata, { topics: null }).brokers;
 }
 
 function leaders(cluster: FakeCluster): number[] {
@@ -36,7 +36,7 @@ function addresses(nodes: readonly FakeBroker[]): string[] {
 }
 
 describe("new FakeCluster()", () => {
-  it("makes brokers, a controller, and topics with three replicas", () => {
+  it("creates brokers, a controller and topics with three replicas", () => {
     const kafka = new FakeCluster({ brokers: 4, topics: [ORDERS] });
     expect(addresses(kafka.brokers)).toEqual([
       "1@broker-1:9092",
@@ -49,7 +49,7 @@ describe("new FakeCluster()", () => {
       "broker-1:9092,broker-2:9092,broker-3:9092,broker-4:9092",
     );
     expect(kafka.bootstrapControllers).toBe("controller-100:9093");
-    const { brokers, topics, clusterId } = ask(kafka.broker(3), Metadata, { topics: null });
+    const { brokers, topics, clusterId } = call(kafka.broker(3), Metadata, { topics: null });
     expect(brokers.map(({ nodeId, host }) => `${nodeId} ${host}`)).toEqual([
       "1 broker-1",
       "2 broker-2",
@@ -64,16 +64,16 @@ describe("new FakeCluster()", () => {
     ).toEqual(new Array(6).fill([3, 3]));
     expect(kafka.findLeader("orders", 2)).toBe(topics[0]!.partitions[2]!.leaderId);
   });
-  it("has as many replicas as brokers if those are few, and as many as it is told", () => {
+  it("limits the default replication factor to the broker count and accepts overrides", () => {
     const two = new FakeCluster({ brokers: 2, topics: [ORDERS] });
     expect(two.topic("orders")!.partitions[0]!.replicas.length).toBe(2);
     const one = new FakeCluster({ brokers: 3, topics: [{ ...ORDERS, replicationFactor: 1 }] });
     expect(one.topic("orders")!.partitions[0]!.replicas.length).toBe(1);
     const assignments = [[3, 1], [2, 3]];
-    const given = new FakeCluster({ brokers: 3, topics: [{ name: "orders", assignments }] });
-    expect(leaders(given)).toEqual([3, 2]);
+    const manual = new FakeCluster({ brokers: 3, topics: [{ name: "orders", assignments }] });
+    expect(leaders(manual)).toEqual([3, 2]);
   });
-  it("takes what each node is, and what all are", () => {
+  it("lets per-broker options override the cluster-wide ones", () => {
     const kafka = new FakeCluster({
       brokers: [
         { nodeId: 7, host: "localhost", port: 9001, rack: "a", pod: "main" },
@@ -91,23 +91,23 @@ describe("new FakeCluster()", () => {
       [12, 3],
       [8, 5],
     ]);
-    const [first] = ask(kafka.broker(7), Metadata, { topics: [] }, 12).brokers;
+    const [first] = call(kafka.broker(7), Metadata, { topics: [] }, 12).brokers;
     expect([first!.rack, first!.pod]).toEqual(["a", "main"]);
     const resources = [{ resourceType: 4, resourceName: "8", configurationKeys: null }];
-    const { results } = ask(kafka.broker(8), DescribeConfigs, { resources });
+    const { results } = call(kafka.broker(8), DescribeConfigs, { resources });
     expect(results[0]!.configs.map(({ name, value }) => `${name}=${value}`)).toEqual([
       "message.max.bytes=77",
     ]);
     expect(kafka.clusterId).toBe("b3RoZXItY2x1c3Rlci0wMQ");
   });
-  it("places topics by pod, if asked to", () => {
+  it("places canary partitions on the canary pod", () => {
     const pods = ["main", "main", "canary-broker"];
     const topics = [{ ...ORDERS, partitions: 5, replicationFactor: 1 }];
     const brokers = pods.map((pod) => ({ pod }));
     const kafka = new FakeCluster({ brokers, topics, canaryInterval: 5 });
     expect(leaders(kafka).indexOf(3)).toBe(4);
   });
-  it("names what it cannot find, or make", () => {
+  it("throws a RangeError for unknown nodes, unknown partitions and duplicate IDs", () => {
     const kafka = new FakeCluster({ brokers: 2, topics: [ORDERS] });
     expect(() => kafka.broker(100)).toThrow(
       new RangeError("Unknown broker ID 100. The broker IDs are [1, 2]."),
@@ -129,23 +129,23 @@ describe("new FakeCluster()", () => {
   });
 });
 
-describe("FakeCluster.stop(), freeze() and start()", () => {
-  it("stop: what a broker led is led by others, and it is in no table", () => {
+describe("FakeCluster lifecycle", () => {
+  it("stop() moves a broker's leaderships and removes it from Metadata until start()", () => {
     const kafka = new FakeCluster({ brokers: 3, topics: [ORDERS] });
-    const led = leaders(kafka);
+    const leadersBefore = leaders(kafka);
     kafka.stop(2);
     expect(leaders(kafka)).not.toContain(2);
-    expect(leaders(kafka).every((id, i) => id === led[i] || led[i] === 2)).toBe(true);
-    expect(told(kafka.broker(1)).map(({ nodeId }) => nodeId)).toEqual([1, 3]);
+    expect(leaders(kafka).every((id, i) => id === leadersBefore[i] || leadersBefore[i] === 2)).toBe(true);
+    expect(getBrokers(kafka.broker(1)).map(({ nodeId }) => nodeId)).toEqual([1, 3]);
     expect([kafka.isUp(1), kafka.isUp(2)]).toEqual([true, false]);
     kafka.start(2);
     expect(kafka.isUp(2)).toBe(true);
-    expect(told(kafka.broker(1)).map(({ nodeId }) => nodeId)).toEqual([1, 2, 3]);
+    expect(getBrokers(kafka.broker(1)).map(({ nodeId }) => nodeId)).toEqual([1, 2, 3]);
     const { partitions } = kafka.topic("orders")!;
     expect(partitions.every(({ isr }) => isr.includes(2))).toBe(true);
-    expect(leaders(kafka)).not.toContain(2); // nobody gives back what he leads
+    expect(leaders(kafka)).not.toContain(2); // There is no preferred leader election.
   });
-  it("stop: nobody leads what only it had, until it starts again", () => {
+  it("stop() leaves a single-replica partition leaderless until start()", () => {
     const topics = [{ name: "orders", assignments: [[1], [2]] }];
     const kafka = new FakeCluster({ brokers: 2, topics });
     kafka.stop(2);
@@ -154,9 +154,9 @@ describe("FakeCluster.stop(), freeze() and start()", () => {
     expect(leaders(kafka)).toEqual([1, 2]);
   });
   for (const [how, reason] of [["close", "PEER_CLOSED"], ["reset", "PEER_RESET"]] as const) {
-    it(`stop: transports end (${how}), new ones are refused, until it starts`, async () => {
+    it(`stop() with "${how}" ends open connections and refuses new ones until start()`, async () => {
       const kafka = new FakeCluster({ brokers: 1 });
-      const [clock, options] = timeOf(kafka);
+      const [clock, options] = createClientSetup(kafka);
       const dial = memoryDial(kafka.brokers, { clock });
       const client = await clock.run(connectBroker(dial, options));
       kafka.broker(1).injectFault({ kind: "slow", delayMs: 100 });
@@ -172,12 +172,12 @@ describe("FakeCluster.stop(), freeze() and start()", () => {
       expect([kafka.broker(1).openConnections, clock.pending]).toEqual([0, 0]);
     });
   }
-  it("freeze: nobody is told, nothing is done, who dials waits; start resets what is left", async () => {
+  it("freeze() makes requests and dials hang, and start() resets the old connections", async () => {
     const kafka = new FakeCluster({
       brokers: 2,
       topics: [{ name: "orders", assignments: [[1, 2]] }],
     });
-    const [clock, options] = timeOf(kafka);
+    const [clock, options] = createClientSetup(kafka);
     const dial = memoryDial(kafka.brokers, { clock });
     const client = await clock.run(connectBroker(dial, options));
     const broker = kafka.broker(1);
@@ -185,13 +185,13 @@ describe("FakeCluster.stop(), freeze() and start()", () => {
     kafka.freeze(1);
     const calls = [1, 2].map(() => client.call(Metadata, { topics: [] }).catch((error) => error));
     await clock.advance(1_000);
-    const dialled = connectBroker(dial, options).catch((error) => error);
+    const dialing = connectBroker(dial, options).catch((error) => error);
     await clock.advance(3_000);
     expect([broker.openConnections, broker.requests.length]).toEqual([1, length]);
-    expect([leaders(kafka), told(kafka.broker(2)).length]).toEqual([[1], 2]);
+    expect([leaders(kafka), getBrokers(kafka.broker(2)).length]).toEqual([[1], 2]);
     kafka.controller.fence(1);
-    expect([leaders(kafka), told(kafka.broker(2)).length]).toEqual([[2], 1]);
-    expect((await clock.run(dialled)).reason).toBe("CONNECT_TIMEOUT");
+    expect([leaders(kafka), getBrokers(kafka.broker(2)).length]).toEqual([[2], 1]);
+    expect((await clock.run(dialing)).reason).toBe("CONNECT_TIMEOUT");
     expect(clock.nowMs()).toBe(6_000);
     kafka.start(1);
     const errors = await clock.run(Promise.all(calls));
@@ -202,9 +202,9 @@ describe("FakeCluster.stop(), freeze() and start()", () => {
     await clock.run(client.close());
     expect([broker.openConnections, clock.pending]).toEqual([0, 0]);
   });
-  it("freeze: what was about to be said is not said", async () => {
+  it("freeze() drops responses that were still delayed", async () => {
     const kafka = new FakeCluster({ brokers: 1 });
-    const [clock, options] = timeOf(kafka);
+    const [clock, options] = createClientSetup(kafka);
     const client = await clock.run(connectBroker(memoryDial(kafka.brokers, { clock }), options));
     kafka.broker(1).injectFault({ kind: "slow", delayMs: 100 });
     const call = client.call(Metadata, { topics: [] }, { timeoutMs: 5_000 })
@@ -215,9 +215,9 @@ describe("FakeCluster.stop(), freeze() and start()", () => {
     expect(clock.nowMs()).toBe(5_000);
     await clock.run(client.close());
   });
-  it("a stopped broker can be frozen, and the other way round", async () => {
+  it("freeze() and stop() replace each other's effect on new connections", async () => {
     const kafka = new FakeCluster({ brokers: 1 });
-    const [clock, options] = timeOf(kafka);
+    const [clock, options] = createClientSetup(kafka);
     const dial = memoryDial(kafka.brokers, { clock });
     const reason = async () => {
       const error = await clock.run(connectBroker(dial, options).catch((error) => error));
@@ -233,11 +233,11 @@ describe("FakeCluster.stop(), freeze() and start()", () => {
     const client = await clock.run(connectBroker(dial, options));
     await clock.run(client.close());
   });
-  it("start: with other versions, rack and pod, as after an upgrade", () => {
+  it("start() applies new versions, rack and pod", () => {
     const kafka = new FakeCluster({ brokers: 2, versions: { Metadata: { max: 8 } } });
     kafka.stop(1);
     kafka.start(1, { versions: {}, rack: "b", pod: "main" });
-    const [first, second] = told(kafka.broker(1));
+    const [first, second] = getBrokers(kafka.broker(1));
     expect([first!.rack, first!.pod, second!.rack, second!.pod]).toEqual([
       "b",
       "main",
@@ -245,42 +245,53 @@ describe("FakeCluster.stop(), freeze() and start()", () => {
       null,
     ]);
     kafka.start(1, { pod: null });
-    expect([told(kafka.broker(1))[0]!.rack, told(kafka.broker(1))[0]!.pod]).toEqual(["b", null]);
+    expect([getBrokers(kafka.broker(1))[0]!.rack, getBrokers(kafka.broker(1))[0]!.pod]).toEqual(["b", null]);
+  });
+});
+
+describe("FakeCluster without controllers", () => {
+  it("refuses connections to a stopped broker but leaves its metadata unchanged", () => {
+    const kafka = new FakeCluster({ brokers: 2, controllers: 0, topics: [ORDERS] });
+    kafka.stop(2);
+    expect(kafka.broker(2).accept().opening).toBe("refuse");
+    expect([leaders(kafka), kafka.liveNodes.length]).toEqual([[1, 2, 1, 2, 1, 2], 2]);
+    kafka.start(2);
+    expect(kafka.broker(2).accept().opening).toBe("open");
   });
 });
 
 describe("FakeCluster.move()", () => {
-  it("nobody listens at the old address, and clients are told the new one", async () => {
+  it("refuses connections at the old address and advertises the new one", async () => {
     const kafka = new FakeCluster({ brokers: 2, topics: [ORDERS] });
-    const [clock, options] = timeOf(kafka);
+    const [clock, options] = createClientSetup(kafka);
     const dial = memoryDial(kafka.brokers, { clock });
     const client = await clock.run(connectBroker(dial, options));
-    const led = leaders(kafka);
+    const leadersBefore = leaders(kafka);
     kafka.move(1, { port: 9999 });
-    await clock.advance(1); // until then a call would be sent, and lost
+    await clock.advance(1); // Let the client notice the reset before it sends the call.
     const call = client.call(Metadata, { topics: [] }, { timeoutMs: 5_000 });
     const error = await clock.run(call.catch((error) => error));
     expect([error.reason, error.lastFailure]).toEqual(["CALL_TIMEOUT", "CONNECT_REFUSED"]);
     await clock.run(client.close());
-    expect(told(kafka.broker(2)).map(({ nodeId, host, port }) => `${nodeId}@${host}:${port}`))
+    expect(getBrokers(kafka.broker(2)).map(({ nodeId, host, port }) => `${nodeId}@${host}:${port}`))
       .toEqual(["1@broker-1:9999", "2@broker-2:9092"]);
-    expect(leaders(kafka)).toEqual(led);
+    expect(leaders(kafka)).toEqual(leadersBefore);
     expect(kafka.bootstrapServers).toBe("broker-1:9999,broker-2:9092");
     const there = await clock.run(connectBroker(dial, { ...options, port: 9999 }));
     await clock.run(there.close());
   });
-  it("may tell clients another address than the one where it is reached", () => {
+  it("can advertise an address other than the listening address", () => {
     const kafka = new FakeCluster({ brokers: 1 });
     kafka.move(1, { host: "b", advertised: { host: "tunnel", port: 19092 } });
-    const [node] = told(kafka.broker(1));
+    const [node] = getBrokers(kafka.broker(1));
     expect([node!.host, node!.port, kafka.bootstrapServers]).toEqual(["tunnel", 19092, "b:9092"]);
     kafka.start(1, { rack: "a" });
-    expect(told(kafka.broker(1))[0]!.host).toBe("tunnel");
+    expect(getBrokers(kafka.broker(1))[0]!.host).toBe("tunnel");
   });
 });
 
-describe("FakeCluster.add()", () => {
-  it("one more broker is in service at once, and is seen by those who have the list", () => {
+describe("FakeCluster.addBroker()", () => {
+  it("unfences the new broker and adds it to the live brokers array", () => {
     const kafka = new FakeCluster({ brokers: 2, versions: { Metadata: { max: 12 } } });
     const { brokers } = kafka;
     const third = kafka.addBroker({ rack: "c" });
@@ -288,7 +299,7 @@ describe("FakeCluster.add()", () => {
     expect(brokers.map(({ node }) => node.nodeId)).toEqual([0, 1, 2, 3]);
     expect(third.host).toBe("broker-3");
     expect(third.supportedApis.find(({ apiKey }) => apiKey === 3)!.maxVersion).toBe(12);
-    const nodes = ask(kafka.broker(0), Metadata, { topics: [] }, 12).brokers;
+    const nodes = call(kafka.broker(0), Metadata, { topics: [] }, 12).brokers;
     expect(nodes.map(({ nodeId, rack }) => [nodeId, rack])).toEqual([
       [0, null],
       [1, null],
@@ -298,8 +309,8 @@ describe("FakeCluster.add()", () => {
   });
 });
 
-describe("FakeCluster.becomeActive()", () => {
-  it("another replica leads, with the next epoch", () => {
+describe("FakeCluster.setLeader()", () => {
+  it("elects an in-sync replica with a new leader epoch and rejects other brokers", () => {
     const kafka = new FakeCluster({
       brokers: 3,
       topics: [{ name: "orders", assignments: [[1, 2]] }],
@@ -307,61 +318,61 @@ describe("FakeCluster.becomeActive()", () => {
     const [partition] = kafka.topic("orders")!.partitions;
     kafka.setLeader("orders", 0, 2);
     expect([partition!.leaderId, partition!.leaderEpoch]).toEqual([2, 1]);
-    const refused = "Cannot make broker 3 the leader of orders-0: it is not in the ISR (1, 2).";
-    expect(() => kafka.setLeader("orders", 0, 3)).toThrow(new RangeError(refused));
+    const message = "Cannot make broker 3 the leader of orders-0: it is not in the ISR (1, 2).";
+    expect(() => kafka.setLeader("orders", 0, 3)).toThrow(new RangeError(message));
     kafka.stop(1);
     expect(() => kafka.setLeader("orders", 0, 1)).toThrow(RangeError);
   });
 });
 
-describe("FakeCluster.elect()", () => {
-  it("a broker: it is said to be the controller as long as it is up", () => {
+describe("FakeCluster.electController()", () => {
+  it("reports a broker as the controller until that broker stops", () => {
     const kafka = new FakeCluster({ brokers: 3 });
-    const said = () => ask(kafka.broker(3), Metadata, { topics: [] }).controllerId;
-    expect(said()).toBe(1);
+    const describeController = () => call(kafka.broker(3), Metadata, { topics: [] }).controllerId;
+    expect(describeController()).toBe(1);
     kafka.electController(2);
-    expect(said()).toBe(2);
+    expect(describeController()).toBe(2);
     kafka.stop(2);
-    expect(said()).toBe(1);
+    expect(describeController()).toBe(1);
   });
-  it("a controller: it becomes the active one, and clients are told", () => {
+  it("activates a standby controller, and fails over when it stops", () => {
     const kafka = new FakeCluster({ brokers: 1, controllers: 3 });
     const [first, second] = kafka.controllers as [FakeController, FakeController];
     expect(kafka.bootstrapControllers).toBe(
       "controller-100:9093,controller-101:9093,controller-102:9093",
     );
-    const said = (controller: FakeBroker) => {
-      const asked = { endpointType: 2, includeClusterAuthorizedOperations: false };
-      const { controllerId, brokers } = ask(controller, DescribeCluster, asked);
+    const describeController = (controller: FakeBroker) => {
+      const request = { endpointType: 2, includeClusterAuthorizedOperations: false };
+      const { controllerId, brokers } = call(controller, DescribeCluster, request);
       return [controllerId, ...brokers.map(({ brokerId, host }) => `${brokerId} ${host}`)];
     };
     const nodes = ["100 controller-100", "101 controller-101", "102 controller-102"];
-    expect([first, second].map(said)).toEqual([[100, ...nodes], [100, ...nodes]]);
+    expect([first, second].map(describeController)).toEqual([[100, ...nodes], [100, ...nodes]]);
     kafka.electController(101);
-    expect([first, second].map(said)).toEqual([[101, ...nodes], [101, ...nodes]]);
+    expect([first, second].map(describeController)).toEqual([[101, ...nodes], [101, ...nodes]]);
     expect([kafka.controller, first.isActive]).toEqual([second, false]);
     kafka.stop(101);
     expect(kafka.controller).toBe(first);
     kafka.start(101);
     expect(kafka.controller).toBe(first);
   });
-  it("the one controller that there is stays the active one", () => {
+  it("keeps the only controller active when it is stopped", () => {
     const kafka = new FakeCluster({ brokers: 2 });
     kafka.stop(100);
     expect(kafka.controller.isActive).toBe(true);
     kafka.stop(1);
-    expect(told(kafka.broker(2)).length).toBe(1);
+    expect(getBrokers(kafka.broker(2)).length).toBe(1);
   });
 });
 
-describe("FakeController peer another", () => {
+describe("A standby FakeController", () => {
   const first = () => new FakeController();
-  const besides = (peer: FakeController) =>
+  const createStandby = (peer: FakeController) =>
     new FakeController({ peer, nodeId: 101, host: "c", port: 9094 });
 
-  it("shares cluster and log, and begins a new term when it leads", () => {
+  it("shares the cluster and log of its peer and starts a new epoch when activated", () => {
     const controller = first();
-    const other = besides(controller);
+    const other = createStandby(controller);
     expect([other.cluster, other.log]).toEqual([controller.cluster, controller.log]);
     expect([controller.isActive, other.isActive]).toEqual([true, false]);
     other.becomeActive();
@@ -372,9 +383,9 @@ describe("FakeController peer another", () => {
     expect(batches.map(({ isControl, partitionLeaderEpoch }) => [isControl, partitionLeaderEpoch]))
       .toEqual([[true, 1], [false, 1], [true, 1], [true, 2]]);
   });
-  it("answers 41 to those who want the active one, and does nothing", () => {
+  it("rejects writes with NOT_CONTROLLER until it is activated", () => {
     const controller = first();
-    const other = besides(controller);
+    const other = createStandby(controller);
     const kafka = new FakeCluster({ brokers: 1 });
     const { endOffset } = controller.log;
     const registration = kafka.broker(1).createRegistrationRequest();
@@ -395,48 +406,48 @@ describe("FakeController peer another", () => {
     };
     const topics = [{ name: "a", topicId: "AAAAAAAAAAAAAAAAAAAAAA" }];
     expect([
-      ask(other, BrokerRegistration, registration).errorCode,
-      ask(other, BrokerHeartbeat, heartbeat).errorCode,
-      ask(other, UnregisterBroker, { brokerId }).errorCode,
-      ask(other, CreateTopics, { topics: [topic], timeoutMs: 1 }).topics[0]!.errorCode,
-      ask(other, DeleteTopics, { topics, timeoutMs: 1 }).responses[0]!.errorCode,
-      ask(other, DeleteTopics, { topicNames: ["a"], timeoutMs: 1 }, 5).responses[0]!.errorCode,
+      call(other, BrokerRegistration, registration).errorCode,
+      call(other, BrokerHeartbeat, heartbeat).errorCode,
+      call(other, UnregisterBroker, { brokerId }).errorCode,
+      call(other, CreateTopics, { topics: [topic], timeoutMs: 1 }).topics[0]!.errorCode,
+      call(other, DeleteTopics, { topics, timeoutMs: 1 }).responses[0]!.errorCode,
+      call(other, DeleteTopics, { topicNames: ["a"], timeoutMs: 1 }, 5).responses[0]!.errorCode,
     ]).toEqual([41, 41, 41, 41, 41, 41]);
     expect(controller.log.endOffset).toBe(endOffset);
     other.becomeActive();
     const clusterId = other.cluster.clusterId;
-    expect(ask(other, BrokerRegistration, { ...registration, clusterId }).errorCode).toBe(0);
+    expect(call(other, BrokerRegistration, { ...registration, clusterId }).errorCode).toBe(0);
   });
-  it("says who leads to those who read the log, or ask for the quorum", () => {
+  it("rejects Fetch and DescribeQuorum with NOT_LEADER_OR_FOLLOWER", () => {
     const controller = first();
-    const other = besides(controller);
+    const other = createStandby(controller);
     const partition = { partition: 0, currentLeaderEpoch: 1, fetchOffset: 0n, lastFetchedEpoch: 0 };
-    const asked = {
+    const request = {
       topicId: "AAAAAAAAAAAAAAAAAAAAAQ",
       partitions: [{ ...partition, partitionMaxBytes: 9_999 }],
     };
-    const fetched = ask(other, Fetch, {
+    const fetched = call(other, Fetch, {
       maxWaitMs: 0,
       minBytes: 0,
-      topics: [asked],
+      topics: [request],
     });
     const [data] = fetched.responses[0]!.partitions;
     expect([data!.errorCode, data!.currentLeader.leaderId, fetched.nodeEndpoints[0]!.nodeId])
       .toEqual([6, 100, 100]);
     const topics = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
-    const quorumOf = (controller: FakeController) => {
-      const { topics: [topic], nodes } = ask(controller, DescribeQuorum, { topics });
+    const describeQuorum = (controller: FakeController) => {
+      const { topics: [topic], nodes } = call(controller, DescribeQuorum, { topics });
       const { errorCode, leaderId, currentVoters } = topic!.partitions[0]!;
       return [errorCode, leaderId, currentVoters.length, nodes.length];
     };
-    expect([controller, other].map(quorumOf)).toEqual([[0, 100, 2, 2], [6, 0, 0, 0]]);
+    expect([controller, other].map(describeQuorum)).toEqual([[0, 100, 2, 2], [6, 0, 0, 0]]);
     other.becomeActive();
-    expect([controller, other].map(quorumOf)).toEqual([[6, 0, 0, 0], [0, 101, 2, 2]]);
+    expect([controller, other].map(describeQuorum)).toEqual([[6, 0, 0, 0], [0, 101, 2, 2]]);
   });
 });
 
-/** A clock, and what connects to the first broker by it. */
-function timeOf(kafka: FakeCluster) {
+/** Returns a new clock and the client options for the first broker. */
+function createClientSetup(kafka: FakeCluster) {
   const clock = new VirtualClock();
   const { host, port } = kafka.brokers[0]!;
   return [clock, { host, port, clock, seed: 1 }] as const;

@@ -1,5 +1,5 @@
-// A fake controller goes on where the log of a real one was cut off, and writes and says what that one wrote and said,
-// byte for byte.
+// Starts a fake controller from a prefix of a real controller's log, and checks that it continues
+// with the same records and responses, byte for byte.
 
 import { describe, expect, it } from "vitest";
 import { decodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
@@ -14,10 +14,11 @@ import {
   type FakeControllerOptions,
   type FakeSession,
 } from "../../codec/testing/mod.ts";
-import { bytesOf as fileOf } from "../support/read_file.ts";
-import { ask, bytesOf, hexOf } from "./requests.ts";
+import { bytesOf } from "../support/read_file.ts";
+import { fromHex, toHex } from "../support/hex.ts";
+import { call } from "./requests.ts";
 import { withPod } from "./expected_bytes.ts";
-import { type Exchange, exchangesIn } from "./recordings.ts";
+import { type Exchange, readExchanges } from "./recordings.ts";
 
 const LOG = "test/fixtures/captures/logs/single/__cluster_metadata-0/00000000000000000000.log";
 
@@ -29,7 +30,7 @@ const REAL: FakeControllerOptions = {
   directoryId: "EFBGXXbXQNqWsesGUkhjEA",
 };
 
-/** The log of a real controller. */
+/** The metadata log of a real Kafka 4.4 controller. */
 class RealLog {
   readonly bytes: Uint8Array;
   readonly batches: readonly Batch[];
@@ -40,14 +41,14 @@ class RealLog {
   }
 
   static async read(): Promise<RealLog> {
-    return new RealLog(await fileOf(LOG));
+    return new RealLog(await bytesOf(LOG));
   }
 
   at(offset: bigint): Batch {
     return this.batches.find(({ baseOffset }) => baseOffset === offset)!;
   }
 
-  /** A controller that has what the real one had before this offset, and its time when it wrote what came next. */
+  /** Returns a controller with the real log up to `offset` and the real log's timestamps. */
   before(offset: bigint): FakeController {
     const log = this.bytes.subarray(0, this.at(offset).offset);
     const nowMs = (): number => Number(this.at(controller.log.endOffset).maxTimestamp);
@@ -56,13 +57,13 @@ class RealLog {
   }
 }
 
-function valuesOf(batch: Batch): string[] {
-  return readRecords(batch).map(({ value }) => hexOf(value!));
+function getValues(batch: Batch): string[] {
+  return readRecords(batch).map(({ value }) => toHex(value!));
 }
 
-/** What a controller has written from an offset on. */
-function written(controller: FakeController, from: bigint): string {
-  return hexOf(controller.log.read(from));
+/** Returns the log from an offset onwards, as hex. */
+function readLogHex(controller: FakeController, from: bigint): string {
+  return toHex(controller.log.read(from));
 }
 
 const HEARTBEAT = {
@@ -73,58 +74,58 @@ const HEARTBEAT = {
   wantShutDown: false,
 };
 
-describe("protocol 5.2 to 5.4: a new log is that of a real controller", () => {
-  it("the control records of the first batch", async () => {
+describe("A new FakeController's log matches a real controller's", () => {
+  it("in the control records of the first batch", async () => {
     const real = await RealLog.read();
     const clock = { nowMs: () => Number(real.at(0n).maxTimestamp) };
     const controller = new FakeController({ ...REAL, clock });
     const first = controller.log.read(0n, { maxBytes: 0, minOneBatch: true });
-    expect(hexOf(first)).toBe(hexOf(real.at(0n).bytes));
+    expect(toHex(first)).toBe(toHex(real.at(0n).bytes));
   });
-  it("the features of the bootstrap transaction", async () => {
-    const real = valuesOf((await RealLog.read()).at(3n));
+  it("in the features of the bootstrap transaction", async () => {
+    const real = getValues((await RealLog.read()).at(3n));
     const controller = new FakeController(REAL);
     const [, fake] = [...readBatches(controller.log.read(0n))];
-    const own = real.slice(7, 10); // two credentials and a configuration of that cluster
-    expect(valuesOf(fake!)).toEqual(real.filter((value) => !own.includes(value)));
+    const clusterSpecific = real.slice(7, 10); // Two SCRAM credentials and a config of the real cluster.
+    expect(getValues(fake!)).toEqual(real.filter((value) => !clusterSpecific.includes(value)));
     expect(fake!.baseOffset).toBe(3n);
   });
 });
 
-describe("broker facts 5: what brokers say becomes the batches that a real controller wrote", () => {
-  it("a first heartbeat tells which directories are cordoned", async () => {
+describe("FakeController writes the same batch as a real controller", () => {
+  it("for a first heartbeat that reports cordoned directories", async () => {
     const real = await RealLog.read();
     const controller = real.before(18n);
-    const answer = ask(controller, BrokerHeartbeat, { ...HEARTBEAT, cordonedLogDirs: [] });
-    expect(answer).toMatchObject({ errorCode: 0, isCaughtUp: true, isFenced: true });
-    expect(written(controller, 18n)).toBe(hexOf(real.at(18n).bytes));
+    const response = call(controller, BrokerHeartbeat, { ...HEARTBEAT, cordonedLogDirs: [] });
+    expect(response).toMatchObject({ errorCode: 0, isCaughtUp: true, isFenced: true });
+    expect(readLogHex(controller, 18n)).toBe(toHex(real.at(18n).bytes));
   });
-  it("a heartbeat that wants to work unfences", async () => {
+  it("for a heartbeat that unfences the broker", async () => {
     const real = await RealLog.read();
     const controller = real.before(19n);
     const heartbeat = { ...HEARTBEAT, wantFence: false, cordonedLogDirs: [] };
-    expect(ask(controller, BrokerHeartbeat, heartbeat)).toMatchObject({ isFenced: false });
-    expect(written(controller, 19n)).toBe(hexOf(real.at(19n).bytes));
+    expect(call(controller, BrokerHeartbeat, heartbeat)).toMatchObject({ isFenced: false });
+    expect(readLogHex(controller, 19n)).toBe(toHex(real.at(19n).bytes));
   });
-  it("controlled shutdown of the only broker leaves nobody to lead", async () => {
+  it("for the controlled shutdown of the only broker", async () => {
     const real = await RealLog.read();
     const controller = real.before(3383n);
-    const answer = ask(controller, BrokerHeartbeat, {
+    const response = call(controller, BrokerHeartbeat, {
       ...HEARTBEAT,
       wantFence: false,
       wantShutDown: true,
     });
-    expect(answer).toMatchObject({ errorCode: 0, isFenced: false, shouldShutDown: false });
+    expect(response).toMatchObject({ errorCode: 0, isFenced: false, shouldShutDown: false });
     const [batch] = [...readBatches(controller.log.read(3383n))];
-    const [first, ...partitions] = valuesOf(batch!);
-    const [realFirst, ...realPartitions] = valuesOf(real.at(3383n));
+    const [first, ...partitions] = getValues(batch!);
+    const [realFirst, ...realPartitions] = getValues(real.at(3383n));
     expect(first).toBe(realFirst);
-    expect(partitions.sort()).toEqual(realPartitions.sort()); // that one has an order of its own
+    expect(partitions.sort()).toEqual(realPartitions.sort()); // Kafka's order is unspecified.
     expect(partitions.length).toBeGreaterThan(10);
     const again = { ...HEARTBEAT, wantFence: false, wantShutDown: true };
-    expect(ask(controller, BrokerHeartbeat, again)).toMatchObject({ shouldShutDown: true });
+    expect(call(controller, BrokerHeartbeat, again)).toMatchObject({ shouldShutDown: true });
   });
-  it("topics with and without configurations", async () => {
+  it("for new topics with and without configs", async () => {
     const real = await RealLog.read();
     const orders = real.before(68n);
     orders.cluster.createTopic({
@@ -132,7 +133,7 @@ describe("broker facts 5: what brokers say becomes the batches that a real contr
       topicId: "TyGrZ1l3QqGwCeU6PRHvkA",
       partitions: 2,
     });
-    expect(written(orders, 68n)).toBe(hexOf(real.at(68n).bytes));
+    expect(readLogHex(orders, 68n)).toBe(toHex(real.at(68n).bytes));
     const offsets = real.before(100n);
     offsets.cluster.createTopic({
       name: "__consumer_offsets",
@@ -144,24 +145,24 @@ describe("broker facts 5: what brokers say becomes the batches that a real contr
         "segment.bytes": "104857600",
       },
     });
-    expect(written(offsets, 100n)).toBe(hexOf(real.at(100n).bytes));
+    expect(readLogHex(offsets, 100n)).toBe(toHex(real.at(100n).bytes));
     expect(offsets.cluster.topic("__consumer_offsets")?.isInternal).toBe(true);
   });
 });
 
 const NO_OP = encodeMetadataRecord(NoOpRecordCodec, {}, 0);
 
-/** Writes what the real controller wrote of its own accord. */
-function idle(real: RealLog, controller: FakeController): void {
+/** Copies the NoOpRecords that the real controller wrote while it was idle. */
+function copyNoOps(real: RealLog, controller: FakeController): void {
   const isNoOp = () => {
     const batch = real.at(controller.log.endOffset);
-    return valuesOf(batch).every((value) => value === hexOf(NO_OP));
+    return getValues(batch).every((value) => value === toHex(NO_OP));
   };
-  while (isNoOp()) controller.write(valuesOf(real.at(controller.log.endOffset)).map(() => NO_OP));
+  while (isNoOp()) controller.write(getValues(real.at(controller.log.endOffset)).map(() => NO_OP));
 }
 
-/** What comes of a recorded request; undefined: nothing is answered. */
-class Peer {
+/** Replays requests against a controller, with one session per recorded connection. */
+class Replayer {
   readonly controller: FakeController;
   readonly #sessions: Map<number, FakeSession> = new Map();
 
@@ -169,31 +170,31 @@ class Peer {
     this.controller = controller;
   }
 
-  answerTo({ connection, frame }: Exchange): string | undefined {
+  replay({ connection, frame }: Exchange): string | undefined {
     const session = this.#sessions.get(connection) ?? this.controller.accept();
     this.#sessions.set(connection, session);
     const [action] = session.receive(frame);
-    return action?.type === "send" ? hexOf(action.bytes) : undefined;
+    return action?.type === "send" ? toHex(action.bytes) : undefined;
   }
 }
 
-/** What a recording asks of the listener of the controller. */
-async function askedIn(name: string): Promise<Exchange[]> {
-  const all = await exchangesIn(name);
+/** Returns the exchanges with the controller listener in a recording. */
+async function readControllerExchanges(name: string): Promise<Exchange[]> {
+  const all = await readExchanges(name);
   return all.filter(({ port, apiName }) => port === 19093 && apiName !== "Envelope");
 }
 
-describe("pod-registration.pcap, a controller listener", () => {
-  it("every answer is the same, and every record but for the pod, which 4.4 drops", async () => {
+describe("FakeController replaying pod-registration.pcap", () => {
+  it("sends the same responses and writes the same records, plus the pods that Kafka 4.4 drops", async () => {
     const real = await RealLog.read();
-    const peer = new Peer(real.before(1656n));
-    const asked = await askedIn("pod-registration.pcap");
-    for (const exchange of asked) {
-      if (exchange.apiName === "BrokerRegistration") idle(real, peer.controller);
-      expect(peer.answerTo(exchange)).toBe(exchange.answer && hexOf(exchange.answer));
+    const replayer = new Replayer(real.before(1656n));
+    const exchanges = await readControllerExchanges("pod-registration.pcap");
+    for (const exchange of exchanges) {
+      if (exchange.apiName === "BrokerRegistration") copyNoOps(real, replayer.controller);
+      expect(replayer.replay(exchange)).toBe(exchange.responseFrame && toHex(exchange.responseFrame));
     }
-    expect(asked.length).toBe(16);
-    const bytes = [1656n, 1657n, 1658n, 1659n, 1660n].map((at) => hexOf(real.at(at).bytes));
+    expect(exchanges.length).toBe(16);
+    const bytes = [1656n, 1657n, 1658n, 1659n, 1660n].map((at) => toHex(real.at(at).bytes));
     const [noOp, without, another, blue, blueToo] = bytes as [
       string,
       string,
@@ -201,37 +202,37 @@ describe("pod-registration.pcap, a controller listener", () => {
       string,
       string,
     ];
-    // Broker 50 said no pod, 51 tag 0, 52 tags 0 and 10000: the last one means nothing here either.
+    // Broker 50 sent no pod, 51 sent tag 0, and 52 sent tag 0 and the unknown tag 10000.
     const expected = [noOp, without, another, withPod(blue, "blue"), withPod(blueToo, "blue")];
-    expect(written(peer.controller, 1656n)).toBe(expected.join(""));
-    const pods = [...peer.controller.cluster.nodes.values()].map((
+    expect(readLogHex(replayer.controller, 1656n)).toBe(expected.join(""));
+    const pods = [...replayer.controller.cluster.nodes.values()].map((
       { nodeId, pod },
     ) => [nodeId, pod]);
     expect(pods).toEqual([[1, null], [50, null], [51, "blue"], [52, "blue"]]);
   });
-  it("UnregisterBroker, which came through a broker, becomes the batch that was written", async () => {
+  it("writes the same batch for UnregisterBroker", async () => {
     const real = await RealLog.read();
     const controller = real.before(1661n);
-    ask(controller, UnregisterBroker, { brokerId: 50 });
-    expect(written(controller, 1661n)).toBe(hexOf(real.at(1661n).bytes));
+    call(controller, UnregisterBroker, { brokerId: 50 });
+    expect(readLogHex(controller, 1661n)).toBe(toHex(real.at(1661n).bytes));
   });
 });
 
-describe("errors.pcap, a controller listener", () => {
-  const isList = ({ apiName, answer }: Exchange) =>
-    apiName === "ApiVersions" && (answer?.length ?? 0) > 40;
-  // What these answers hold is what that controller had: configurations, groups, metrics.
-  const isOwn = ({ apiName, answer }: Exchange) =>
-    apiName === "DescribeConfigs" && [112_018, 4667, 1986, 170].includes(answer?.length ?? 0);
-  it("every answer that is not of what that controller had is the same, and so is every silence", async () => {
+describe("FakeController replaying errors.pcap", () => {
+  const isApiList = ({ apiName, responseFrame }: Exchange) =>
+    apiName === "ApiVersions" && (responseFrame?.length ?? 0) > 40;
+  // Responses of these sizes depend on the real controller's configs.
+  const dependsOnState = ({ apiName, responseFrame }: Exchange) =>
+    apiName === "DescribeConfigs" && [112_018, 4667, 1986, 170].includes(responseFrame?.length ?? 0);
+  it("sends the same bytes as the real controller, and also no response where it sent none", async () => {
     const real = await RealLog.read();
     const equal: Record<string, number> = {};
-    for (const exchange of await askedIn("errors.pcap")) {
-      if (isList(exchange) || isOwn(exchange)) continue;
-      const peer = new Peer(real.before(2354n)); // for most ends the transport
-      const expected = exchange.answer && hexOf(exchange.answer);
+    for (const exchange of await readControllerExchanges("errors.pcap")) {
+      if (isApiList(exchange) || dependsOnState(exchange)) continue;
+      const replayer = new Replayer(real.before(2354n)); // Many of the requests close the connection.
+      const expected = exchange.responseFrame && toHex(exchange.responseFrame);
       const key = `${exchange.apiName} ${exchange.apiVersion}`;
-      expect(`${key}: ${peer.answerTo(exchange)}`).toBe(`${key}: ${expected}`);
+      expect(`${key}: ${replayer.replay(exchange)}`).toBe(`${key}: ${expected}`);
       equal[key] = (equal[key] ?? 0) + 1;
     }
     expect(equal).toEqual({
@@ -249,15 +250,15 @@ describe("errors.pcap, a controller listener", () => {
       "undefined undefined": 2,
     });
   });
-  it("ApiVersions tells the same of the APIs that there are, and the same features", async () => {
+  it("reports the same version ranges and features as the real controller", async () => {
     let compared = 0;
     const controller = new FakeController(REAL);
-    for (const exchange of (await askedIn("errors.pcap")).filter(isList)) {
-      const { apiVersion, answer } = exchange;
+    for (const exchange of (await readControllerExchanges("errors.pcap")).filter(isApiList)) {
+      const { apiVersion, responseFrame } = exchange;
       const decoded = (hex: string) =>
-        decodeResponseFrame(ApiVersions, bytesOf(hex), apiVersion).body;
-      const recorded = decoded(hexOf(answer!));
-      const fake = decoded(new Peer(controller).answerTo(exchange)!);
+        decodeResponseFrame(ApiVersions, fromHex(hex), apiVersion).body;
+      const recorded = decoded(toHex(responseFrame!));
+      const fake = decoded(new Replayer(controller).replay(exchange)!);
       const keys = fake.apiKeys.map(({ apiKey }) => apiKey);
       expect(recorded.apiKeys.filter(({ apiKey }) => keys.includes(apiKey))).toEqual(fake.apiKeys);
       const byName = (a: { name: string }, b: { name: string }) => a.name < b.name ? -1 : 1;

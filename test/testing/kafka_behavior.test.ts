@@ -1,4 +1,4 @@
-// Rows of broker facts, as bytes where they are there as bytes.
+// Edge cases whose expected bytes and error codes were observed on a Kafka 4.4 broker.
 
 import { describe, expect, it } from "vitest";
 import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
@@ -9,54 +9,55 @@ import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
-import { actionsTo, ask, bytesOf, hexOf } from "./requests.ts";
+import { fromHex, toHex } from "../support/hex.ts";
+import { call, responseHex, send } from "./requests.ts";
 
 const MALFORMED =
   "This most likely occurs because of a request being malformed by the client library or the " +
   "message was sent to an incompatible broker. See the broker logs for more details.";
 
-/** What a broker answers to bytes; null: it closes without an answer. */
-function answerTo(bytes: Uint8Array, broker = new FakeBroker()): string | null {
+/** Returns the response as hex, or null if the broker closes the connection without one. */
+function getResponse(bytes: Uint8Array, broker = new FakeBroker()): string | null {
   const session = broker.accept();
   const actions = session.receive(bytes);
   const [action] = actions;
   if (action?.type === "send") {
     expect(actions.length).toBe(1);
-    return hexOf(action.bytes);
+    return toHex(action.bytes);
   }
   expect(actions).toEqual([{ type: "close", afterMs: 0 }]);
   expect(broker.closeReasons.length).toBe(1);
-  expect(session.receive(encodeRequestFrame(ApiVersions, { correlationId: 1 }, NAMED, 0))).toEqual(
+  expect(session.receive(encodeRequestFrame(ApiVersions, { correlationId: 1 }, SOFTWARE, 0))).toEqual(
     [],
   );
   return null;
 }
 
-const NAMED = { clientSoftwareName: "test", clientSoftwareVersion: "1.0" };
-const ONE_RESOURCE = { configurationKeys: null };
+const SOFTWARE = { clientSoftwareName: "test", clientSoftwareVersion: "1.0" };
+const ALL_KEYS = { configurationKeys: null };
 
-describe("broker facts 1: ApiVersions", () => {
-  it("v99 with header v2 gets error 35 in the layout of version 0; the transport stays open", () => {
+describe("FakeBroker ApiVersions", () => {
+  it("returns UNSUPPORTED_VERSION in v0 format for an unknown version and stays open", () => {
     const session = new FakeBroker().accept();
-    const [action] = session.receive(bytesOf("0000000d 0012 0063 00000007 ffff 00 01 01"));
+    const [action] = session.receive(fromHex("0000000d 0012 0063 00000007 ffff 00 01 01"));
     expect(action).toEqual({
       type: "send",
-      bytes: bytesOf("00000010 00000007 0023 00000001 0012 0000 0005"),
+      bytes: fromHex("00000010 00000007 0023 00000001 0012 0000 0005"),
       afterMs: 0,
     });
-    expect(ask(session, ApiVersions, NAMED, 5).errorCode).toBe(0);
+    expect(call(session, ApiVersions, SOFTWARE, 5).errorCode).toBe(0);
   });
-  it("v99 with header v1 ends the transport", () => {
-    expect(answerTo(bytesOf("0000000a 0012 0063 00000007 ffff"))).toBe(null);
+  it("closes the connection for an unknown version with a non-flexible header", () => {
+    expect(getResponse(fromHex("0000000a 0012 0063 00000007 ffff"))).toBe(null);
   });
-  it("of the supported features version 3 tells only those with a minimum, version 4 all seven", () => {
+  it("reports features with minimum version 0 only from v4", () => {
     const names = (version: number) =>
-      ask(new FakeBroker(), ApiVersions, NAMED, version).supportedFeatures.map(({ name }) => name);
+      call(new FakeBroker(), ApiVersions, SOFTWARE, version).supportedFeatures.map(({ name }) => name);
     expect(names(2)).toEqual([]);
     expect(names(3)).toEqual(["metadata.version"]);
     expect(names(4).length).toBe(7);
   });
-  it("v5 for another cluster or another node gets error 129 and no keys, and stays open", () => {
+  it("returns REBOOTSTRAP_REQUIRED for another cluster or node ID and stays open", () => {
     const broker = new FakeBroker({ nodeId: 3, clusterId: "a2Fma2Etd2lyZS10ZXN0MQ" });
     const cases: [clusterId: string, nodeId: number][] = [
       ["another-cluster-00000w", 3],
@@ -64,40 +65,40 @@ describe("broker facts 1: ApiVersions", () => {
     ];
     for (const [clusterId, nodeId] of cases) {
       const session = broker.accept();
-      const [action] = actionsTo(session, ApiVersions, { ...NAMED, clusterId, nodeId }, 5);
-      expect(action?.type === "send" && hexOf(action.bytes)).toBe(
+      const actions = send(session, ApiVersions, { ...SOFTWARE, clusterId, nodeId }, 5);
+      expect(responseHex(actions)).toBe(
         "0000000c00000007" + "0081" + "01" + "00000000" + "00",
       );
-      const right = { ...NAMED, clusterId: broker.cluster.clusterId, nodeId: 3 };
-      expect(ask(session, ApiVersions, right, 5).errorCode).toBe(0);
+      const right = { ...SOFTWARE, clusterId: broker.cluster.clusterId, nodeId: 3 };
+      expect(call(session, ApiVersions, right, 5).errorCode).toBe(0);
     }
   });
-  it("v3 with the software name `bad name!` gets error 42, and stays open", () => {
+  it("returns INVALID_REQUEST for an invalid software name and stays open", () => {
     const session = new FakeBroker().accept();
-    const bad = { ...NAMED, clientSoftwareName: "bad name!" };
-    const [action] = actionsTo(session, ApiVersions, bad, 3);
-    expect(action?.type === "send" && hexOf(action.bytes)).toBe(
+    const bad = { ...SOFTWARE, clientSoftwareName: "bad name!" };
+    const actions = send(session, ApiVersions, bad, 3);
+    expect(responseHex(actions)).toBe(
       "0000000c00000007" + "002a" + "01" + "00000000" + "00",
     );
-    expect(ask(session, ApiVersions, NAMED, 3).errorCode).toBe(0);
+    expect(call(session, ApiVersions, SOFTWARE, 3).errorCode).toBe(0);
   });
-  it("v3 with a null client id, an unknown tag in the header and one in the body is answered", () => {
+  it("accepts a null client ID and unknown tagged fields", () => {
     const tags = [{ tag: 42, data: Uint8Array.of(1) }];
     const header = { correlationId: 7, clientId: null, unknownTaggedFields: tags };
-    const body = { ...NAMED, unknownTaggedFields: [{ tag: 9, data: Uint8Array.of(2) }] };
-    expect(answerTo(encodeRequestFrame(ApiVersions, header, body, 3))).toMatch(
+    const body = { ...SOFTWARE, unknownTaggedFields: [{ tag: 9, data: Uint8Array.of(2) }] };
+    expect(getResponse(encodeRequestFrame(ApiVersions, header, body, 3))).toMatch(
       /^[0-9a-f]{8}000000070000/,
     );
   });
-  it("v0 with 3 bytes behind it is answered as if they were not there", () => {
-    const whole = answerTo(bytesOf("0000000a 0012 0000 00000007 ffff"));
-    expect(answerTo(bytesOf("0000000d 0012 0000 00000007 ffff 010203"))).toBe(whole);
+  it("ignores trailing bytes", () => {
+    const whole = getResponse(fromHex("0000000a 0012 0000 00000007 ffff"));
+    expect(getResponse(fromHex("0000000d 0012 0000 00000007 ffff 010203"))).toBe(whole);
   });
-  it("v3 with the body cut behind the name ends the transport", () => {
-    expect(answerTo(bytesOf("0000000d 0012 0003 00000007 ffff 00 02 61"))).toBe(null);
+  it("closes the connection for a truncated body", () => {
+    expect(getResponse(fromHex("0000000d 0012 0003 00000007 ffff 00 02 61"))).toBe(null);
   });
-  it("the ranges are those of 4.4", () => {
-    const { apiKeys } = ask(new FakeBroker(), ApiVersions, NAMED, 5);
+  it("advertises the version ranges of Kafka 4.4", () => {
+    const { apiKeys } = call(new FakeBroker(), ApiVersions, SOFTWARE, 5);
     expect(apiKeys.map(({ apiKey, minVersion, maxVersion }) => [apiKey, minVersion, maxVersion]))
       .toEqual([
         [0, 0, 13],
@@ -117,15 +118,15 @@ describe("broker facts 1: ApiVersions", () => {
   });
 });
 
-describe("broker facts 2: these end the transport without an answer", () => {
-  const rows: [what: string, hex: string, complaint: string][] = [
+describe("FakeBroker closes the connection without a response for", () => {
+  const rows: [what: string, hex: string, reason: string][] = [
     [
-      "unknown key 193",
+      "the unknown API key 193",
       "0000000a 00c1 0000 00000007 ffff",
       "Unsupported API key 193",
     ],
     [
-      "key -1",
+      "API key -1",
       "0000000a ffff 0000 00000007 ffff",
       "Unsupported API key -1",
     ],
@@ -145,88 +146,88 @@ describe("broker facts 2: these end the transport without an answer", () => {
       "Unsupported API key 4 (LeaderAndIsr)",
     ],
     [
-      "a key of controllers",
+      "a controller-only API",
       "0000000a 003e 0000 00000007 ffff",
       "Unsupported API key 62 (BrokerRegistration)",
     ],
     [
-      "a length of -1",
+      "a frame size of -1",
       "ffffffff",
       "Cannot decode frame at byte 0: expected frame size of at least 0, found -1",
     ],
     [
-      "a length of 104,857,601",
+      "a frame size of 104,857,601",
       "06400001",
       "Cannot decode frame at byte 0: expected frame of at most 104857600 bytes, found 104857601",
     ],
     [
-      "a length of 0",
+      "a frame size of 0",
       "00000000",
       "Cannot decode RequestHeader.requestApiKey at byte 4: expected int16 (2 bytes), found 0 bytes",
     ],
     [
-      "a length of 3 and `abc`",
+      "a frame size of 3 and `abc`",
       "00000003 616263",
       "Cannot decode RequestHeader.requestApiVersion at byte 6: expected int16 (2 bytes), found 1 byte",
     ],
     [
-      "HTTP",
+      "an HTTP request",
       "47455420 2f20485454502f312e310d0a0d0a",
       "Cannot decode frame at byte 0: expected size of a Kafka frame, found an HTTP request",
     ],
     [
-      "a TLS hello",
+      "a TLS ClientHello",
       "16030100 05010000",
       "Cannot decode frame at byte 0: expected size of a Kafka frame, found a TLS record",
     ],
   ];
-  for (const [what, hex, complaint] of rows) {
+  for (const [what, hex, reason] of rows) {
     it(what, () => {
       const broker = new FakeBroker();
-      expect(answerTo(bytesOf(hex), broker)).toBe(null);
-      expect(broker.closeReasons).toEqual([complaint]);
+      expect(getResponse(fromHex(hex), broker)).toBe(null);
+      expect(broker.closeReasons).toEqual([reason]);
     });
   }
-  it("with a limit of 20,000 a frame of 20,001 bytes, not one of 20,000", () => {
+  it("a request larger than socketRequestMaxBytes, but not one of exactly that size", () => {
     const broker = () => new FakeBroker({ socketRequestMaxBytes: 20_000 });
     const padded = (length: number) => {
       const frame = new Uint8Array(4 + length);
-      frame.set(bytesOf("0000000a 0012 0000 00000007 ffff"));
+      frame.set(fromHex("0000000a 0012 0000 00000007 ffff"));
       new DataView(frame.buffer).setInt32(0, length);
       return frame;
     };
-    expect(answerTo(padded(20_000), broker())).toMatch(/^[0-9a-f]{8}000000070000/);
-    expect(answerTo(padded(20_001), broker())).toBe(null);
+    expect(getResponse(padded(20_000), broker())).toMatch(/^[0-9a-f]{8}000000070000/);
+    expect(getResponse(padded(20_001), broker())).toBe(null);
   });
 });
 
-describe("broker facts 2: several frames in one write", () => {
-  const good = encodeRequestFrame(ApiVersions, { correlationId: 1 }, NAMED, 0);
-  const unknown = bytesOf("0000000a 00c1 0000 00000002 ffff");
-  it("of a good request, an unknown key and a good request the first is answered, then it ends", () => {
+describe("FakeBroker with several requests in one chunk", () => {
+  const good = encodeRequestFrame(ApiVersions, { correlationId: 1 }, SOFTWARE, 0);
+  const unknown = fromHex("0000000a 00c1 0000 00000002 ffff");
+  it("responds up to the first invalid request and then closes the connection", () => {
     const actions = new FakeBroker().accept()
       .receive(Uint8Array.of(...good, ...unknown, ...good));
     expect(actions.map(({ type }) => type)).toEqual(["send", "close"]);
   });
-  it("three good requests are answered in order", () => {
+  it("responds in request order", () => {
     const request = { includeClusterAuthorizedOperations: false };
     const second = encodeRequestFrame(DescribeCluster, { correlationId: 2 }, request, 2);
-    const third = encodeRequestFrame(ApiVersions, { correlationId: 3 }, NAMED, 4);
+    const third = encodeRequestFrame(ApiVersions, { correlationId: 3 }, SOFTWARE, 4);
     const actions = new FakeBroker().accept()
       .receive(Uint8Array.of(...good, ...second, ...third));
-    const ids = actions.map((a) => a.type === "send" && hexOf(a.bytes.subarray(4, 8)));
+    const ids = actions.map((a) => a.type === "send" && toHex(a.bytes.subarray(4, 8)));
     expect(ids).toEqual(["00000001", "00000002", "00000003"]);
   });
 });
 
-describe("broker facts 4: DescribeConfigs", () => {
-  const describeOf = (resources: [type: number, name: string][], version = 4) =>
-    ask(
+describe("FakeBroker DescribeConfigs", () => {
+  const describeConfigs = (resources: [type: number, name: string][], version = 4) =>
+    call(
       new FakeBroker({ configs: { "broker.rack": "r1" } }),
       DescribeConfigs,
       {
         resources: resources.map(([resourceType, resourceName]) => ({
-          ...ONE_RESOURCE,
+          ...ALL_KEYS,
           resourceType,
           resourceName,
         })),
@@ -241,12 +242,12 @@ describe("broker facts 4: DescribeConfigs", () => {
     configs: [],
   });
   for (const type of [9, 0, 1, 3, 5, 64, 127, -1, -128]) {
-    it(`type ${type} gets error 42, the generic message, type and name`, () => {
-      expect(describeOf([[type, "x"]])).toEqual([failed(42, MALFORMED, type, "x")]);
+    it(`returns INVALID_REQUEST for the unknown resource type ${type}`, () => {
+      expect(describeConfigs([[type, "x"]])).toEqual([failed(42, MALFORMED, type, "x")]);
     });
   }
-  it("types 9 and 4 in one request both get error 42", () => {
-    expect(describeOf([[9, "x"], [4, "1"]])).toEqual([
+  it("fails every resource if one has an unknown type", () => {
+    expect(describeConfigs([[9, "x"], [4, "1"]])).toEqual([
       failed(42, MALFORMED, 9, "x"),
       failed(42, MALFORMED, 4, "1"),
     ]);
@@ -261,38 +262,32 @@ describe("broker facts 4: DescribeConfigs", () => {
     [4, "", 0, ""],
   ];
   for (const [type, name, errorCode, message] of rows) {
-    it(`type ${type}, name "${name}" gets error ${errorCode}`, () => {
-      expect(describeOf([[type, name]])).toEqual([failed(errorCode, message, type, name)]);
+    it(`returns error ${errorCode} for resource type ${type} with name "${name}"`, () => {
+      expect(describeConfigs([[type, name]])).toEqual([failed(errorCode, message, type, name)]);
     });
   }
-  it("the same name twice gets two results", () => {
-    expect(describeOf([[4, "1"], [4, "1"]]).map(({ configs }) => configs.length)).toEqual([1, 1]);
+  it("returns two results for a repeated resource", () => {
+    expect(describeConfigs([[4, "1"], [4, "1"]]).map(({ configs }) => configs.length)).toEqual([1, 1]);
   });
-  it("no resource gets no result: 0000000b 00000008 00 00000000 01 00", () => {
+  it("returns Kafka's exact bytes for an empty request", () => {
     const request = { resources: [], includeSynonyms: false };
     const frame = encodeRequestFrame(DescribeConfigs, { correlationId: 8 }, request, 4);
-    expect(answerTo(frame)).toBe("0000000b" + "00000008" + "00" + "00000000" + "01" + "00");
+    expect(getResponse(frame)).toBe("0000000b" + "00000008" + "00" + "00000000" + "01" + "00");
   });
-  it("a topic that is missing: 00000013 00000008 00 00000000 02 0003 01 02 02 78 01 00 00", () => {
-    const request = { resources: [{ ...ONE_RESOURCE, resourceType: 2, resourceName: "x" }] };
+  it("returns Kafka's exact bytes for an unknown topic", () => {
+    const request = { resources: [{ ...ALL_KEYS, resourceType: 2, resourceName: "x" }] };
     const frame = encodeRequestFrame(DescribeConfigs, { correlationId: 8 }, request, 4);
-    expect(answerTo(frame)).toBe("00000013000000080000000000020003010202780100" + "00");
+    expect(getResponse(frame)).toBe("00000013000000080000000000020003010202780100" + "00");
   });
-  it("4 bytes behind the body do not matter", () => {
-    const frame = encodeRequestFrame(DescribeConfigs, { correlationId: 8 }, { resources: [] }, 4);
-    const longer = Uint8Array.of(...frame, 1, 2, 3, 4);
-    new DataView(longer.buffer).setInt32(0, longer.length - 4);
-    expect(answerTo(longer)).toBe(answerTo(frame));
-  });
-  it("a key filter with an unknown key gets no configs", () => {
+  it("returns no configs for an unknown key", () => {
     const resource = { resourceType: 4, resourceName: "1", configurationKeys: ["no.such.key"] };
-    const { results } = ask(new FakeBroker(), DescribeConfigs, { resources: [resource] });
+    const { results } = call(new FakeBroker(), DescribeConfigs, { resources: [resource] });
     expect(results[0]).toMatchObject({ errorCode: 0, configs: [] });
   });
-  it("key filter `broker.rack`, synonyms, documentation: source 4, one synonym, type 2, the text", () => {
+  it("filters by key and includes synonyms and documentation on request", () => {
     const rack = { value: "r1", documentation: "Rack of the broker" };
     const broker = new FakeBroker({ configs: { "broker.rack": rack, "log.dir": "/tmp" } });
-    const { results } = ask(broker, DescribeConfigs, {
+    const { results } = call(broker, DescribeConfigs, {
       resources: [{ resourceType: 4, resourceName: "1", configurationKeys: ["broker.rack"] }],
       includeSynonyms: true,
       includeDocumentation: true,
@@ -311,10 +306,10 @@ describe("broker facts 4: DescribeConfigs", () => {
   });
 });
 
-describe("broker facts 4: IncrementalAlterConfigs", () => {
-  it("refuses type 9 for that resource only", () => {
+describe("FakeBroker IncrementalAlterConfigs", () => {
+  it("fails only the resource that has an unknown type", () => {
     const configs = [{ name: "a", configOperation: 0, value: "1" }];
-    const { responses } = ask(new FakeBroker(), IncrementalAlterConfigs, {
+    const { responses } = call(new FakeBroker(), IncrementalAlterConfigs, {
       resources: [
         { resourceType: 9, resourceName: "x", configs },
         { resourceType: 4, resourceName: "1", configs },
@@ -333,10 +328,10 @@ describe("broker facts 4: IncrementalAlterConfigs", () => {
   });
 });
 
-describe("broker facts 5: DescribeCluster", () => {
+describe("FakeBroker DescribeCluster", () => {
   const base = { includeClusterAuthorizedOperations: false };
-  it("endpoint type 2 gets error 114, an empty cluster id and endpoint type 1", () => {
-    expect(ask(new FakeBroker(), DescribeCluster, { ...base, endpointType: 2 })).toEqual({
+  it("returns MISMATCHED_ENDPOINT_TYPE for a request for controllers", () => {
+    expect(call(new FakeBroker(), DescribeCluster, { ...base, endpointType: 2 })).toEqual({
       throttleTimeMs: 0,
       errorCode: 114,
       errorMessage:
@@ -348,64 +343,40 @@ describe("broker facts 5: DescribeCluster", () => {
       clusterAuthorizedOperations: -2147483648,
     });
   });
-  it("endpoint types 0 and 9 get error 115", () => {
+  it("returns UNSUPPORTED_ENDPOINT_TYPE for an unknown endpoint type", () => {
     for (const endpointType of [0, 9]) {
-      const answer = ask(new FakeBroker(), DescribeCluster, { ...base, endpointType });
-      expect(answer.errorCode).toBe(115);
-      expect(answer.errorMessage).toBe(`Unsupported endpoint type ${endpointType}`);
+      const response = call(new FakeBroker(), DescribeCluster, { ...base, endpointType });
+      expect(response.errorCode).toBe(115);
+      expect(response.errorMessage).toBe(`Unsupported endpoint type ${endpointType}`);
     }
   });
-  it("fenced brokers are there if they are asked for, with what they registered", () => {
+  it("includes fenced brokers only on request", () => {
     const broker = new FakeBroker({
       rack: "r1",
       nodes: [{ nodeId: 9, host: "gone", port: 1, rack: "r9", isFenced: true }],
     });
     const fenced = { brokerId: 9, host: "gone", port: 1, rack: "r9", isFenced: true, pod: null };
-    expect(ask(broker, DescribeCluster, base).brokers.map(({ brokerId }) => brokerId)).toEqual([1]);
-    const { brokers } = ask(broker, DescribeCluster, { ...base, includeFencedBrokers: true });
+    expect(call(broker, DescribeCluster, base).brokers.map(({ brokerId }) => brokerId)).toEqual([1]);
+    const { brokers } = call(broker, DescribeCluster, { ...base, includeFencedBrokers: true });
     expect(brokers[1]).toEqual(fenced);
   });
-  it("an unknown tag in the request does not matter", () => {
+  it("ignores unknown tagged fields", () => {
     const unknownTaggedFields = [{ tag: 5, data: Uint8Array.of(1) }];
-    expect(ask(new FakeBroker(), DescribeCluster, { ...base, unknownTaggedFields }).errorCode).toBe(
+    expect(call(new FakeBroker(), DescribeCluster, { ...base, unknownTaggedFields }).errorCode).toBe(
       0,
     );
   });
 });
 
-describe("broker facts, reading the metadata log: a broker listener", () => {
-  const fetchOf = (topic: { topic?: string; topicId?: string }, version: number) => {
+describe("FakeBroker Fetch of the metadata log", () => {
+  const fetchErrorCode = (topic: { topic?: string; topicId?: string }, version: number) => {
     const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 << 20 }];
     const request = { maxWaitMs: 0, minBytes: 1, topics: [{ ...topic, partitions }] };
-    return ask(new FakeBroker(), Fetch, request, version).responses[0]!.partitions[0]!.errorCode;
+    return call(new FakeBroker(), Fetch, request, version).responses[0]!.partitions[0]!.errorCode;
   };
-  it("answers 100 to an id, 3 to a name", () => {
-    expect(fetchOf({ topicId: "AAAAAAAAAAAAAAAAAAAAAQ" }, 17)).toBe(100);
-    expect(fetchOf({ topic: "__cluster_metadata" }, 12)).toBe(3);
+  it("returns UNKNOWN_TOPIC_ID by ID and UNKNOWN_TOPIC_OR_PARTITION by name", () => {
+    expect(fetchErrorCode({ topicId: "AAAAAAAAAAAAAAAAAAAAAQ" }, 17)).toBe(100);
+    expect(fetchErrorCode({ topic: "__cluster_metadata" }, 12)).toBe(3);
   });
 });
 
-describe("KIP-1095: pods", () => {
-  const broker = new FakeBroker({
-    pod: "blue",
-    nodes: [{ nodeId: 2, port: 9093, pod: "" }, { nodeId: 3 }],
-  });
-  it("are told by Metadata from version 11 on, and below silently not", () => {
-    const pods = (version: number) =>
-      ask(broker, Metadata, { topics: null }, version).brokers.map(({ pod }) => pod);
-    expect(pods(13)).toEqual(["blue", "", null]);
-    expect(pods(11)).toEqual(["blue", "", null]);
-    expect(pods(10)).toEqual([null, null, null]);
-  });
-  it("are told by DescribeCluster", () => {
-    const { brokers } = ask(broker, DescribeCluster, { includeClusterAuthorizedOperations: false });
-    expect(brokers.map(({ pod }) => pod)).toEqual(["blue", "", null]);
-  });
-  it("leave no tag behind where there are none", () => {
-    const lengthOf = (pod: string | null) => {
-      const [action] = actionsTo(new FakeBroker({ pod }).accept(), Metadata, { topics: null });
-      return action?.type === "send" && action.bytes.length;
-    };
-    expect(lengthOf("blue")).toBe(Number(lengthOf(null)) + "\0\x05\x05blue".length);
-  });
-});

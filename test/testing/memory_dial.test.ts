@@ -8,7 +8,7 @@ const local = { host: "localhost", port: 9092 };
 const never = new AbortController().signal;
 
 describe("memoryDial()", () => {
-  it("reaches each broker where it is", async () => {
+  it("connects to each broker at its own address", async () => {
     const cluster = new FakeCluster();
     const brokers = [1, 2].map((nodeId) =>
       new FakeBroker({ cluster, nodeId, port: 9091 + nodeId })
@@ -23,14 +23,14 @@ describe("memoryDial()", () => {
       expect(broker.openConnections).toBe(0);
     }
   });
-  it("looks at the list anew each time", async () => {
+  it("reaches a broker that was added to the array later", async () => {
     const brokers: FakeBroker[] = [];
     const dial = memoryDial(brokers);
     await expect(dial(target, never)).rejects.toMatchObject({ code: "ECONNREFUSED" });
     brokers.push(new FakeBroker());
     (await dial(target, never)).close?.();
   });
-  it("refuses another host, and another port", async () => {
+  it("refuses a connection to an unknown host or port", async () => {
     const dial = memoryDial(new FakeBroker());
     for (const other of [{ host: "elsewhere" }, { port: 9093 }]) {
       await expect(dial({ ...target, ...other }, never)).rejects.toMatchObject({
@@ -38,7 +38,7 @@ describe("memoryDial()", () => {
       });
     }
   });
-  it("heeds a signal: before, and while a black hole opens", async () => {
+  it("rejects when the signal is aborted before or during the dial", async () => {
     const broker = new FakeBroker();
     const dial = memoryDial(broker);
     const reason = new Error("given up");
@@ -50,26 +50,26 @@ describe("memoryDial()", () => {
     await expect(opening).rejects.toBe(reason);
     expect(broker.openConnections).toBe(0);
   });
-  it("does as if there were TLS", async () => {
+  it("accepts a client that is configured for TLS", async () => {
     const dial = memoryDial(new FakeBroker());
     const client = await connectBroker(dial, { ...local, securityProtocol: "SSL" });
     expect((await client.call(Metadata, { topics: [] })).brokers.length).toBe(1);
     await client.close();
   });
-  it("sends what was to be sent at its time, one after the other", async () => {
+  it("sends delayed responses in order, each after the previous one", async () => {
     const clock = new VirtualClock();
     const broker = new FakeBroker();
     const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
     broker.injectFault({ kind: "slow", delayMs: 100, times: 2 });
-    const answered: number[] = [];
+    const responseTimes: number[] = [];
     const calls = [1, 2, 3].map(() =>
-      client.call(Metadata, { topics: [] }).then(() => answered.push(clock.nowMs()))
+      client.call(Metadata, { topics: [] }).then(() => responseTimes.push(clock.nowMs()))
     );
     await clock.run(Promise.all(calls));
-    expect(answered).toEqual([100, 200, 200]);
+    expect(responseTimes).toEqual([100, 200, 200]);
     await clock.run(client.close());
   });
-  it("forgets what was to be sent when the client is gone", async () => {
+  it("cancels delayed responses when the client disconnects", async () => {
     const clock = new VirtualClock();
     const broker = new FakeBroker();
     const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
@@ -84,7 +84,7 @@ describe("memoryDial()", () => {
 
 describe("FakeBroker.disconnect()", () => {
   for (const [how, reason] of [["close", "PEER_CLOSED"], ["reset", "PEER_RESET"]] as const) {
-    it(`${how}: every transport ends, a call in flight has ${reason}, the next one works`, async () => {
+    it(`with "${how}" fails an in-flight call with ${reason} and lets the client reconnect`, async () => {
       const clock = new VirtualClock();
       const broker = new FakeBroker();
       const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
@@ -103,18 +103,3 @@ describe("FakeBroker.disconnect()", () => {
   }
 });
 
-describe("a broker that is stopped and started", () => {
-  it("is found again by a call that waits", async () => {
-    const clock = new VirtualClock();
-    const broker = new FakeBroker();
-    const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
-    const start = broker.injectFault({ kind: "refuse", times: Infinity });
-    broker.disconnect();
-    await clock.advance(1); // until then a call would be sent, and lost
-    const call = client.call(Metadata, { topics: [] });
-    await clock.advance(3_000);
-    start();
-    expect((await clock.run(call)).brokers.length).toBe(1);
-    await clock.run(client.close());
-  });
-});

@@ -1,38 +1,38 @@
-// What clients and a Kafka 4.4.0 cluster said to each other, to be said to a fake one.
+// Reads the recorded traffic between clients and a Kafka 4.4.0 cluster.
 
 import { type CaptureEvent, decodeCapture, type MessageEvent } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import type { FakeTopicInit } from "../../codec/testing/mod.ts";
 import { bytesOf } from "../support/read_file.ts";
 
-/** A request of a recording, with its answer. */
+/** A recorded request and its response. */
 export interface Exchange {
-  /** Number of the transport. */
+  /** Identifies the TCP connection. */
   readonly connection: number;
-  /** Where the broker listens. */
+  /** The broker's port. */
   readonly port: number;
   readonly apiName: string;
   readonly apiVersion: number;
   readonly frame: Uint8Array;
-  /** Decoded, if its version is known. */
+  /** The decoded request, if its version is known. */
   readonly request: object | undefined;
   readonly response: object | undefined;
-  /** The frame of the answer; absent: there was none. */
-  readonly answer: Uint8Array | undefined;
+  /** The response frame, or undefined if there was no response. */
+  readonly responseFrame: Uint8Array | undefined;
 }
 
-/** The exchanges of a recording, in the order of the requests. */
-export async function exchangesIn(name: string): Promise<Exchange[]> {
+/** Returns the exchanges of a recording in request order. */
+export async function readExchanges(name: string): Promise<Exchange[]> {
   const bytes = new Blob([await bytesOf(`test/fixtures/captures/broker-4.4/${name}`)]);
   const ports = new Map<number, number>();
-  const answers = new Map<number | undefined, MessageEvent>();
+  const responses = new Map<number | undefined, MessageEvent>();
   const requests: MessageEvent[] = [];
   const options = { redact: false, keepRaw: "always" } as const;
   for await (const event of decodeCapture(bytes, registry, options)) {
     if (event.kind === "connection" && event.server) ports.set(event.connection, event.server.port);
     if (!isFrame(event)) continue;
     if (event.direction === "request") requests.push(event);
-    else answers.set(event.pairedWith, event);
+    else responses.set(event.pairedWith, event);
   }
   return requests.map((event) => ({
     connection: event.connection,
@@ -41,18 +41,18 @@ export async function exchangesIn(name: string): Promise<Exchange[]> {
     apiVersion: event.version,
     frame: event.rawBytes!,
     request: event.message,
-    response: answers.get(event.id)?.message,
-    answer: answers.get(event.id)?.rawBytes,
+    response: responses.get(event.id)?.message,
+    responseFrame: responses.get(event.id)?.rawBytes,
   }));
 }
 
-/** Requests of unknown versions are not decoded, but have the rest. */
+/** Also accepts frames that could not be decoded, such as requests of unknown versions. */
 function isFrame(event: CaptureEvent): event is MessageEvent {
   const isOuter = (event.kind === "message" || event.kind === "undecodable") && !event.enclosedBy;
   return isOuter && event.rawBytes !== undefined;
 }
 
-interface ToldTopic {
+interface MetadataTopic {
   readonly errorCode: number;
   readonly name: string;
   readonly topicId: string;
@@ -62,12 +62,12 @@ interface ToldTopic {
 
 const NO_ID = "AAAAAAAAAAAAAAAAAAAAAA";
 
-/** The topics that Metadata told of, each as it was first. */
-export function topicsIn(exchanges: readonly Exchange[]): Map<string, FakeTopicInit> {
+/** Returns each topic as the first Metadata response described it. */
+export function findTopics(exchanges: readonly Exchange[]): Map<string, FakeTopicInit> {
   const topics = new Map<string, FakeTopicInit>();
-  const told = exchanges.filter(({ apiName }) => apiName === "Metadata")
-    .flatMap(({ response }) => (response as { topics?: ToldTopic[] } | undefined)?.topics ?? []);
-  for (const { errorCode, name, topicId, isInternal, partitions } of told) {
+  const described = exchanges.filter(({ apiName }) => apiName === "Metadata")
+    .flatMap(({ response }) => (response as { topics?: MetadataTopic[] } | undefined)?.topics ?? []);
+  for (const { errorCode, name, topicId, isInternal, partitions } of described) {
     if (errorCode !== 0 || topics.has(name)) continue;
     const assignments = partitions.map(({ replicaNodes }) => replicaNodes);
     topics.set(name, { name, isInternal, assignments, ...topicId !== NO_ID && { topicId } });

@@ -1,42 +1,38 @@
-// A client of a session, without a transport.
+// Sends requests directly to a fake broker's session, without a client or a transport.
 
-import { decodeResponseFrame, encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
+import { decodeResponseFrame, encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
+import type { Api } from "../../codec/protocol/wire/api.ts";
 import type { FakeAction, FakeBroker, FakeSession } from "../../codec/testing/mod.ts";
-import type { Api } from "../../codec/protocol/wire/mod.ts";
+import { toHex } from "../support/hex.ts";
 
-/** What the session does when it gets one request; the correlation id is 7. */
-export function actionsTo<Req>(
-  session: FakeSession,
+const HEADER = { correlationId: 7, clientId: "test" };
+
+/** Sends a request with correlation ID 7 and returns the resulting actions. */
+export function send<Req>(
+  target: FakeBroker | FakeSession,
   api: Api<Req, unknown>,
   message: Req,
   version: number = api.maxVersion,
 ): readonly FakeAction[] {
-  const header = { correlationId: 7, clientId: "test" };
-  return session.receive(encodeRequestFrame(api, header, message, version));
+  const session = "accept" in target ? target.accept() : target;
+  return session.receive(encodeRequestFrame(api, HEADER, message, version));
 }
 
-/** The one answer to a request. */
-export function ask<Req, Res>(
-  to: FakeBroker | FakeSession,
+/** Sends a request and returns the decoded response. */
+export function call<Req, Res>(
+  target: FakeBroker | FakeSession,
   api: Api<Req, Res>,
   message: Req,
   version: number = api.maxVersion,
 ): Res {
-  const session = "accept" in to ? to.accept() : to;
-  const actions = actionsTo(session, api, message, version);
-  const [action] = actions;
-  if (action?.type !== "send") throw new Error(`expected an answer, found ${action?.type}`);
+  const [action] = send(target, api, message, version);
+  if (action?.type !== "send") throw new Error(`Expected a response, found ${action?.type}`);
   const { header, body } = decodeResponseFrame(api, action.bytes, version);
-  if (header.correlationId !== 7) throw new Error(`found the answer to ${header.correlationId}`);
+  if (header.correlationId !== HEADER.correlationId) throw new Error("Wrong correlation ID");
   return body;
 }
 
-/** Bytes in the order of the wire. */
-export function hexOf(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
-}
-
-/** What hexadecimal digits stand for; spaces between them do not count. */
-export function bytesOf(hex: string): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from(hex.match(/[0-9a-f]{2}/g) ?? [], (two) => Number.parseInt(two, 16));
+/** Returns the bytes of the first action as hex, or `undefined` if it is not a response. */
+export function responseHex([action]: readonly FakeAction[]): string | undefined {
+  return action?.type === "send" ? toHex(action.bytes) : undefined;
 }

@@ -1,4 +1,4 @@
-// A fake broker behind a listener of Node, as its documentation shows.
+// Runs a fake broker on a real Node socket.
 
 import { once } from "node:events";
 import * as net from "node:net";
@@ -10,8 +10,8 @@ import { FakeBroker, type Fault, memoryDial, serve } from "../../codec/testing/m
 
 const dialer = nodeDialer();
 
-/** Runs a test against a broker that listens; nothing must be left of it afterwards. */
-async function listening(
+/** Runs a test against a listening broker and checks that no connection stays open. */
+async function withListeningBroker(
   test: (broker: FakeBroker, connect: () => Promise<BrokerClient>) => Promise<void>,
 ): Promise<void> {
   const broker = new FakeBroker({ topics: [{ name: "orders" }] });
@@ -35,16 +35,16 @@ async function listening(
   expect(broker.openConnections).toBe(0);
 }
 
-describe("serve() behind a listener", () => {
-  it("answers", () =>
-    listening(async (_, connect) => {
+describe("serve() on a Node socket", () => {
+  it("responds to a client", () =>
+    withListeningBroker(async (_, connect) => {
       const client = await connect();
       const { topics } = await client.call(Metadata, { topics: null });
       expect(topics.map(({ name }) => name)).toEqual(["orders"]);
       await client.close();
     }));
-  it("answers late", () =>
-    listening(async (broker, connect) => {
+  it("delays a response in real time", () =>
+    withListeningBroker(async (broker, connect) => {
       const client = await connect();
       broker.injectFault({ kind: "slow", delayMs: 100 });
       const startMs = performance.now();
@@ -52,14 +52,14 @@ describe("serve() behind a listener", () => {
       expect(performance.now() - startMs).toBeGreaterThan(95);
       await client.close();
     }));
-  const answers: [kind: Fault["kind"], reason: string][] = [
+  const responseFaults: [kind: Fault["kind"], reason: string][] = [
     ["close", "PEER_CLOSED"],
     ["reset", "PEER_RESET"],
     ["truncate", "PEER_CLOSED"],
   ];
-  for (const [kind, reason] of answers) {
-    it(`${kind}: ${reason}`, () =>
-      listening(async (broker, connect) => {
+  for (const [kind, reason] of responseFaults) {
+    it(`turns a ${kind} fault into ${reason} for a call`, () =>
+      withListeningBroker(async (broker, connect) => {
         const client = await connect();
         broker.injectFault({ kind } as Fault);
         const error = await client.call(Metadata, { topics: [] }).catch((error) => error);
@@ -67,13 +67,13 @@ describe("serve() behind a listener", () => {
         await client.close();
       }));
   }
-  const openings: [kind: Fault["kind"], reason: string][] = [
+  const connectFaults: [kind: Fault["kind"], reason: string][] = [
     ["hangUp", "PEER_CLOSED"],
     ["refuse", "PEER_RESET"],
   ];
-  for (const [kind, reason] of openings) {
-    it(`${kind}: ${reason} while connecting`, () =>
-      listening(async (broker, connect) => {
+  for (const [kind, reason] of connectFaults) {
+    it(`turns a ${kind} fault into ${reason} while connecting`, () =>
+      withListeningBroker(async (broker, connect) => {
         broker.injectFault({ kind } as Fault);
         const error = await connect().catch((error) => error);
         expect(error.reason).toBe(reason);
@@ -81,8 +81,8 @@ describe("serve() behind a listener", () => {
   }
 });
 
-describe("a mistake in a handler", () => {
-  it("is left unhandled, where nobody says what to do with it", async () => {
+describe("A handler error without an onError option", () => {
+  it("becomes an unhandled rejection", async () => {
     const others = process.listeners("unhandledRejection");
     process.removeAllListeners("unhandledRejection");
     const unhandled = once(process, "unhandledRejection");

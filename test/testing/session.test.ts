@@ -8,13 +8,14 @@ import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { type FakeAction, FakeBroker, type Fault } from "../../codec/testing/mod.ts";
 import { Random } from "../support/random.ts";
-import { ask, hexOf } from "./requests.ts";
+import { toHex } from "../support/hex.ts";
+import { call } from "./requests.ts";
 
 const sasl = { users: { alice: "alice-secret" } };
 const token = new TextEncoder().encode("\0alice\0alice-secret");
 const records = encodePlainBatch({ records: [{ timestamp: 1n, value: new Uint8Array(500) }] });
 
-/** What a client says from the first byte to one that no broker takes. */
+/** Returns a client's byte stream: SASL, some valid requests, an unknown API key and one more. */
 function conversation(handshake: 0 | 1): Uint8Array {
   const numbered = (correlationId: number) => ({ correlationId, clientId: "test" });
   const named = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
@@ -43,16 +44,16 @@ const faults: readonly (Fault | undefined)[] = [
   { kind: "wrongCorrelationId", api: "Metadata" },
 ];
 
-/** One line an action. */
-function actionsIn(pieces: readonly Uint8Array[], fault: Fault | undefined): string[] {
+/** Feeds the chunks to a new session and returns its actions as strings. */
+function feed(chunks: readonly Uint8Array[], fault: Fault | undefined): string[] {
   const broker = new FakeBroker({ sasl, topics: [{ name: "orders" }] });
   if (fault) broker.injectFault(fault);
   const session = broker.accept();
-  return pieces.flatMap((piece) => session.receive(piece)).map(lineOf);
+  return chunks.flatMap((chunk) => session.receive(chunk)).map(formatAction);
 }
 
-function lineOf(action: FakeAction): string {
-  const bytes = action.type === "send" ? hexOf(action.bytes) : "";
+function formatAction(action: FakeAction): string {
+  const bytes = action.type === "send" ? toHex(action.bytes) : "";
   return `${action.type} ${action.afterMs} ${bytes}`;
 }
 
@@ -60,69 +61,69 @@ describe("FakeSession.receive()", () => {
   for (const handshake of [0, 1] as const) {
     for (const fault of faults) {
       const bytes = conversation(handshake);
-      const whole = actionsIn([bytes], fault);
-      it(`does the same however the bytes are cut: handshake ${handshake}, ${fault?.kind}`, () => {
+      const whole = feed([bytes], fault);
+      it(`is independent of chunk boundaries (SaslHandshake v${handshake}, fault ${fault?.kind ?? "none"})`, () => {
         expect(whole.length).toBeGreaterThan(2);
-        expect(actionsIn(Array.from(bytes, (byte) => Uint8Array.of(byte)), fault)).toEqual(whole);
+        expect(feed(Array.from(bytes, (byte) => Uint8Array.of(byte)), fault)).toEqual(whole);
         for (let at = 0; at <= bytes.length; at += at < 400 ? 1 : 13) {
-          expect(actionsIn([bytes.subarray(0, at), bytes.subarray(at)], fault)).toEqual(whole);
+          expect(feed([bytes.subarray(0, at), bytes.subarray(at)], fault)).toEqual(whole);
         }
         const random = new Random(handshake);
         for (let run = 0; run < 30; run++) {
-          const pieces: Uint8Array[] = [];
+          const chunks: Uint8Array[] = [];
           for (let at = 0; at < bytes.length;) {
             const length = 1 + random.below(random.chance(50) ? 20 : 400);
-            pieces.push(bytes.subarray(at, at += length));
+            chunks.push(bytes.subarray(at, at += length));
           }
-          expect(actionsIn(pieces, fault)).toEqual(whole);
+          expect(feed(chunks, fault)).toEqual(whole);
         }
       });
     }
   }
-  it("without a fault answers six times, then closes", () => {
-    const types = actionsIn([conversation(1)], undefined).map((line) => line.split(" ")[0]);
+  it("responds to each valid request and closes at the first invalid one", () => {
+    const types = feed([conversation(1)], undefined).map((line) => line.split(" ")[0]);
     expect(types).toEqual(["send", "send", "send", "send", "send", "send", "close"]);
   });
-  it("takes any bytes: at worst it closes, and says why", () => {
+  it("never throws on corrupt input and records a reason whenever it closes", () => {
     const bytes = conversation(1);
     for (let seed = 0; seed < 2000; seed++) {
       const random = new Random(seed);
-      const spoiled = bytes.slice();
+      const corrupted = bytes.slice();
       for (let n = random.below(4); n >= 0; n--) {
-        spoiled[random.below(spoiled.length)] = random.uint32();
+        corrupted[random.below(corrupted.length)] = random.uint32();
       }
       const broker = new FakeBroker({
         ...random.chance(50) && { sasl },
         topics: [{ name: "orders" }],
       });
-      const actions = broker.accept().receive(spoiled);
-      const closings = actions.filter(({ type }) => type === "close").length;
-      expect(closings).toBe(broker.closeReasons.length);
-      expect(closings).toBeLessThanOrEqual(1);
+      const actions = broker.accept().receive(corrupted);
+      const closeCount = actions.filter(({ type }) => type === "close").length;
+      expect(closeCount).toBe(broker.closeReasons.length);
+      expect(closeCount).toBeLessThanOrEqual(1);
     }
   });
-  it("refuses what is no bytes", () => {
+  it("throws a TypeError for input that is not a Uint8Array", () => {
     expect(() => new FakeBroker().accept().receive("bytes" as never)).toThrow(TypeError);
   });
 });
 
-describe("what a broker remembers", () => {
-  it("is bounded: the last 1,000 requests", () => {
+describe("FakeBroker history", () => {
+  it("keeps only the last 1,000 requests", () => {
     const broker = new FakeBroker();
     const session = broker.accept();
-    for (let i = 0; i < 1100; i++) ask(session, Metadata, { topics: [{ name: `${i}` }] }, 4);
+    for (let i = 0; i < 1100; i++) call(session, Metadata, { topics: [{ name: `${i}` }] }, 4);
     expect(broker.requests.length).toBe(1000);
     expect(broker.requests[0]?.body).toMatchObject({ topics: [{ name: "100" }] });
   });
-  it("is bounded: 16 MiB of them", () => {
+  it("keeps at most 16 MiB of requests", () => {
     const broker = new FakeBroker({ topics: [{ name: "orders" }] });
     const session = broker.accept();
     const records = new Uint8Array(4 << 20);
     const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
-    for (let i = 0; i < 6; i++) ask(session, Produce, { acks: 1, timeoutMs: 1, topicData }, 12);
+    for (let i = 0; i < 6; i++) call(session, Produce, { acks: 1, timeoutMs: 1, topicData }, 12);
     expect(broker.requests.length).toBe(3);
   });
-  it("is bounded: the last 100 closeReasons", () => {
+  it("keeps only the last 100 close reasons", () => {
     const broker = new FakeBroker();
     for (let key = 200; key < 310; key++) {
       broker.accept().receive(Uint8Array.of(0, 0, 0, 8, key >> 8, key, 0, 0, 0, 0, 0, 1));
@@ -130,7 +131,7 @@ describe("what a broker remembers", () => {
     expect(broker.closeReasons.length).toBe(100);
     expect(broker.closeReasons[0]).toBe("Unsupported API key 210");
   });
-  it("tells of an ApiVersions that it does not know, without a body", () => {
+  it("logs an unknown version of ApiVersions with a null body", () => {
     const broker = new FakeBroker();
     broker.accept().receive(Uint8Array.of(0, 0, 0, 11, 0, 18, 0, 99, 0, 0, 0, 7, 255, 255, 0));
     expect(broker.requests).toEqual([{

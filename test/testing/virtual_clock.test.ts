@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { VirtualClock } from "../../codec/testing/mod.ts";
 
-/** Wakes that are heard, with their times. */
-function heard(
+/** Returns a function that schedules named timers, and a log of when they fired. */
+function trackTimers(
   clock: VirtualClock,
 ): { at(delayMs: number, name: string): () => void; log: string[] } {
   const log: string[] = [];
@@ -16,16 +16,16 @@ const wait = (clock: VirtualClock, ms: number) =>
   new Promise<void>((resolve) => clock.schedule(ms, resolve));
 
 describe("VirtualClock", () => {
-  it("stands still by itself", async () => {
+  it("does not advance by itself", async () => {
     const clock = new VirtualClock({ nowMs: 1000 });
-    const { log, at } = heard(clock);
+    const { log, at } = trackTimers(clock);
     at(1, "a");
     for (let i = 0; i < 1000; i++) await undefined;
     expect([clock.nowMs(), log, clock.pending]).toEqual([1000, [], 1]);
   });
-  it("advance() wakes in the order of time, then of scheduling, each at its own time", async () => {
+  it("advance() fires timers by due time and then in scheduling order", async () => {
     const clock = new VirtualClock();
-    const { log, at } = heard(clock);
+    const { log, at } = trackTimers(clock);
     at(30, "late");
     at(10, "first");
     at(10, "second");
@@ -35,14 +35,14 @@ describe("VirtualClock", () => {
     expect(log).toEqual(["10 first", "10 second", "20 middle", "30 late"]);
     expect([clock.nowMs(), clock.pending]).toEqual([30, 1]);
   });
-  it("advance() reaches the time in between timers", async () => {
+  it("advance() moves the time even if no timer is due", async () => {
     const clock = new VirtualClock();
     await clock.advance(7.5);
     expect(clock.nowMs()).toBe(7.5);
   });
-  it("a timer that is cancelled is not woken, and cancelling again does nothing", async () => {
+  it("does not fire a cancelled timer, and ignores repeated cancellation", async () => {
     const clock = new VirtualClock();
-    const { log, at } = heard(clock);
+    const { log, at } = trackTimers(clock);
     const cancel = at(10, "a");
     at(10, "b");
     cancel();
@@ -51,9 +51,9 @@ describe("VirtualClock", () => {
     cancel();
     expect([log, clock.pending]).toEqual([["10 b"], 0]);
   });
-  it("a timer may set and cancel others, also for the same advance", async () => {
+  it("lets a timer schedule and cancel other timers during advance()", async () => {
     const clock = new VirtualClock();
-    const { log, at } = heard(clock);
+    const { log, at } = trackTimers(clock);
     const cancel = at(20, "never");
     clock.schedule(10, () => {
       cancel();
@@ -62,13 +62,13 @@ describe("VirtualClock", () => {
     await clock.advance(100);
     expect(log).toEqual(["15 new"]);
   });
-  it("lets promises settle before time passes, between timers, and after", async () => {
+  it("lets promises settle before, between and after timers", async () => {
     const clock = new VirtualClock();
     const log: string[] = [];
     const walk = async () => {
       for (let i = 0; i < 3; i++) {
         await wait(clock, 10);
-        for (let hop = 0; hop < 50; hop++) await undefined; // fewer than are taken for rest
+        for (let hop = 0; hop < 50; hop++) await undefined; // Below the clock's idle threshold.
         log.push(`${clock.nowMs()}`);
       }
     };
@@ -77,7 +77,7 @@ describe("VirtualClock", () => {
     expect(log).toEqual(["10", "20", "30"]);
     await walking;
   });
-  it("does not take promises for rest that ask the clock now and then", async () => {
+  it("keeps waiting for a promise chain while it uses the clock", async () => {
     const clock = new VirtualClock();
     let isDone = false;
     (async () => {
@@ -90,7 +90,7 @@ describe("VirtualClock", () => {
     await clock.advance(1);
     expect(isDone).toBe(true);
   });
-  it("run() lets pass as much time as a promise needs", async () => {
+  it("run() advances until the promise settles", async () => {
     const clock = new VirtualClock();
     const twice = async () => {
       await wait(clock, 86_400);
@@ -100,19 +100,19 @@ describe("VirtualClock", () => {
     expect(await clock.run(twice())).toBe("done");
     expect(clock.nowMs()).toBe(87_000);
   });
-  it("run() lets no time pass for a promise that needs none", async () => {
+  it("run() does not advance for a promise that needs no timer", async () => {
     const clock = new VirtualClock();
-    const { log, at } = heard(clock);
+    const { log, at } = trackTimers(clock);
     at(1, "a");
     expect(await clock.run(Promise.resolve(1))).toBe(1);
     expect([log, clock.nowMs()]).toEqual([[], 0]);
   });
-  it("run() rejects as the promise does", async () => {
+  it("run() rejects with the promise's error", async () => {
     const clock = new VirtualClock();
     const failing = wait(clock, 5).then(() => Promise.reject(new Error("no")));
     await expect(clock.run(failing)).rejects.toThrow(new Error("no"));
   });
-  it("run() tells of a promise that nothing will settle", async () => {
+  it("run() throws if the promise is pending and no timer is scheduled", async () => {
     const clock = new VirtualClock();
     await expect(clock.run(new Promise(() => {}))).rejects.toThrow(
       new Error(
@@ -120,7 +120,7 @@ describe("VirtualClock", () => {
       ),
     );
   });
-  it("run() ends where timers follow timers for ever", async () => {
+  it("run() throws when the time limit is reached", async () => {
     const clock = new VirtualClock();
     const again = () => void clock.schedule(60_000, again);
     again();
@@ -129,7 +129,7 @@ describe("VirtualClock", () => {
     );
     expect(clock.nowMs()).toBe(600_000);
   });
-  it("gives what a timer throws", async () => {
+  it("advance() rejects with the error of a timer and stops at its time", async () => {
     const clock = new VirtualClock();
     clock.schedule(5, () => {
       throw new Error("thrown");
@@ -137,13 +137,13 @@ describe("VirtualClock", () => {
     await expect(clock.advance(10)).rejects.toThrow(new Error("thrown"));
     expect(clock.nowMs()).toBe(5);
   });
-  it("refuses delays that platforms make something else of (connection M12)", () => {
+  it("schedule() rejects delays outside the range of setTimeout", () => {
     for (const delayMs of [0, -1, 0.5, NaN, 2_147_483_648, Infinity]) {
       expect(() => new VirtualClock().schedule(delayMs, () => {}))
         .toThrow(new RangeError(`The delay must be from 1 to 2147483647 ms, but is ${delayMs}.`));
     }
   });
-  it("does not go back", async () => {
+  it("never goes backwards, even with concurrent advance() calls", async () => {
     const clock = new VirtualClock();
     await expect(clock.advance(-1)).rejects.toThrow(
       new RangeError("Cannot advance by -1 ms: time cannot go backwards."),
@@ -152,14 +152,14 @@ describe("VirtualClock", () => {
     await Promise.all([longer, clock.advance(10)]);
     expect(clock.nowMs()).toBe(100);
   });
-  it("waits for the platform with `settle`", async () => {
+  it("waits for real asynchronous work with the settle option", async () => {
     const settle = () => new Promise<void>((resolve) => setTimeout(resolve, 20));
     const clock = new VirtualClock({ settle });
     const hashed = crypto.subtle.digest("SHA-256", new Uint8Array(1000));
     const { byteLength } = await clock.run(wait(clock, 10).then(() => hashed));
     expect(byteLength).toBe(32);
   });
-  it("keeps many timers cheap", async () => {
+  it("schedules and cancels 20,000 timers", async () => {
     const clock = new VirtualClock();
     const cancels = Array.from({ length: 20_000 }, (_, i) => clock.schedule(1 + i % 977, () => {}));
     for (const cancel of cancels) cancel();
