@@ -34,7 +34,11 @@ describe("Brokers in a cluster without a controller", () => {
     }
   });
   it("assign replicas round-robin", () => {
-    const [cluster, [broker]] = createThreeBrokers([{ name: "orders", partitions: 4, replicationFactor: 2 }]);
+    const [cluster, [broker]] = createThreeBrokers([{
+      name: "orders",
+      partitions: 4,
+      replicationFactor: 2,
+    }]);
     const { topics } = call(broker!, Metadata, { topics: null });
     const expected = [[1, 2], [2, 3], [3, 1], [1, 2]];
     expect(topics[0]!.partitions.map(({ replicaNodes }) => replicaNodes)).toEqual(expected);
@@ -219,7 +223,7 @@ describe("FakeBroker CreateTopics and DeleteTopics", () => {
     ],
   ];
   for (const [name, topic, errorCode, errorMessage] of rows) {
-    it(`rejects ${what} with error ${errorCode}`, () => {
+    it(`rejects ${name} with error ${errorCode}`, () => {
       const broker = new FakeBroker({ topics: [{ name: "old" }] });
       expect(create(broker, topic)).toMatchObject({ errorCode, errorMessage });
       expect(broker.cluster.topics.length).toBe(1);
@@ -279,7 +283,12 @@ describe("FakeBroker configs", () => {
       configSource,
       synonyms.map(({ value, source }) => `${source}:${value}`).join(" "),
     ]);
-  const alter = (broker: FakeBroker, resourceName: string, configs: object[], overrides: object = {}) =>
+  const alter = (
+    broker: FakeBroker,
+    resourceName: string,
+    configs: object[],
+    overrides: object = {},
+  ) =>
     call(broker, IncrementalAlterConfigs, {
       resources: [{ resourceType: 4, resourceName, configs: configs as never, ...overrides }],
       validateOnly: false,
@@ -343,7 +352,11 @@ describe("FakeBroker configs", () => {
       }];
       call(one, IncrementalAlterConfigs, { resources, validateOnly: false });
     }
-    expect([describeConfigs(one, "g", 32), describeConfigs(one, "m", 16), describeConfigs(one, "1", 8)])
+    expect([
+      describeConfigs(one, "g", 32),
+      describeConfigs(one, "m", 16),
+      describeConfigs(one, "1", 8),
+    ])
       .toEqual([8, 7, 6].map((source) => [["a", "b", source, `${source}:b`]]));
   });
   it("are not changed by validateOnly or by a rejected request", () => {

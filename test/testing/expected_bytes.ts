@@ -90,7 +90,11 @@ export interface Registration {
   readonly epoch: number;
   readonly host: string;
   readonly port: number;
-  readonly features: readonly { name: string; minSupportedVersion: number; maxSupportedVersion: number }[];
+  readonly features: readonly {
+    name: string;
+    minSupportedVersion: number;
+    maxSupportedVersion: number;
+  }[];
   readonly rack: string | null;
   readonly fenced: boolean;
   readonly logDirs: readonly string[];
@@ -102,7 +106,11 @@ export function registerBroker(r: Registration): string {
   const endPoint = `${text("PLAINTEXT")}${text(r.host)}${int(r.port, 2)}${int(0, 2)}00`;
   return "010004" + int(r.brokerId, 4) + "00" + uuid(r.incarnationId) + int(r.epoch, 8) +
     "02" + endPoint +
-    array(r.features, ({ name, minSupportedVersion: min, maxSupportedVersion: max }) => `${text(name)}${int(min, 2)}${int(max, 2)}00`) +
+    array(
+      r.features,
+      ({ name, minSupportedVersion: min, maxSupportedVersion: max }) =>
+        `${text(name)}${int(min, 2)}${int(max, 2)}00`,
+    ) +
     text(r.rack) + (r.fenced ? "01" : "00") + "00" +
     tags([[0, array(r.logDirs, uuid)], [2, r.pod === null ? undefined : text(r.pod)]]);
 }

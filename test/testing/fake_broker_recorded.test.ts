@@ -6,7 +6,7 @@ import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { FakeBroker, FakeCluster, type FakeSession } from "../../codec/testing/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { fromHex, toHex } from "../support/hex.ts";
-import { type Exchange, readExchanges, findTopics } from "./recordings.ts";
+import { type Exchange, findTopics, readExchanges } from "./recordings.ts";
 
 const CLUSTER_ID = "a2Fma2Etd2lyZS10ZXN0MQ";
 
@@ -45,7 +45,8 @@ describe("FakeBroker replaying errors.pcap", () => {
   // Responses of these sizes depend on the real broker's state: its APIs, configs and fenced nodes.
   const statefulSizes = [170, 4667, 1986, 112018, 119];
   const dependsOnState = ({ apiName, responseFrame }: Exchange) =>
-    statefulSizes.includes(responseFrame?.length ?? 0) || (apiName === "ApiVersions" && (responseFrame?.length ?? 0) > 20);
+    statefulSizes.includes(responseFrame?.length ?? 0) ||
+    (apiName === "ApiVersions" && (responseFrame?.length ?? 0) > 20);
   it("sends the same bytes as the real broker, and also no response where it sent none", async () => {
     const tally = new Tally();
     for (const { exchange, found } of await replayErrors()) {
@@ -160,14 +161,17 @@ const isNotComparable = ({ apiName, request, response }: Exchange) => {
     case "Metadata": // The real broker lists all topics in an unspecified order.
       return topics === null || topics?.length === 0;
     case "IncrementalAlterConfigs": // The fake does not validate config names.
-      return (response as MessageFields).responses!.some(({ errorCode }) => errorCode === INVALID_CONFIG);
+      return (response as MessageFields).responses!.some(({ errorCode }) =>
+        errorCode === INVALID_CONFIG
+      );
   }
   return false;
 };
 const INVALID_CONFIG = 40;
 
 /** KRaft brokers report a random live broker as the controller, so copy it from the response. */
-const getControllerId = ({ response }: Exchange) => (response as MessageFields | undefined)?.controllerId ?? 1;
+const getControllerId = ({ response }: Exchange) =>
+  (response as MessageFields | undefined)?.controllerId ?? 1;
 
 const records = ["Produce", "Fetch", "ListOffsets", "Metadata", "DescribeCluster"];
 const oldClientApis = [...records, "CreateTopics"]; // These clients use CreateTopics before v5, which omits the configs.

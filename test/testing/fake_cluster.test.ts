@@ -135,7 +135,9 @@ describe("FakeCluster lifecycle", () => {
     const leadersBefore = leaders(kafka);
     kafka.stop(2);
     expect(leaders(kafka)).not.toContain(2);
-    expect(leaders(kafka).every((id, i) => id === leadersBefore[i] || leadersBefore[i] === 2)).toBe(true);
+    expect(leaders(kafka).every((id, i) => id === leadersBefore[i] || leadersBefore[i] === 2)).toBe(
+      true,
+    );
     expect(getBrokers(kafka.broker(1)).map(({ nodeId }) => nodeId)).toEqual([1, 3]);
     expect([kafka.isUp(1), kafka.isUp(2)]).toEqual([true, false]);
     kafka.start(2);
@@ -245,7 +247,10 @@ describe("FakeCluster lifecycle", () => {
       null,
     ]);
     kafka.start(1, { pod: null });
-    expect([getBrokers(kafka.broker(1))[0]!.rack, getBrokers(kafka.broker(1))[0]!.pod]).toEqual(["b", null]);
+    expect([getBrokers(kafka.broker(1))[0]!.rack, getBrokers(kafka.broker(1))[0]!.pod]).toEqual([
+      "b",
+      null,
+    ]);
   });
 });
 

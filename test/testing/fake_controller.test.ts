@@ -37,7 +37,10 @@ import * as expected from "./expected_bytes.ts";
 import { BOOTSTRAP_END_OFFSET as START } from "./expected_bytes.ts";
 
 /** Returns a controller and its registered brokers 0, 1, and so on. */
-function createCluster(count: number, options?: FakeControllerOptions): [FakeController, FakeBroker[]] {
+function createCluster(
+  count: number,
+  options?: FakeControllerOptions,
+): [FakeController, FakeBroker[]] {
   const controller = new FakeController(options);
   const { cluster } = controller;
   const brokers = Array.from(
@@ -56,7 +59,11 @@ const OTHER = "b3RoZXItcnVuLW9mLW9uZQ";
 const VERSION = { name: "metadata.version", minSupportedVersion: 7, maxSupportedVersion: 33 };
 
 describe("FakeController BrokerRegistration", () => {
-  type Row = readonly [name: string, code: number, overrides: Partial<BrokerRegistrationRequestInit>];
+  type Row = readonly [
+    name: string,
+    code: number,
+    overrides: Partial<BrokerRegistrationRequestInit>,
+  ];
   const rows: readonly Row[] = [
     ["another cluster ID", 104, { clusterId: ZERO_UUID }],
     ["a new incarnation of a live broker", 101, { incarnationId: OTHER }],
@@ -67,8 +74,12 @@ describe("FakeController BrokerRegistration", () => {
     ["the directory of another broker", 119, { logDirs: ["ZmFrZS1kaXIAAAAAAAAAAA"] }],
     ["an older metadata.version", 35, { features: [{ ...VERSION, maxSupportedVersion: 32 }] }],
     ["a newer metadata.version", 35, { features: [{ ...VERSION, minSupportedVersion: 34 }] }],
-    ["a missing metadata.version", 119, { features: [{ ...VERSION, name: "x", minSupportedVersion: 0 }] }],
-    ["a required feature that the cluster lacks", 35, { features: [VERSION, { ...VERSION, name: "x" }] }],
+    ["a missing metadata.version", 119, {
+      features: [{ ...VERSION, name: "x", minSupportedVersion: 0 }],
+    }],
+    ["a required feature that the cluster lacks", 35, {
+      features: [VERSION, { ...VERSION, name: "x" }],
+    }],
     ["a broker that lacks a finalized feature", 35, { features: [VERSION] }],
   ];
   for (const [name, code, overrides] of rows) {
@@ -86,7 +97,12 @@ describe("FakeController BrokerRegistration", () => {
     const { pod: _, ...request } = createBroker(controller, 1).createRegistrationRequest();
     const features = request.features.filter(({ minSupportedVersion }) => minSupportedVersion > 0);
     const codes = [0, 1, 2, 3, 4].map((version) =>
-      call(controller, BrokerRegistration, version < 4 ? { ...request, features } : request, version)
+      call(
+        controller,
+        BrokerRegistration,
+        version < 4 ? { ...request, features } : request,
+        version,
+      )
         .errorCode
     );
     expect(codes).toEqual([119, 119, 35, 35, 0]);
@@ -113,7 +129,7 @@ describe("FakeController BrokerRegistration", () => {
   it("ignores unknown tagged fields at every level", () => {
     const controller = new FakeController();
     const plain = createBroker(controller, 1).createRegistrationRequest();
-    const unknownTaggedFields = [{ tag: 10_000, data: Uint8Array.fields(5) }];
+    const unknownTaggedFields = [{ tag: 10_000, data: Uint8Array.of(5) }];
     const tagged = {
       ...plain,
       unknownTaggedFields,
@@ -167,13 +183,17 @@ describe("FakeController BrokerHeartbeat", () => {
     const { brokerEpoch } = call(controller, BrokerRegistration, request);
     const behind = { currentMetadataOffset: brokerEpoch - 1n };
     expect(summarize(sendHeartbeat(controller, brokerEpoch, behind))).toBe("fenced");
-    expect(summarize(sendHeartbeat(controller, brokerEpoch, { wantFence: true }))).toBe("caught up, fenced");
+    expect(summarize(sendHeartbeat(controller, brokerEpoch, { wantFence: true }))).toBe(
+      "caught up, fenced",
+    );
     expect(controller.log.endOffset).toBe(brokerEpoch + 1n);
     expect(summarize(sendHeartbeat(controller, brokerEpoch))).toBe("caught up");
     expect(controller.cluster.nodes.get(0)?.isFenced).toBe(false);
     expect(summarize(sendHeartbeat(controller, brokerEpoch))).toBe("caught up");
     expect(controller.log.endOffset).toBe(brokerEpoch + 2n); // The second heartbeat wrote nothing.
-    expect(summarize(sendHeartbeat(controller, brokerEpoch, { wantFence: true }))).toBe("caught up, fenced");
+    expect(summarize(sendHeartbeat(controller, brokerEpoch, { wantFence: true }))).toBe(
+      "caught up, fenced",
+    );
     expect(controller.cluster.nodes.get(0)?.isFenced).toBe(true);
   });
   it("shuts down a leader in two heartbeats and any other broker in one", () => {
@@ -185,15 +205,21 @@ describe("FakeController BrokerHeartbeat", () => {
     expect(summarize(sendHeartbeat(controller, epoch, { wantShutDown: true })))
       .toBe("caught up, fenced, shut down");
     const [idle] = createCluster(1);
-    expect(summarize(sendHeartbeat(idle, epoch, { wantShutDown: true }))).toBe("caught up, fenced, shut down");
+    expect(summarize(sendHeartbeat(idle, epoch, { wantShutDown: true }))).toBe(
+      "caught up, fenced, shut down",
+    );
     expect(idle.cluster.nodes.get(0)?.isFenced).toBe(true);
-    expect(summarize(sendHeartbeat(idle, epoch, { wantShutDown: true }))).toBe("caught up, fenced, shut down");
+    expect(summarize(sendHeartbeat(idle, epoch, { wantShutDown: true }))).toBe(
+      "caught up, fenced, shut down",
+    );
   });
   it("shuts down a leader immediately if it also wants to be fenced", () => {
     const [controller] = createCluster(1);
     controller.cluster.createTopic({ name: "orders" });
     const both = { wantFence: true, wantShutDown: true };
-    expect(summarize(sendHeartbeat(controller, BigInt(START), both))).toBe("caught up, fenced, shut down");
+    expect(summarize(sendHeartbeat(controller, BigInt(START), both))).toBe(
+      "caught up, fenced, shut down",
+    );
   });
   it("writes cordoned log directories only when they change", () => {
     const [controller] = createCluster(1);
@@ -418,7 +444,10 @@ describe("FakeController topics", () => {
   });
   it("get a log directory only on brokers that have exactly one", () => {
     const controller = new FakeController();
-    const two = { ...createBroker(controller, 2).createRegistrationRequest(), logDirs: [OTHER, ID] };
+    const two = {
+      ...createBroker(controller, 2).createRegistrationRequest(),
+      logDirs: [OTHER, ID],
+    };
     call(controller, BrokerRegistration, two);
     controller.register(createBroker(controller, 1));
     const none = { ...REC, brokerId: 3, fenced: false, logDirs: [] }; // As before KIP-858.
@@ -586,7 +615,8 @@ describe("FakeController Fetch of the metadata log", () => {
     const controller = createController();
     const end = controller.log.endOffset;
     const found = (fields: object) => {
-      const [data] = call(controller, Fetch, request({ maxWaitMs: 0 }, fields)).responses[0]!.partitions;
+      const [data] =
+        call(controller, Fetch, request({ maxWaitMs: 0 }, fields)).responses[0]!.partitions;
       return [data!.divergingEpoch.epoch, data!.divergingEpoch.endOffset, data!.records?.length];
     };
     expect(found({ fetchOffset: end + 1n, lastFetchedEpoch: 2 })).toEqual([2, end, 0]);
@@ -631,7 +661,11 @@ describe("FakeController listener", () => {
         controllerId: 100,
         brokers: [{ brokerId: 100, host: "c", port: 7, rack: null, pod: null, isFenced: false }],
       });
-      expect(describeCluster(1, version)).toMatchObject({ errorCode: 114, errorMessage: MISMATCH, brokers: [] });
+      expect(describeCluster(1, version)).toMatchObject({
+        errorCode: 114,
+        errorMessage: MISMATCH,
+        brokers: [],
+      });
       expect(describeCluster(3, version))
         .toMatchObject({ errorCode: 115, errorMessage: "Unsupported endpoint type 3" });
     }

@@ -34,7 +34,9 @@ class PodCluster {
   constructor(brokers: readonly BrokerOptions[], options?: FakeControllerOptions) {
     this.controller = new FakeController({ clock: { nowMs: () => NOW }, ...options });
     const { cluster } = this.controller;
-    this.brokers = brokers.map((broker, nodeId) => new FakeBroker({ cluster, nodeId, host: "b", port: 9200 + nodeId, ...broker }));
+    this.brokers = brokers.map((broker, nodeId) =>
+      new FakeBroker({ cluster, nodeId, host: "b", port: 9200 + nodeId, ...broker })
+    );
     for (const id of brokers.keys()) this.unfence(id, this.register(id).brokerEpoch);
   }
 
@@ -87,7 +89,9 @@ class PodCluster {
 
   /** Returns the Metadata response of every version as hex. */
   metadataFrames(): (string | undefined)[] {
-    return METADATA_VERSIONS.map((v) => responseHex(send(this.brokers[0]!, Metadata, { topics: [] }, v)));
+    return METADATA_VERSIONS.map((v) =>
+      responseHex(send(this.brokers[0]!, Metadata, { topics: [] }, v))
+    );
   }
 
   /** Returns the expected RegisterBrokerRecord of a broker as hex. */
@@ -238,9 +242,12 @@ describe("FakeController CreateTopics with a canary interval", () => {
       const end = cluster.endOffset;
       const { topicId } = cluster.createTopic("orders", 23, 2);
       const request = { brokers, count: 23, replicationFactor: 2, rules, carryState };
-      const getLogDir = (id: number) => cluster.brokers[id]!.createRegistrationRequest().logDirs[0]!;
+      const getLogDir = (id: number) =>
+        cluster.brokers[id]!.createRegistrationRequest().logDirs[0]!;
       const partitions = place(request, stripedPlacer(7)).assignments
-        .map(({ replicas }, i) => expected.partition(topicId, i, replicas, replicas.map(getLogDir)));
+        .map(({ replicas }, i) =>
+          expected.partition(topicId, i, replicas, replicas.map(getLogDir))
+        );
       expect(cluster.logHex(end))
         .toBe(expected.batch(end, 1, NOW, [expected.topic("orders", topicId), ...partitions]));
     });
@@ -249,8 +256,12 @@ describe("FakeController CreateTopics with a canary interval", () => {
     const cluster = new PodCluster(MAIN_AND_CANARY, { canaryInterval: 5 });
     cluster.createTopic("orders", 20, 2);
     const { topics } = call(cluster.brokers[4]!, Metadata, { topics: null });
-    expect(topics[0]!.partitions.map(({ replicaNodes }) => replicaNodes.map((id) => brokers[id]!.pod)))
-      .toEqual(Array.from({ length: 20 }, (_, i) => Array(2).fill(i % 5 === 4 ? "canary-broker" : "main")));
+    expect(
+      topics[0]!.partitions.map(({ replicaNodes }) => replicaNodes.map((id) => brokers[id]!.pod)),
+    )
+      .toEqual(
+        Array.from({ length: 20 }, (_, i) => Array(2).fill(i % 5 === 4 ? "canary-broker" : "main")),
+      );
   });
   it("names the partition and pod when the pod has too few brokers", () => {
     const cluster = new PodCluster(MAIN_AND_CANARY, { canaryInterval: 5 });
@@ -262,7 +273,9 @@ describe("FakeController CreateTopics with a canary interval", () => {
     expect(cluster.createTopic("orders", 4, 3).errorCode).toBe(0); // Too short to have a canary.
   });
   it("ignores a pod whose only broker is fenced", () => {
-    const cluster = new PodCluster([{ pod: "main" }, { pod: "canary-broker" }], { canaryInterval: 1 });
+    const cluster = new PodCluster([{ pod: "main" }, { pod: "canary-broker" }], {
+      canaryInterval: 1,
+    });
     cluster.controller.fence(1);
     cluster.createTopic("orders", 4, 1);
     expect(cluster.replicas("orders")).toEqual([[0], [0], [0], [0]]);
@@ -282,9 +295,15 @@ describe("FakeController placement without canaries", () => {
   function createTopics(brokers: readonly BrokerOptions[], options?: FakeControllerOptions) {
     const cluster = new PodCluster(brokers, { seed: 3, ...options });
     const end = cluster.endOffset;
-    const responses = topics.map(([name, count, factor]) => cluster.createTopic(name, count, factor));
+    const responses = topics.map(([name, count, factor]) =>
+      cluster.createTopic(name, count, factor)
+    );
     expect(responses.map(({ errorCode }) => errorCode)).toEqual([0, 0, 38]);
-    return { responses, log: cluster.logHex(end), replicas: [cluster.replicas("a"), cluster.replicas("b")] };
+    return {
+      responses,
+      log: cluster.logHex(end),
+      replicas: [cluster.replicas("a"), cluster.replicas("b")],
+    };
   }
 
   it("is not affected by pods if the canary interval is 0", () => {

@@ -191,7 +191,9 @@ describe("FakeController replaying pod-registration.pcap", () => {
     const exchanges = await readControllerExchanges("pod-registration.pcap");
     for (const exchange of exchanges) {
       if (exchange.apiName === "BrokerRegistration") copyNoOps(real, replayer.controller);
-      expect(replayer.replay(exchange)).toBe(exchange.responseFrame && toHex(exchange.responseFrame));
+      expect(replayer.replay(exchange)).toBe(
+        exchange.responseFrame && toHex(exchange.responseFrame),
+      );
     }
     expect(exchanges.length).toBe(16);
     const bytes = [1656n, 1657n, 1658n, 1659n, 1660n].map((at) => toHex(real.at(at).bytes));
@@ -223,7 +225,8 @@ describe("FakeController replaying errors.pcap", () => {
     apiName === "ApiVersions" && (responseFrame?.length ?? 0) > 40;
   // Responses of these sizes depend on the real controller's configs.
   const dependsOnState = ({ apiName, responseFrame }: Exchange) =>
-    apiName === "DescribeConfigs" && [112_018, 4667, 1986, 170].includes(responseFrame?.length ?? 0);
+    apiName === "DescribeConfigs" &&
+    [112_018, 4667, 1986, 170].includes(responseFrame?.length ?? 0);
   it("sends the same bytes as the real controller, and also no response where it sent none", async () => {
     const real = await RealLog.read();
     const equal: Record<string, number> = {};

@@ -167,7 +167,10 @@ describe("Faults that change the response bytes", () => {
     const half = intact.slice(0, 2 * (intact.length >> 2));
     expect(sendWithFault({ kind: "truncate" })).toEqual([half, "close"]);
     expect(sendWithFault({ kind: "truncate", bytes: 3 })).toEqual([intact.slice(0, 6), "close"]);
-    expect(sendWithFault({ kind: "truncate", bytes: 1 << 30 })).toEqual([intact.slice(0, -2), "close"]);
+    expect(sendWithFault({ kind: "truncate", bytes: 1 << 30 })).toEqual([
+      intact.slice(0, -2),
+      "close",
+    ]);
   });
   it("garbage sends an HTTP response or the specified bytes", () => {
     const http = new TextEncoder().encode("HTTP/1.1 400 Bad Request\r\n\r\n");

@@ -30,7 +30,10 @@ describe("FakeBroker.on()", () => {
     const broker = new FakeBroker({ topics: [{ name: "orders" }] })
       .on(MetadataServer, (request, context) => {
         const response = context.next(request)!;
-        return { ...response, topics: response.topics.map((topic) => ({ ...topic, errorCode: 29 })) };
+        return {
+          ...response,
+          topics: response.topics.map((topic) => ({ ...topic, errorCode: 29 })),
+        };
       })
       .on(MetadataServer, (request, context) => ({ ...context.next(request)!, controllerId: 5 }));
     const { controllerId, topics } = call(broker, Metadata, { topics: null });

@@ -7,7 +7,6 @@ import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { call, responseHex, send } from "./requests.ts";
@@ -27,9 +26,10 @@ function getResponse(bytes: Uint8Array, broker = new FakeBroker()): string | nul
   }
   expect(actions).toEqual([{ type: "close", afterMs: 0 }]);
   expect(broker.closeReasons.length).toBe(1);
-  expect(session.receive(encodeRequestFrame(ApiVersions, { correlationId: 1 }, SOFTWARE, 0))).toEqual(
-    [],
-  );
+  expect(session.receive(encodeRequestFrame(ApiVersions, { correlationId: 1 }, SOFTWARE, 0)))
+    .toEqual(
+      [],
+    );
   return null;
 }
 
@@ -52,7 +52,9 @@ describe("FakeBroker ApiVersions", () => {
   });
   it("reports features with minimum version 0 only from v4", () => {
     const names = (version: number) =>
-      call(new FakeBroker(), ApiVersions, SOFTWARE, version).supportedFeatures.map(({ name }) => name);
+      call(new FakeBroker(), ApiVersions, SOFTWARE, version).supportedFeatures.map(({ name }) =>
+        name
+      );
     expect(names(2)).toEqual([]);
     expect(names(3)).toEqual(["metadata.version"]);
     expect(names(4).length).toBe(7);
@@ -267,7 +269,10 @@ describe("FakeBroker DescribeConfigs", () => {
     });
   }
   it("returns two results for a repeated resource", () => {
-    expect(describeConfigs([[4, "1"], [4, "1"]]).map(({ configs }) => configs.length)).toEqual([1, 1]);
+    expect(describeConfigs([[4, "1"], [4, "1"]]).map(({ configs }) => configs.length)).toEqual([
+      1,
+      1,
+    ]);
   });
   it("returns Kafka's exact bytes for an empty request", () => {
     const request = { resources: [], includeSynonyms: false };
@@ -356,15 +361,18 @@ describe("FakeBroker DescribeCluster", () => {
       nodes: [{ nodeId: 9, host: "gone", port: 1, rack: "r9", isFenced: true }],
     });
     const fenced = { brokerId: 9, host: "gone", port: 1, rack: "r9", isFenced: true, pod: null };
-    expect(call(broker, DescribeCluster, base).brokers.map(({ brokerId }) => brokerId)).toEqual([1]);
+    expect(call(broker, DescribeCluster, base).brokers.map(({ brokerId }) => brokerId)).toEqual([
+      1,
+    ]);
     const { brokers } = call(broker, DescribeCluster, { ...base, includeFencedBrokers: true });
     expect(brokers[1]).toEqual(fenced);
   });
   it("ignores unknown tagged fields", () => {
     const unknownTaggedFields = [{ tag: 5, data: Uint8Array.of(1) }];
-    expect(call(new FakeBroker(), DescribeCluster, { ...base, unknownTaggedFields }).errorCode).toBe(
-      0,
-    );
+    expect(call(new FakeBroker(), DescribeCluster, { ...base, unknownTaggedFields }).errorCode)
+      .toBe(
+        0,
+      );
   });
 });
 
@@ -379,4 +387,3 @@ describe("FakeBroker Fetch of the metadata log", () => {
     expect(fetchErrorCode({ topic: "__cluster_metadata" }, 12)).toBe(3);
   });
 });
-

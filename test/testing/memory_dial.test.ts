@@ -102,4 +102,3 @@ describe("FakeBroker.disconnect()", () => {
     });
   }
 });
-

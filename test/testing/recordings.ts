@@ -66,7 +66,9 @@ const NO_ID = "AAAAAAAAAAAAAAAAAAAAAA";
 export function findTopics(exchanges: readonly Exchange[]): Map<string, FakeTopicInit> {
   const topics = new Map<string, FakeTopicInit>();
   const described = exchanges.filter(({ apiName }) => apiName === "Metadata")
-    .flatMap(({ response }) => (response as { topics?: MetadataTopic[] } | undefined)?.topics ?? []);
+    .flatMap(({ response }) =>
+      (response as { topics?: MetadataTopic[] } | undefined)?.topics ?? []
+    );
   for (const { errorCode, name, topicId, isInternal, partitions } of described) {
     if (errorCode !== 0 || topics.has(name)) continue;
     const assignments = partitions.map(({ replicaNodes }) => replicaNodes);

@@ -13,7 +13,7 @@ import {
   readBatches,
   type RecordInit,
 } from "../../codec/protocol/records/mod.ts";
-import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
+import { FakeBroker, FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
 import { PartitionLog } from "../../codec/testing/partition_log.ts";
 import { Random } from "../support/random.ts";
 import { call, send } from "./requests.ts";
@@ -138,7 +138,11 @@ describe("FakeBroker Produce", () => {
       encodePlainBatch({ magic: 0, records: [{ timestamp: -1n, value: text("a") }] }),
       87,
     ],
-    ["a batch with a CRC mismatch", createBatch(["a"]).map((byte, i) => i === 60 ? byte ^ 1 : byte), 2],
+    [
+      "a batch with a CRC mismatch",
+      createBatch(["a"]).map((byte, i) => i === 60 ? byte ^ 1 : byte),
+      2,
+    ],
     ["a batch larger than message.max.bytes", createBatch(["a".repeat(MiB)]), 10],
   ];
   for (const [what, records, errorCode] of rows) {
@@ -153,7 +157,10 @@ describe("FakeBroker Produce", () => {
     });
   }
   it("returns INVALID_REQUIRED_ACKS unless acks is -1, 0 or 1", () => {
-    const topicData = [{ name: "orders", partitionData: [{ index: 0, records: createBatch(["a"]) }] }];
+    const topicData = [{
+      name: "orders",
+      partitionData: [{ index: 0, records: createBatch(["a"]) }],
+    }];
     for (const acks of [-2, 2]) {
       const { responses } = call(newBroker(), Produce, { acks, timeoutMs: 1, topicData }, 12);
       expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(21);
@@ -176,7 +183,10 @@ describe("FakeBroker Produce", () => {
   });
   it("closes the connection when a request with acks=0 fails", () => {
     const broker = newBroker();
-    const topicData = [{ name: "absent", partitionData: [{ index: 0, records: createBatch(["a"]) }] }];
+    const topicData = [{
+      name: "absent",
+      partitionData: [{ index: 0, records: createBatch(["a"]) }],
+    }];
     expect(send(broker, Produce, { acks: 0, timeoutMs: 1, topicData }, 12))
       .toEqual([{ type: "close", afterMs: 0 }]);
     expect(broker.closeReasons).toEqual([
@@ -214,7 +224,9 @@ describe("FakeBroker Fetch", () => {
   };
   const size = createBatch(["a", "a"]).length;
   const sizes = (requested: readonly PartitionRequest[], overrides?: Partial<FetchRequestInit>) =>
-    fetchPartitions(createFilledBroker(), requested, overrides).map(({ records }) => records?.length);
+    fetchPartitions(createFilledBroker(), requested, overrides).map(({ records }) =>
+      records?.length
+    );
   it("returns the batch that contains the offset and all later batches", () => {
     expect([0n, 1n, 2n, 5n, 6n].map((offset) => sizes([{ offset }])[0]))
       .toEqual([3 * size, 3 * size, 2 * size, size, 0]);
@@ -236,12 +248,19 @@ describe("FakeBroker Fetch", () => {
   });
   it("truncates the last batch at partitionMaxBytes", () => {
     expect(sizes([{ offset: 0n, partitionMaxBytes: size + 10 }])).toEqual([size + 10]);
-    const [partition] = fetchPartitions(createFilledBroker(), [{ offset: 0n, partitionMaxBytes: size + 10 }]);
+    const [partition] = fetchPartitions(createFilledBroker(), [{
+      offset: 0n,
+      partitionMaxBytes: size + 10,
+    }]);
     const batches = readBatches(partition!.records);
     expect([[...batches].length, batches.partial]).toEqual([1, 10]);
   });
   it("returns the whole first batch regardless of the size limits", () => {
-    const requested = [0, 1, 2].map((partition) => ({ offset: 0n, partition, partitionMaxBytes: 1 }));
+    const requested = [0, 1, 2].map((partition) => ({
+      offset: 0n,
+      partition,
+      partitionMaxBytes: 1,
+    }));
     expect(sizes(requested)).toEqual([size, 1, 1]);
     expect(sizes(requested, { maxBytes: 1 })).toEqual([size, 0, 0]);
     expect(sizes([{ offset: 6n }, ...requested.slice(1)], { maxBytes: 1 })).toEqual([0, size, 0]);
@@ -269,13 +288,21 @@ describe("FakeBroker Fetch", () => {
   it("creates no fetch session and rejects incremental requests", () => {
     const results = [[0, 0], [5, 1], [5, -1], [0, -1]].map(([sessionId = 0, sessionEpoch = 0]) => {
       const request = fetchRequest([{ offset: 0n }], { sessionId, sessionEpoch });
-      const { errorCode, sessionId: returnedId, responses } = call(createFilledBroker(), Fetch, request, 12);
+      const { errorCode, sessionId: returnedId, responses } = call(
+        createFilledBroker(),
+        Fetch,
+        request,
+        12,
+      );
       return [errorCode, returnedId, responses.length];
     });
     expect(results).toEqual([[0, 0, 1], [70, 0, 0], [0, 0, 1], [0, 0, 1]]);
   });
   it("returns an empty list of aborted transactions for read_committed", () => {
-    expect(fetchPartitions(createFilledBroker(), [{ offset: 0n }], { isolationLevel: 1 })[0]!.abortedTransactions)
+    expect(
+      fetchPartitions(createFilledBroker(), [{ offset: 0n }], { isolationLevel: 1 })[0]!
+        .abortedTransactions,
+    )
       .toEqual([]);
   });
   it("returns FENCED_LEADER_EPOCH for an old epoch and UNKNOWN_LEADER_EPOCH for a newer one", () => {
@@ -325,7 +352,12 @@ describe("A FakeBroker that is not the partition leader", () => {
   it("rejects Fetch and includes the leader from v12 and its endpoint from v16 (KIP-951)", () => {
     const partitions = [{ partition: 1, fetchOffset: 0n, partitionMaxBytes: 1 }];
     const respond = (topic: object, version: number) =>
-      call(first, Fetch, { maxWaitMs: 0, minBytes: 1, topics: [{ ...topic, partitions }] }, version);
+      call(
+        first,
+        Fetch,
+        { maxWaitMs: 0, minBytes: 1, topics: [{ ...topic, partitions }] },
+        version,
+      );
     const leaders = [11, 12, 15, 16].map((version) => {
       const { responses, nodeEndpoints } = respond(
         version < 13 ? { topic: "orders" } : { topicId },
@@ -415,4 +447,3 @@ describe("PartitionLog", () => {
     expect([log.startOffset, log.endOffset, log.read(2n).length]).toEqual([2n, 2n, 0]);
   });
 });
-

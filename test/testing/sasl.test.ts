@@ -73,45 +73,48 @@ describe("FakeBroker with SASL", () => {
     session.receive(fromHex("0000000d 0012 0063 00000007 ffff 00 01 01"));
     expect(call(session, ApiVersions, versionsRequest).errorCode).toBe(0);
   });
-  const violations: [what: string, session: () => FakeSession, act: (s: FakeSession) => unknown][] = [
-    ["a second ApiVersions before the handshake", () => {
-      const session = new FakeBroker({ sasl }).accept();
-      call(session, ApiVersions, versionsRequest);
-      return session;
-    }, (s) => send(s, ApiVersions, versionsRequest)],
+  const violations: [what: string, session: () => FakeSession, act: (s: FakeSession) => unknown][] =
     [
-      "Metadata before SASL",
-      () => new FakeBroker({ sasl }).accept(),
-      (s) => send(s, Metadata, { topics: [] }),
-    ],
-    [
-      "SaslAuthenticate without a handshake",
-      () => new FakeBroker({ sasl }).accept(),
-      (s) => send(s, SaslAuthenticate, { authBytes: ALICE }),
-    ],
-    [
-      "a raw GSSAPI token",
-      () => new FakeBroker({ sasl }).accept(),
-      (s) => s.receive(fromHex("00000008 6082000000000000")),
-    ],
-    [
-      "a token over 524,288 bytes",
-      () => afterHandshake(),
-      (s) => send(s, SaslAuthenticate, { authBytes: new Uint8Array(524_288) }),
-    ],
-    [
-      "Metadata between handshake and token",
-      () => afterHandshake(),
-      (s) => send(s, Metadata, { topics: [] }),
-    ],
-  ];
+      ["a second ApiVersions before the handshake", () => {
+        const session = new FakeBroker({ sasl }).accept();
+        call(session, ApiVersions, versionsRequest);
+        return session;
+      }, (s) => send(s, ApiVersions, versionsRequest)],
+      [
+        "Metadata before SASL",
+        () => new FakeBroker({ sasl }).accept(),
+        (s) => send(s, Metadata, { topics: [] }),
+      ],
+      [
+        "SaslAuthenticate without a handshake",
+        () => new FakeBroker({ sasl }).accept(),
+        (s) => send(s, SaslAuthenticate, { authBytes: ALICE }),
+      ],
+      [
+        "a raw GSSAPI token",
+        () => new FakeBroker({ sasl }).accept(),
+        (s) => s.receive(fromHex("00000008 6082000000000000")),
+      ],
+      [
+        "a token over 524,288 bytes",
+        () => afterHandshake(),
+        (s) => send(s, SaslAuthenticate, { authBytes: new Uint8Array(524_288) }),
+      ],
+      [
+        "Metadata between handshake and token",
+        () => afterHandshake(),
+        (s) => send(s, Metadata, { topics: [] }),
+      ],
+    ];
   for (const [what, session, act] of violations) {
     it(`closes the connection for ${what}`, () => {
       expect(act(session())).toEqual(closed);
     });
   }
   it("returns ILLEGAL_SASL_STATE for a second handshake, then closes", () => {
-    const response = getDelayedResponse(send(afterHandshake(), SaslHandshake, { mechanism: "PLAIN" }));
+    const response = getDelayedResponse(
+      send(afterHandshake(), SaslHandshake, { mechanism: "PLAIN" }),
+    );
     expect(response).toBe("0000000a" + "00000007" + "0022" + "00000000");
   });
   it("returns ILLEGAL_SASL_STATE for ApiVersions after the handshake, then closes", () => {
@@ -121,7 +124,9 @@ describe("FakeBroker with SASL", () => {
   for (const version of [0, 1]) {
     it(`lists its mechanisms when SaslHandshake v${version} requests an unknown one, then closes`, () => {
       const session = new FakeBroker({ sasl }).accept();
-      const response = getDelayedResponse(send(session, SaslHandshake, { mechanism: "GSSAPI" }, version));
+      const response = getDelayedResponse(
+        send(session, SaslHandshake, { mechanism: "GSSAPI" }, version),
+      );
       expect(response).toBe(
         "00000011" + "00000007" + "0021" + "00000001" + "0005" + toHex(token("PLAIN")),
       );
@@ -155,7 +160,9 @@ describe("FakeBroker after SaslHandshake v0", () => {
   });
   it("closes the connection after a delay for an invalid raw token", () => {
     const wrong = token("\0alice\0wrong");
-    const actions = afterHandshake({ sasl }, 0).receive(Uint8Array.of(0, 0, 0, wrong.length, ...wrong));
+    const actions = afterHandshake({ sasl }, 0).receive(
+      Uint8Array.of(0, 0, 0, wrong.length, ...wrong),
+    );
     expect(actions).toEqual([{ type: "close", afterMs: FAILURE_DELAY_MS }]);
   });
 });
