@@ -202,9 +202,9 @@ describe("FakeBroker CreateTopics and DeleteTopics", () => {
     expect(broker.cluster.topics).toEqual([]);
   });
   const rows: [name: string, topic: object, errorCode: number, message: string][] = [
-    ["a topic that is there", { name: "old" }, 36, "Topic 'old' already exists."],
+    ["an existing topic", { name: "old" }, 36, "Topic 'old' already exists."],
     [
-      "no partition",
+      "zero partitions",
       { numPartitions: 0 },
       37,
       "Number of partitions was set to an invalid non-positive value.",

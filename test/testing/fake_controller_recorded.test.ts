@@ -230,9 +230,12 @@ describe("FakeController replaying errors.pcap", () => {
   it("sends the same bytes as the real controller, and also no response where it sent none", async () => {
     const real = await RealLog.read();
     const equal: Record<string, number> = {};
+    let controller = real.before(2354n);
     for (const exchange of await readControllerExchanges("errors.pcap")) {
       if (isApiList(exchange) || dependsOnState(exchange)) continue;
-      const replayer = new Replayer(real.before(2354n)); // Many of the requests close the connection.
+      // Loading the log is slow, so reuse the controller until a request changes its log.
+      if (controller.log.endOffset !== 2354n) controller = real.before(2354n);
+      const replayer = new Replayer(controller); // A new session: many requests close theirs.
       const expected = exchange.responseFrame && toHex(exchange.responseFrame);
       const key = `${exchange.apiName} ${exchange.apiVersion}`;
       expect(`${key}: ${replayer.replay(exchange)}`).toBe(`${key}: ${expected}`);

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { type BrokerClient, ClientError, connectBroker } from "../../codec/client/promises/mod.ts";
+import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, type Fault, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
@@ -78,13 +79,11 @@ describe("A response fault", () => {
       expect([broker.openConnections, clock.pending]).toEqual([0, 0]);
     });
   }
-  it("does not stop the broker from receiving the request", async () => {
-    const { broker, clock, connect } = setUp();
-    const client = await clock.run(connect());
-    broker.injectFault({ kind: "close", api: "Metadata" });
-    await getOutcome(client.call(Metadata, { topics: null }), clock);
-    expect(broker.requests.at(-1)?.apiName).toBe("Metadata");
-    await clock.run(client.close());
+  it("does not stop the broker from processing the request", () => {
+    const { broker } = setUp();
+    broker.injectFault({ kind: "close" });
+    const actions = send(broker, DeleteTopics, { topicNames: ["orders"], timeoutMs: 1 }, 5);
+    expect([actions, broker.cluster.topics]).toEqual([[{ type: "close", afterMs: 0 }], []]);
   });
 });
 

@@ -15,6 +15,7 @@ import {
 } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker, FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
 import { PartitionLog } from "../../codec/testing/partition_log.ts";
+import { toHex } from "../support/hex.ts";
 import { Random } from "../support/random.ts";
 import { call, send } from "./requests.ts";
 
@@ -414,23 +415,23 @@ describe("PartitionLog", () => {
     for (let seed = 0; seed < 30; seed++) {
       const random = new Random(seed);
       const log = new PartitionLog();
-      const appended: { first: bigint; last: bigint; bytes: Uint8Array }[] = [];
+      const appended: { last: bigint; hex: string }[] = [];
       for (let i = 0; i < 40; i++) {
         const count = 1 + random.below(5);
         const first = log.append(
           createBatch(Array.from({ length: count }, () => "x".repeat(random.below(9)))),
         );
-        appended.push({ first, last: first + BigInt(count - 1), bytes: log.read(first) });
+        appended.push({ last: first + BigInt(count - 1), hex: toHex(log.read(first)) });
         if (random.chance(10)) log.deleteBefore(BigInt(random.below(Number(log.endOffset) + 2)));
       }
       expect(log.endOffset).toBe(appended.at(-1)!.last + 1n);
       for (let offset = log.startOffset; offset <= log.endOffset; offset++) {
-        const expected = appended.filter(({ last }) => last >= offset).flatMap((
-          { bytes },
-        ) => [...bytes]);
+        const expected = appended.filter(({ last }) => last >= offset).map(({ hex }) => hex).join(
+          "",
+        );
         const maxBytes = random.below(200);
-        expect([...log.read(offset)]).toEqual(expected);
-        expect([...log.read(offset, { maxBytes })]).toEqual(expected.slice(0, maxBytes));
+        expect(toHex(log.read(offset))).toBe(expected);
+        expect(toHex(log.read(offset, { maxBytes }))).toBe(expected.slice(0, 2 * maxBytes));
       }
     }
   });

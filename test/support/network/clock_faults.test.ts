@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ClockFaultInjector } from "./mod.ts";
 
 describe("ClockFaultInjector", () => {
-  it("shows the time, from where it begins, and is punctual", () => {
+  it("only adds the start time if no faults are configured", () => {
     const clock = new ClockFaultInjector({ seed: 1, startMs: 500 });
     expect([0, 10, 25].map((now) => clock.read(now))).toEqual([500, 510, 525]);
     expect([clock.fireAt(10, 30), clock.fireAt(10, 0), clock.firesTwice()]).toEqual([
@@ -11,7 +11,7 @@ describe("ClockFaultInjector", () => {
       false,
     ]);
   });
-  it("jumps when it is told, and is never before the past when it is calm", () => {
+  it("applies jump() and undoes backward jumps in calm()", () => {
     const clock = new ClockFaultInjector({ seed: 1 });
     clock.jump(1_000);
     expect(clock.read(1)).toBe(1_001);
@@ -20,7 +20,7 @@ describe("ClockFaultInjector", () => {
     clock.calm();
     expect(clock.read(3)).toBe(1_003);
   });
-  it("jumps by itself, both ways, and the same way for a seed", () => {
+  it("jumps randomly in both directions, reproducibly for a seed", () => {
     const readings = (seed: number) => {
       const clock = new ClockFaultInjector({ seed, jumps: 50 });
       return Array.from({ length: 100 }, (_, now) => clock.read(now));
@@ -32,7 +32,7 @@ describe("ClockFaultInjector", () => {
     expect(readings(1)).toEqual(all);
     expect(readings(2)).not.toEqual(all);
   });
-  it("wakes early, late and twice, but never in the past", () => {
+  it("fires timers early, late or twice, but never in the past", () => {
     const clock = new ClockFaultInjector({ seed: 1, unpunctual: 50 });
     const delays = Array.from({ length: 200 }, () => clock.fireAt(1_000, 5) - 1_000);
     expect([...new Set(delays)].sort((a, b) => a - b)).toEqual([4, 5, 6, 25, 1_505, 600_005]);

@@ -1,18 +1,17 @@
 import { Random } from "./random.ts";
 
-/** How a clock goes wrong by itself, in percent. */
+/** The probabilities of random clock faults, in percent. */
 export interface ClockFaults {
-  /** Of readings, before which it jumps, forwards or back. Default 0. */
+  /** The chance that the clock jumps forwards or backwards before a reading. Default 0. */
   readonly jumps?: number;
-  /** Of wake-ups, which come early, late or twice. Default 0. */
+  /** The chance that a timer fires early, late or twice. Default 0. */
   readonly unpunctual?: number;
 }
 
-/** What a clock is made from. */
 export interface ClockFaultInjectorOptions extends ClockFaults {
-  /** Decides what goes wrong when. */
+  /** The random seed. */
   readonly seed: number;
-  /** What it shows when it is 0. Default 0. */
+  /** The clock's reading at simulation time 0. Default 0. */
   readonly startMs?: number;
 }
 
@@ -22,59 +21,50 @@ const JUMPS = [1, 1, 50, 50, 999, 7_000, 7_000, HOUR, DECADE];
 const DELAYS = [-1, -1, 1, 20, 1_500, 600_000];
 
 /**
- * The clock of one process in an emulation, and its timers: what a machine is told while the emulation knows better.
- *
- * @example
- * ```ts
- * import { ClockFaultInjector } from "./mod.ts";
- * const clock = new ClockFaultInjector({ seed: 1, startMs: 1_000 });
- * clock.jump(-300);
- * if (clock.read(5) !== 705) throw new Error("Cannot match the time");
- * if (clock.fireAt(5, 100) !== 105) throw new Error("Cannot match: expected the timer in time");
- * ```
+ * Distorts the timestamps and timer deadlines that a simulation passes to a state machine. It keeps
+ * no time or timers of its own; tests that need those use `VirtualClock`.
  */
 export class ClockFaultInjector {
   readonly #random: Random;
   #jumps: number;
   #unpunctual: number;
-  #ahead: number;
-  #most: number; // ahead
+  #offsetMs: number;
+  #maxOffsetMs: number;
 
-  /** A clock that is right, but for these faults. */
   constructor({ seed, startMs = 0, jumps = 0, unpunctual = 0 }: ClockFaultInjectorOptions) {
     this.#random = new Random(seed);
-    this.#ahead = this.#most = startMs;
+    this.#offsetMs = this.#maxOffsetMs = startMs;
     this.#jumps = jumps;
     this.#unpunctual = unpunctual;
   }
 
-  /** From now on it is right: no reading is before one of the past, and every timer fires in time. */
+  /** Stops injecting faults. Later readings are never less than earlier ones. */
   calm(): void {
     this.#jumps = this.#unpunctual = 0;
-    this.#ahead = this.#most;
+    this.#offsetMs = this.#maxOffsetMs;
   }
 
-  /** Is set forwards by so many milliseconds, or back if it is a negative number. */
+  /** Moves the clock forwards, or backwards if `byMs` is negative. */
   jump(byMs: number): void {
-    this.#ahead += byMs;
-    this.#most = Math.max(this.#most, this.#ahead);
+    this.#offsetMs += byMs;
+    this.#maxOffsetMs = Math.max(this.#maxOffsetMs, this.#offsetMs);
   }
 
-  /** What it shows when it is `nowMs`. */
+  /** Returns the clock's reading at simulation time `nowMs`. */
   read(nowMs: number): number {
     if (this.#random.chance(this.#jumps)) {
       this.jump(this.#random.one(JUMPS) * (this.#random.chance(50) ? 1 : -1));
     }
-    return nowMs + this.#ahead;
+    return nowMs + this.#offsetMs;
   }
 
-  /** When a timer of `delayMs` that is set at `nowMs` fires. */
+  /** Returns the simulation time at which a timer that is set at `nowMs` fires. */
   fireAt(nowMs: number, delayMs: number): number {
     const off = this.#random.chance(this.#unpunctual) ? this.#random.one(DELAYS) : 0;
     return nowMs + Math.max(delayMs + off, 1);
   }
 
-  /** Whether the timer that has fired fires once more. */
+  /** Returns whether a timer that just fired should fire again. */
   firesTwice(): boolean {
     return this.#random.chance(this.#unpunctual);
   }
