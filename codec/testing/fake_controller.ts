@@ -1,5 +1,5 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
-import type { ReplicaPlacer } from "../proposals/pods/mod.ts";
+import type { ReplicaPlacer } from "../proposals/pods/place.ts";
 import {
   aBoolean,
   aFunction,

@@ -1,11 +1,8 @@
-import {
-  canaryRules,
-  place,
-  PlacementError,
-  type PlacementRules,
-  type ReplicaPlacer,
-  stripedPlacer,
-} from "../../proposals/pods/mod.ts";
+import { canaryRules } from "../../proposals/pods/canary.ts";
+import type { PlacementRules } from "../../proposals/pods/isolation.ts";
+import { place, type ReplicaPlacer } from "../../proposals/pods/place.ts";
+import { PlacementError } from "../../proposals/pods/placement_error.ts";
+import { stripedPlacer } from "../../proposals/pods/striped_placer.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
   type ApiError,
