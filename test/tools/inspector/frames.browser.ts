@@ -116,7 +116,7 @@ it("filters, and says what is wrong with a filter", async () => {
   await it.filter("message.errorCode==104");
   expect((await it.rows()).join()).toContain("INCONSISTENT_CLUSTER_ID");
   await it.filter("apo==Metadata");
-  expect(await it.text("#filter-error")).toMatch(/^Cannot read the filter at column 1: expected/);
+  expect(await it.text("#filter-error")).toMatch(/^Invalid filter, column 1: unknown field/);
   expect(await it.page.getAttribute("#filter", "aria-invalid")).not.toBeNull();
   await it.page.click("#filter-clear");
   await it.page.waitForFunction(() =>
