@@ -23,12 +23,7 @@ import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata
 import { Produce } from "../../codec/protocol/messages/produce.ts";
 import type { RedirectDecision, RedirectInput } from "../../codec/client/redirect/mod.ts";
 import type { FakeAction, FakeNodeOptions, FakeTopicInit } from "../../codec/testing/mod.ts";
-import {
-  FakeBroker,
-  FakeCluster,
-  type FakeRequest,
-  type FakeSession,
-} from "../../codec/testing/mod.ts";
+import { FakeBroker, FakeCluster, type FakeSession } from "../../codec/testing/mod.ts";
 
 /** The APIs that the calls of these tests name. */
 type LaneAction = Extract<ClusterEffect, { connection: string }> & ConnectionAction;
@@ -264,7 +259,7 @@ export class World {
     for (const action of actions) this.#send(pipe, action, nowMs);
   }
 
-  #see({ connection, place }: Pipe, request: FakeRequest, atMs: number): void {
+  #see({ connection, place }: Pipe, request: FakeBroker["requests"][number], atMs: number): void {
     const { apiName, apiVersion, body } = request;
     this.seen.push({ atMs, connection, place: place.address, apiName, apiVersion, body });
   }
