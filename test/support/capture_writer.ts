@@ -1,19 +1,19 @@
-// Writes captures: files, link headers, IP, TCP, exported PDUs, and whole conversations out of them.
+// Builds capture files for tests: pcap, pcapng, link layers, IP, TCP and whole conversations.
 
 import type { CaptureTime } from "../../codec/capture/packet.ts";
 
-/** A packet to be written. */
+/** A packet to write. */
 export interface Captured {
   readonly t?: CaptureTime;
   readonly data: Uint8Array;
-  /** Bytes on the wire; default those of `data`. */
+  /** The length on the wire. Defaults to the length of `data`. */
   readonly origLen?: number;
 }
 
-/** A number of so many bytes, or bytes as they are. */
+/** An integer with its size in bytes, or raw bytes. */
 export type Part = readonly [size: 1 | 2 | 4 | 8, value: number | bigint] | Uint8Array;
 
-/** Parts one after the other, in network order unless it is said otherwise. */
+/** Concatenates parts, big-endian by default. */
 export function pack(parts: readonly Part[], bigEndian = true): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + sizeOf(part), 0));
   const view = new DataView(bytes.buffer);
@@ -26,22 +26,24 @@ export function pack(parts: readonly Part[], bigEndian = true): Uint8Array<Array
   return bytes;
 }
 
-/** Bytes one after the other. */
-export function concat(...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
-  return pack(parts);
+/** Concatenates byte arrays. */
+export function concat(
+  ...parts: readonly (Uint8Array | readonly number[])[]
+): Uint8Array<ArrayBuffer> {
+  return pack(parts.map((part) => part instanceof Uint8Array ? part : Uint8Array.from(part)));
 }
 
-/** The bytes of an ASCII text. */
+/** Encodes ASCII text. */
 export function ascii(text: string): Uint8Array<ArrayBuffer> {
   return new TextEncoder().encode(text);
 }
 
-/** `n` bytes that count up from `first`, so that each place is known by its value. */
+/** Returns `n` bytes that count up from `first`, so that a value identifies its position. */
 export function counting(n: number, first = 0): Uint8Array<ArrayBuffer> {
   return Uint8Array.from({ length: n }, (_, i) => first + i);
 }
 
-/** A time, `microseconds` after the given second (which a test rarely cares about). */
+/** Returns the time `microseconds` after a base second. */
 export function timeAt(microseconds: number, seconds = 1_700_000_000): CaptureTime {
   const whole = Math.floor(microseconds / 1e6);
   const nanoseconds = Math.round((microseconds - whole * 1e6) * 1e3);
@@ -61,14 +63,14 @@ function putNumber(view: DataView, at: number, size: number, value: number | big
 
 // pcap
 
-/** How a pcap file is written; default little-endian, microseconds, Ethernet. */
+/** Options for a pcap file. The defaults are little-endian, microseconds and Ethernet. */
 export interface PcapOptions {
   readonly bigEndian?: boolean;
   readonly nanoseconds?: boolean;
-  /** All 32 bits of the field. */
+  /** The full 32-bit network field. */
   readonly linkType?: number;
   readonly snaplen?: number;
-  /** With packet headers of 24 bytes. */
+  /** Uses the 24-byte packet headers of the modified format. */
   readonly modified?: boolean;
   readonly version?: readonly [major: number, minor: number];
 }
@@ -107,17 +109,17 @@ export function pcapRecord(
 
 // pcapng
 
-/** A block; its bytes depend on the byte order of the section. */
+/** A pcapng block. It is encoded in the byte order of its section. */
 export interface Block {
   readonly type: number;
   readonly body: (bigEndian: boolean) => Uint8Array;
-  /** Only of a section header: the byte order from here on. */
+  /** For a section header, the byte order of the new section. */
   readonly bigEndian?: boolean;
-  /** The length at the end, where it is to differ from that at the start. */
+  /** Overrides the trailing length field. */
   readonly lengthAfter?: number;
 }
 
-/** A pcapng file. A little-endian section header comes first if `blocks` do not begin with one. */
+/** Builds a pcapng file. Adds a little-endian section header unless `blocks` start with one. */
 export function pcapngFile(...blocks: readonly Block[]): Uint8Array<ArrayBuffer> {
   const all = blocks[0]?.type === SECTION ? blocks : [section(), ...blocks];
   let bigEndian = false;
@@ -149,7 +151,7 @@ export function section(
 /** An option of a block: its code and value. */
 export type Option = readonly [code: number, value: Uint8Array | ((bigEndian: boolean) => Part)];
 
-/** An interface description. `resolution` is the byte of if_tsresol. */
+/** An interface description block. `resolution` is the value of if_tsresol. */
 export function interfaceBlock(
   { linkType = 1, snaplen = 0, resolution, offset, name }: {
     readonly linkType?: number;
@@ -170,11 +172,11 @@ export function interfaceBlock(
   };
 }
 
-/** What packet blocks have in common. `ticks` is the time in units of the interface; it wins over `t`. */
+/** Options for packet blocks. `ticks` is a raw timestamp and overrides `t`. */
 export interface BlockPacket extends Captured {
   readonly iface?: number;
   readonly ticks?: bigint;
-  /** Units per second that `t` is turned into. Default 1,000,000. */
+  /** The ticks per second used to convert `t`. Defaults to 1,000,000. */
   readonly perSecond?: number;
   readonly drops?: number;
   readonly flags?: number;
@@ -183,7 +185,7 @@ export interface BlockPacket extends Captured {
 /** An enhanced packet. */
 export function enhancedPacket(packet: BlockPacket): Block {
   const { data, iface = 0, origLen = data.length, flags, drops } = packet;
-  const ticks = ticksOf(packet);
+  const ticks = toTicks(packet);
   const options: Option[] = [];
   if (flags !== undefined) options.push([2, () => [4, flags]]);
   if (drops !== undefined) options.push([4, () => [8, drops]]);
@@ -201,19 +203,19 @@ export function obsoletePacket(packet: BlockPacket): Block {
   const head: readonly Part[] = [
     [2, iface],
     [2, drops],
-    ...halves(ticksOf(packet)),
+    ...halves(toTicks(packet)),
     [4, data.length],
     [4, origLen],
   ];
   return { type: 2, body: (bigEndian) => concat(pack(head, bigEndian), padded(data)) };
 }
 
-/** A simple packet: no interface, no time. */
+/** A simple packet block, which has no interface ID or timestamp. */
 export function simplePacket({ data, origLen = data.length }: Captured): Block {
   return { type: 3, body: (bigEndian) => concat(pack([[4, origLen]], bigEndian), padded(data)) };
 }
 
-/** What an interface dropped: by itself, and by the operating system. */
+/** A statistics block with the drop counts of the interface and the operating system. */
 export function statistics({ iface = 0, ifDrop, osDrop }: {
   readonly iface?: number;
   readonly ifDrop?: number | bigint;
@@ -229,7 +231,7 @@ export function statistics({ iface = 0, ifDrop, osDrop }: {
   };
 }
 
-/** Secrets; by default a TLS key log. */
+/** A decryption secrets block, by default with a TLS key log. */
 export function secretsBlock(text: string, type = 0x544c534b): Block {
   const data = ascii(text);
   return {
@@ -243,7 +245,7 @@ export function otherBlock(type: number, body: Uint8Array): Block {
   return { type, body: () => body };
 }
 
-function ticksOf({ t = timeAt(0), ticks, perSecond = 1_000_000 }: BlockPacket): bigint {
+function toTicks({ t = timeAt(0), ticks, perSecond = 1_000_000 }: BlockPacket): bigint {
   if (ticks !== undefined) return ticks;
   return BigInt(t.seconds) * BigInt(perSecond) +
     BigInt(t.nanoseconds) * BigInt(perSecond) / 1_000_000_000n;
@@ -280,19 +282,19 @@ export const LINK = {
   sll2: 276,
 } as const;
 
-/** What stands between an Ethernet header and IP. */
+/** Headers to insert between Ethernet and IP. */
 export interface EthernetOptions {
-  /** Tags 8100, from the outside in. */
+  /** 802.1Q VLAN IDs, outermost first. */
   readonly vlan?: number | readonly number[];
-  /** A tag 88a8 outside those. */
+  /** An outer 802.1ad tag. */
   readonly qinq?: number;
-  /** Session of PPPoE. */
+  /** A PPPoE session ID. */
   readonly pppoe?: number;
-  /** Labels. */
+  /** MPLS labels. */
   readonly mpls?: readonly number[];
-  /** As IEEE 802.3: a length, then LLC and SNAP. */
+  /** Uses IEEE 802.3 framing with LLC and SNAP. */
   readonly snap?: boolean;
-  /** Default that of the IP version. */
+  /** Defaults to the EtherType of the packet's IP version. */
   readonly etherType?: number;
   /** Bytes after the packet: padding, or a frame check sequence. */
   readonly trailer?: Uint8Array;
@@ -327,7 +329,7 @@ function mplsLabels(labels: readonly number[]): Uint8Array {
   );
 }
 
-/** BSD loopback, link type 0: the address family in the byte order of the writer. 30 is IPv6 on macOS. */
+/** BSD loopback (link type 0), with the address family in host byte order. */
 export function nullLink(
   ip: Uint8Array,
   family: number = ip[0]! >> 4 === 6 ? 30 : 2,
@@ -341,7 +343,7 @@ export function loop(ip: Uint8Array, family?: number): Uint8Array<ArrayBuffer> {
   return nullLink(ip, family, true);
 }
 
-/** Nothing, link type 101. */
+/** Raw IP (link type 101), which has no header. */
 export function raw(ip: Uint8Array): Uint8Array {
   return ip;
 }
@@ -350,29 +352,29 @@ export function raw(ip: Uint8Array): Uint8Array {
 export function sll(ip: Uint8Array, { vlan }: { vlan?: number } = {}): Uint8Array<ArrayBuffer> {
   const head: Part[] = [[2, 0], [2, 1], [2, 6], counting(8)];
   const tag: Part[] = vlan === undefined ? [] : [[2, 0x8100], [2, vlan]];
-  return pack([...head, ...tag, [2, etherTypeOf(ip)], ip]);
+  return pack([...head, ...tag, [2, getEtherType(ip)], ip]);
 }
 
 /** Linux cooked 2, link type 276. */
 export function sll2(ip: Uint8Array, { vlan }: { vlan?: number } = {}): Uint8Array<ArrayBuffer> {
   const head: Part[] = [[2, 0], [4, 1], [2, 1], [1, 0], [1, 6], counting(8)];
-  if (vlan === undefined) return pack([[2, etherTypeOf(ip)], ...head, ip]);
-  return pack([[2, 0x8100], ...head, [2, vlan], [2, etherTypeOf(ip)], ip]);
+  if (vlan === undefined) return pack([[2, getEtherType(ip)], ...head, ip]);
+  return pack([[2, 0x8100], ...head, [2, vlan], [2, getEtherType(ip)], ip]);
 }
 
-function etherTypeOf(ip: Uint8Array): number {
+function getEtherType(ip: Uint8Array): number {
   return ip[0]! >> 4 === 6 ? 0x86dd : 0x0800;
 }
 
 // IP
 
-/** How an IPv4 packet differs from a plain one with TCP. */
+/** Overrides for an IPv4 packet that carries TCP by default. */
 export interface Ipv4Options {
   readonly protocol?: number;
   readonly id?: number;
-  /** Place of `payload` in the datagram, in bytes (a multiple of 8), and whether more follows. */
+  /** The fragment offset in bytes (a multiple of 8) and the "more fragments" flag. */
   readonly fragment?: { readonly offset: number; readonly more: boolean };
-  /** Default the true one. */
+  /** Defaults to the correct length. */
   readonly totalLength?: number;
   /** A multiple of 4 bytes. */
   readonly options?: Uint8Array;
@@ -403,7 +405,7 @@ export function ipv4(
   ]);
 }
 
-/** The same datagram in fragments of `size` bytes of payload (a multiple of 8), in order. */
+/** Splits a datagram into fragments with `size` bytes of payload, a multiple of 8. */
 export function ipv4Fragments(
   src: string,
   dst: string,
@@ -411,17 +413,17 @@ export function ipv4Fragments(
   size: number,
   options: Ipv4Options = {},
 ): Uint8Array<ArrayBuffer>[] {
-  return pieces(payload, size).map(([offset, piece, more]) =>
-    ipv4(src, dst, piece, { ...options, fragment: { offset, more } })
+  return splitPayload(payload, size).map(([offset, part, more]) =>
+    ipv4(src, dst, part, { ...options, fragment: { offset, more } })
   );
 }
 
-/** How an IPv6 packet differs from a plain one with TCP. */
+/** Overrides for an IPv6 packet that carries TCP by default. */
 export interface Ipv6Options {
   readonly protocol?: number;
-  /** Extension headers: type, and what follows the next-header byte. */
+  /** Extension headers, each as its type and the bytes after the next-header field. */
   readonly extensions?: readonly (readonly [type: number, rest: Uint8Array])[];
-  /** Default the true one. */
+  /** Defaults to the correct length. */
   readonly payloadLength?: number;
 }
 
@@ -455,7 +457,7 @@ export function fragmentHeader(
   return [44, pack([[1, 0], [2, offset | Number(more)], [4, id]])];
 }
 
-/** The same datagram in fragments of `size` bytes, in order. */
+/** Splits a datagram into fragments with `size` bytes of payload. */
 export function ipv6Fragments(
   src: string,
   dst: string,
@@ -463,15 +465,15 @@ export function ipv6Fragments(
   size: number,
   id = 1,
 ): Uint8Array<ArrayBuffer>[] {
-  return pieces(payload, size).map(([offset, piece, more]) =>
-    ipv6(src, dst, piece, { extensions: [fragmentHeader(id, offset, more)] })
+  return splitPayload(payload, size).map(([offset, part, more]) =>
+    ipv6(src, dst, part, { extensions: [fragmentHeader(id, offset, more)] })
   );
 }
 
-function pieces(
+function splitPayload(
   payload: Uint8Array,
   size: number,
-): (readonly [offset: number, piece: Uint8Array, more: boolean])[] {
+): (readonly [offset: number, part: Uint8Array, more: boolean])[] {
   const count = Math.ceil(payload.length / size);
   return Array.from({ length: count }, (_, i) => [
     i * size,
@@ -485,7 +487,7 @@ export function ipv4Bytes(address: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(address.split("."), Number);
 }
 
-/** The 16 bytes of an address in hexadecimal groups, at most one "::". */
+/** Parses an IPv6 address in hexadecimal notation. */
 export function ipv6Bytes(address: string): Uint8Array<ArrayBuffer> {
   const [left = "", right] = address.split("::");
   const [before, after] = [left, right ?? ""].map((half) => half === "" ? [] : half.split(":"));
@@ -494,7 +496,7 @@ export function ipv6Bytes(address: string): Uint8Array<ArrayBuffer> {
   return pack(groups.map((group) => [2, Number.parseInt(group, 16)] as const));
 }
 
-/** Either version, by the look of `src`. */
+/** An IPv4 or IPv6 packet, depending on the format of `src`. */
 export function ip(src: string, dst: string, payload: Uint8Array): Uint8Array<ArrayBuffer> {
   return src.includes(":") ? ipv6(src, dst, payload) : ipv4(src, dst, payload);
 }
@@ -504,7 +506,7 @@ export function ip(src: string, dst: string, payload: Uint8Array): Uint8Array<Ar
 /** The flag bits. */
 export const FLAG = { fin: 1, syn: 2, rst: 4, psh: 8, ack: 16 } as const;
 
-/** What stands in a TCP header. */
+/** The fields of a TCP header. */
 export interface TcpOptions {
   readonly seq?: number;
   readonly ack?: number;
@@ -541,22 +543,22 @@ export function udp(sport: number, dport: number, payload: Uint8Array): Uint8Arr
 
 // Exported PDUs
 
-/** One end, as a test writes it. */
+/** An address and port. */
 export interface End {
   readonly address: string;
   readonly port: number;
 }
 
-/** A record of link type 252, laid out as tshark writes it. */
+/** An exported PDU (link type 252), laid out as tshark writes it. */
 export function exportedPdu(
   payload: Uint8Array,
   { dissector = "kafka", source, destination, frame, tags = [] }: {
     readonly dissector?: string | null;
     readonly source?: End;
     readonly destination?: End;
-    /** Number of the frame it was exported from. */
+    /** The number of the original frame. */
     readonly frame?: number;
-    /** Further tags, in front of all others. */
+    /** Extra tags, which are written first. */
     readonly tags?: readonly (readonly [type: number, value: Uint8Array])[];
   } = {},
 ): Uint8Array<ArrayBuffer> {
@@ -578,7 +580,7 @@ function addressTag({ address }: End, v4: number, v6: number): readonly [number,
 
 // Conversations
 
-/** A packet of a conversation: what a file holds, and what is in it, so that a test can drop or move it. */
+/** A packet of a conversation with its TCP fields, so that a test can drop or reorder it. */
 export interface ConversationPacket extends Captured {
   readonly t: CaptureTime;
   readonly from: "client" | "server";
@@ -589,20 +591,20 @@ export interface ConversationPacket extends Captured {
   readonly payload: Uint8Array;
 }
 
-/** What is said, and how it is cut. */
+/** The content of a conversation and its segmentation. */
 export interface ConversationOptions {
   /** Default 10.0.0.1:40000. */
   readonly client?: End;
   /** Default 10.0.0.2:9092. */
   readonly server?: End;
-  /** What the client says, each followed by the response of the same index; the rest follows at the end. */
+  /** The client's messages. Each is followed by the response with the same index. */
   readonly requests?: readonly Uint8Array[];
   readonly responses?: readonly Uint8Array[];
-  /** Places in the stream of the client where a segment ends, beside the ends of requests. */
+  /** Extra segment boundaries in the client's stream. */
   readonly cuts?: readonly number[];
-  /** The same for the server. */
+  /** Extra segment boundaries in the server's stream. */
   readonly responseCuts?: readonly number[];
-  /** Most bytes of a segment. Default 1,448. */
+  /** The maximum payload of a segment. Defaults to 1,448. */
   readonly segmentBytes?: number;
   /** Default 1,700,000,000 s. */
   readonly start?: CaptureTime;
@@ -612,11 +614,11 @@ export interface ConversationOptions {
   readonly handshake?: boolean;
   /** FIN, FIN, ACK. Default true. */
   readonly fin?: boolean;
-  /** Sequence number of the SYN. Default 1000. */
+  /** The client's initial sequence number. Defaults to 1000. */
   readonly clientSeq?: number;
-  /** The same for the server. Default 5000. */
+  /** The server's initial sequence number. Defaults to 5000. */
   readonly serverSeq?: number;
-  /** Puts an IP packet into a link frame. Default {@linkcode ethernet}. */
+  /** Wraps an IP packet in a link-layer frame. Defaults to {@linkcode ethernet}. */
   readonly link?: (ip: Uint8Array) => Uint8Array;
 }
 
@@ -639,7 +641,7 @@ class Talk {
   readonly #ends: Record<"client" | "server", End>;
   readonly #next: Record<"client" | "server", number>;
   readonly #cuts: Record<"client" | "server", readonly number[]>;
-  readonly #said = { client: 0, server: 0 };
+  readonly #sent = { client: 0, server: 0 };
 
   constructor(options: ConversationOptions) {
     const { client, server, clientSeq = 1000, serverSeq = 5000 } = options;
@@ -665,7 +667,7 @@ class Talk {
   }
 
   say(from: "client" | "server", bytes: Uint8Array): void {
-    const start = this.#said[from];
+    const start = this.#sent[from];
     const most = this.#options.segmentBytes ?? 1448;
     for (let at = 0; at < bytes.length;) {
       const cut = this.#cuts[from].find((place) => place > start + at) ?? Infinity;
@@ -673,7 +675,7 @@ class Talk {
       this.#send(from, "data", FLAG.ack | FLAG.psh, bytes.subarray(at, end));
       at = end;
     }
-    this.#said[from] += bytes.length;
+    this.#sent[from] += bytes.length;
   }
 
   #send(
@@ -696,7 +698,7 @@ class Talk {
   }
 }
 
-/** A time, so many microseconds after another. */
+/** Adds microseconds to a time. */
 export function later({ seconds, nanoseconds }: CaptureTime, microseconds: number): CaptureTime {
   const all = nanoseconds + microseconds * 1e3;
   const whole = Math.floor(all / 1e9);

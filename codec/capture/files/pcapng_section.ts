@@ -145,7 +145,7 @@ export class PcapngSection {
     return takePacket(queue, number, index, iface.linkType, captured, origLen, t);
   }
 
-  /** A simple packet block belongs to interface 0, whose snap length gives the captured length. */
+  /** A simple packet block belongs to interface 0, whose snap length limits the captured length. */
   #readSimplePacket(queue: ChunkQueue, length: number, number: number): Packet | Fault {
     if (length < SIMPLE_PACKET_FIELDS + TRAILER) return TOO_SHORT;
     const iface = this.#interfaces[0];

@@ -51,7 +51,7 @@ export class FlowTable {
   #findSlot(keys: Int32Array, from: number): number {
     const size = this.#key.length;
     const mask = this.#mask;
-    let slot = hashOf(keys, from, size) & mask;
+    let slot = hashKey(keys, from, size) & mask;
     for (let step = 1; step <= MAX_PROBES; slot = (slot + step++) & mask) {
       if (this.#flows[slot] === undefined) return slot;
       if (isEqual(this.#keys, slot * size, keys, from, size)) return slot;
@@ -134,7 +134,7 @@ export class FlowTable {
 }
 
 /** Hashes the `size` integers at `from`. */
-export function hashOf(keys: Int32Array, from: number, size: number): number {
+export function hashKey(keys: Int32Array, from: number, size: number): number {
   let hash = 0;
   for (let i = from; i < from + size; i++) {
     hash = Math.imul(hash ^ keys[i]!, 0x9e3779b1);

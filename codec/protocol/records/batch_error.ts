@@ -21,6 +21,25 @@ export function headerError(batch: BatchLocation, field: string, problem: string
   return batchError(batch, { reason: "corrupt", path: [field], offset: batch.offset, problem });
 }
 
+/** Like {@linkcode headerError}, for a number that is outside the `expected` range. */
+export function rangeError(
+  batch: BatchLocation,
+  field: string,
+  expected: string,
+  value: number,
+): DecodeError {
+  const problem = `expected ${expected}, found ${value}`;
+  const { offset } = batch;
+  return batchError(batch, {
+    reason: "corrupt",
+    path: [field],
+    offset,
+    expected,
+    found: `${value}`,
+    problem,
+  });
+}
+
 export function checksumError(batch: BatchLocation): DecodeError {
   return headerError(batch, "crc", "the checksum does not match the data");
 }

@@ -67,7 +67,7 @@ function readHeaderField(r: Reader, key: string): number {
   r.at(key);
   const start = r.position;
   const n = readUvarint(r);
-  if (n > MAX_INT16) throw r.error("varint-range", start, `at most ${MAX_INT16}`, `${n}`);
+  if (n > MAX_INT16) throw r.error("varint-range", start, `at most ${MAX_INT16}`, "a larger value");
   return n;
 }
 

@@ -1,7 +1,7 @@
 // Splits bytes into batches and decodes their headers.
 
 import type { Batch } from "./batch.ts";
-import { checksumError, headerError } from "./batch_error.ts";
+import { checksumError, headerError, rangeError } from "./batch_error.ts";
 import {
   CODEC_MASK,
   CODECS,
@@ -101,8 +101,8 @@ export function readBatchSize(view: DataView, offset: number, viewOffset = 0): n
   const baseOffset = view.getBigInt64(offset);
   const location = { offset: viewOffset + offset, baseOffset, lastOffset: baseOffset };
   throw min === undefined
-    ? headerError(location, "magic", `expected 0 to 2, found ${magic}`)
-    : headerError(location, "batchLength", `expected at least ${min}, found ${length}`);
+    ? rangeError(location, "magic", "0 to 2", magic)
+    : rangeError(location, "batchLength", `at least ${min}`, length);
 }
 
 function isAllZeros(view: DataView, start: number): boolean {
@@ -164,7 +164,7 @@ function validateV2Header(batch: Batch): void {
     throw headerError(batch, "attributes", `unknown compression type ${attributes & CODEC_MASK}`);
   }
   if (lastOffset < baseOffset) throw headerError(batch, "lastOffsetDelta", "the delta is negative");
-  if (count! < 0) throw headerError(batch, "recordsCount", `expected at least 0, found ${count}`);
+  if (count! < 0) throw rangeError(batch, "recordsCount", "at least 0", count!);
 }
 
 function parseLegacyHeader(
@@ -222,5 +222,5 @@ function validateLegacyHeader(batch: Batch, view: DataView): void {
   const length = view.getInt32(valueOffset);
   const isNull = length === -1 && block.length === 0 && codec === "none";
   if (length === block.length || isNull) return;
-  throw headerError(batch, "value", `expected a length of ${block.length}, found ${length}`);
+  throw rangeError(batch, "value", `a length of ${block.length}`, length);
 }

@@ -9,6 +9,7 @@ import {
   DecodeError,
   EMPTY,
   emptyBytes,
+  formatByteCount,
   type Reader,
   readNullableBytes,
   runDecode,
@@ -205,7 +206,7 @@ function readMessageSet(r: Reader, wrapper: Batch, { crc }: OpenBatchOptions): L
       r,
       "truncated",
       r.position,
-      `the message ends after ${messages.partial} bytes`,
+      `the message ends after ${formatByteCount(messages.partial)}`,
     );
   }
   if (r.position < r.end) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { UnknownFormatError } from "../../../codec/capture/files/capture_format.ts";
 import { ChunkQueue } from "../../../codec/protocol/records/chunk_queue.ts";
 import { compressGzip } from "../../../codec/protocol/records/compression/gzip.ts";
+import { DecodeError } from "../../../codec/protocol/wire/errors.ts";
 import {
   concat,
   conversation,
@@ -27,7 +27,7 @@ import {
   udp,
 } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
-import { allCuts, flat, itemsOf, segmentItemsOf } from "./reading.ts";
+import { allCuts, readItems, readSegmentItems, toJsonLines } from "./reading.ts";
 
 const data = counting(5);
 const smallPcap = pcapFile([{ data }, { data: counting(2), origLen: 9 }, { data: counting(0) }]);
@@ -42,32 +42,34 @@ const smallPcapng = pcapngFile(
   statistics({ ifDrop: 1 }),
 );
 
-describe("reliability R-12: PacketReader gives the same", () => {
+describe("PacketReader returns the same items", () => {
   const files: readonly [name: string, file: Uint8Array, step: number][] = [
     ["pcap", smallPcap, 1],
     ["pcapng", smallPcapng, 3],
   ];
   for (const [name, file, step] of files) {
-    it(`in all cuts of a ${name}`, () => {
-      const expected = flat(itemsOf(file));
+    it(`however a ${name} file is split into chunks`, () => {
+      const expected = toJsonLines(readItems(file));
       const all = [...allCuts(file.length, step)];
-      const others = all.filter((cuts) => flat(itemsOf(file, { cuts })).join() !== expected.join());
+      const others = all.filter((cuts) =>
+        toJsonLines(readItems(file, { cuts })).join() !== expected.join()
+      );
       expect(others).toEqual([]);
       expect(all.length).toBeGreaterThan(2_000);
       expect(expected.length).toBe(3);
     });
   }
-  it("in all cuts of a gzip", async () => {
+  it("however a gzip file is split into chunks", async () => {
     const file = await compressGzip(smallPcap);
-    const expected = flat(itemsOf(smallPcap));
+    const expected = toJsonLines(readItems(smallPcap));
     for (const cuts of allCuts(file.length, 2)) {
-      expect(flat(itemsOf(file, { cuts }))).toEqual(expected);
+      expect(toJsonLines(readItems(file, { cuts }))).toEqual(expected);
     }
   });
 });
 
 describe("ChunkQueue", () => {
-  it("keeps bytes in order, however they are pushed, asked for and passed", () => {
+  it("preserves byte order for any mix of push, take and skip", () => {
     const random = new Random(7);
     const all = random.bytes(60_000);
     const queue = new ChunkQueue();
@@ -87,7 +89,7 @@ describe("ChunkQueue", () => {
     }
   });
 
-  it("holds a file that comes byte by byte in little more memory than its bytes", () => {
+  it("buffers single-byte chunks with little overhead", () => {
     const queue = new ChunkQueue();
     for (let i = 0; i < 5_000; i++) queue.push(Uint8Array.of(i & 255));
     const seen = new Set<ArrayBufferLike>();
@@ -99,18 +101,18 @@ describe("ChunkQueue", () => {
     expect(seen.size).toBe(2);
   });
 
-  it("says that a chunk was detached before it was read", () => {
+  it("throws if a chunk was detached before it was read", () => {
     const queue = new ChunkQueue();
     const chunk = new Uint8Array(2_000);
     queue.push(counting(5));
     queue.push(chunk);
     structuredClone(chunk.buffer, { transfer: [chunk.buffer] });
     expect(() => queue.has(1_000)).toThrow(
-      "Cannot read a capture: expected chunks that stay, found a detached buffer",
+      "Cannot read a chunk: its buffer was detached after it was pushed",
     );
   });
 
-  it("does not set aside what is only announced", () => {
+  it("does not allocate for bytes that have not arrived", () => {
     const queue = new ChunkQueue();
     queue.push(counting(10));
     expect(queue.has(2 ** 40)).toBe(false);
@@ -172,7 +174,7 @@ const seeds: readonly (readonly [name: string, file: Uint8Array])[] = [
   ],
 ];
 
-/** A copy with some bytes changed, and perhaps some taken out, doubled, or cut off. */
+/** Returns a copy with some bytes changed and possibly some removed, duplicated or truncated. */
 function mutated(file: Uint8Array, random: Random): Uint8Array {
   const copy = file.slice();
   for (let i = random.below(4); i >= 0; i--) {
@@ -191,21 +193,21 @@ function mutated(file: Uint8Array, random: Random): Uint8Array {
 
 const ALL_TUNNELS = ["vxlan", "geneve", "gre", "ip-in-ip"] as const;
 
-describe("reliability R-09: mutated files never make the two layers throw", () => {
+describe("PacketReader and SegmentReader never throw on mutated files", () => {
   for (const [name, file] of seeds) {
     it(name, () => {
       const random = new Random(name.length);
-      const counts = { items: 0, refused: 0 };
+      const counts = { items: 0, rejected: 0 };
       for (let i = 0; i < 300; i++) {
         try {
-          counts.items += segmentItemsOf(mutated(file, random), { decap: ALL_TUNNELS }).length;
+          counts.items += readSegmentItems(mutated(file, random), { decap: ALL_TUNNELS }).length;
         } catch (error) {
-          if (!(error instanceof UnknownFormatError)) throw error;
-          counts.refused++;
+          if (!(error instanceof DecodeError) || error.reason !== "unknown-format") throw error;
+          counts.rejected++;
         }
       }
       expect(counts.items).toBeGreaterThan(50);
-      expect(counts.refused).toBeLessThan(100);
+      expect(counts.rejected).toBeLessThan(100);
     });
   }
 });

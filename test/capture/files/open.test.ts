@@ -1,12 +1,9 @@
 import { describe, expect, it } from "vitest";
-import {
-  detectCaptureFormat,
-  UnknownFormatError,
-} from "../../../codec/capture/files/capture_format.ts";
-import { openCapture } from "../../codec/capture/files/open_capture.ts";
+import { detectCaptureFormat, UNRECOGNIZED } from "../../../codec/capture/files/capture_format.ts";
 import type { PacketItem } from "../../../codec/capture/files/packet_parser.ts";
 import { compressGzip, storeGzip } from "../../../codec/protocol/records/compression/gzip.ts";
-import type { ByteSource } from "../../../codec/protocol/records/mod.ts";
+import { DecodeError } from "../../../codec/protocol/wire/errors.ts";
+import { outcome } from "../../protocol/records/specimens.ts";
 import {
   ascii,
   concat,
@@ -18,7 +15,7 @@ import {
   pcapngFile,
 } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
-import { flat, itemsOf, problemsOf } from "./reading.ts";
+import { formatProblems, readItems, toJsonLines } from "./reading.ts";
 
 const packets = conversation({
   requests: [counting(30)],
@@ -28,26 +25,14 @@ const packets = conversation({
 const pcap = pcapFile(packets);
 const pcapng = pcapngFile(interfaceBlock(), ...packets.map((packet) => enhancedPacket(packet)));
 
-async function opened(source: ByteSource): Promise<PacketItem[]> {
-  const items: PacketItem[] = [];
-  for await (const item of openCapture(source)) items.push(item);
-  return items;
-}
-
-async function failure(source: ByteSource): Promise<unknown> {
-  return await opened(source).then(() => undefined, (error: unknown) => error);
-}
-
-function streamOf(bytes: Uint8Array): ReadableStream<Uint8Array> {
-  return new Blob([bytes.slice()]).stream();
-}
-
-async function* pieces(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += size) yield await bytes.subarray(at, at + size);
+/** Reads a file in chunks of `size` bytes. */
+function read(file: Uint8Array, size = Infinity): PacketItem[] {
+  const cuts = Array.from({ length: file.length / size }, (_, i) => (i + 1) * size);
+  return readItems(file, { cuts });
 }
 
 describe("detectCaptureFormat()", () => {
-  it("knows formats by their first bytes", () => {
+  it("recognizes each format by its magic number", () => {
     const cases: readonly [hex: string, found: unknown][] = [
       ["a1b2c3d4", { format: "pcap", bigEndian: true }],
       ["d4c3b2a1", { format: "pcap" }],
@@ -71,117 +56,90 @@ describe("detectCaptureFormat()", () => {
   });
 });
 
-describe("openCapture()", () => {
-  it("gives the same from whatever source", async () => {
-    const expected = flat(itemsOf(pcap));
-    const sources = [pcap, new Blob([pcap]), streamOf(pcap), pieces(pcap, 100), pieces(pcap, 1)];
-    for (const source of sources) expect(flat(await opened(source))).toEqual(expected);
-    expect(expected.length).toBe(packets.length);
-  });
-
-  it("unpacks gzip, of one member and of several, with offsets in what is unpacked", async () => {
+describe("PacketReader formats", () => {
+  it("decompresses single- and multi-member gzip files, with offsets into the decompressed data", async () => {
     for (const file of [pcap, pcapng]) {
-      const expected = flat(itemsOf(file));
+      const expected = toJsonLines(readItems(file));
       const halves = concat(
         await compressGzip(file.subarray(0, 300)),
         storeGzip(file.subarray(300)),
       );
-      for (const packed of [await compressGzip(file), halves]) {
-        expect(flat(await opened(packed))).toEqual(expected);
-        expect(flat(await opened(pieces(packed, 7)))).toEqual(expected);
+      for (const compressed of [await compressGzip(file), halves]) {
+        expect(toJsonLines(read(compressed))).toEqual(expected);
+        expect(toJsonLines(read(compressed, 7))).toEqual(expected);
       }
     }
   });
 
-  it("C-29: gives what could be unpacked of a cut gzip, and says once that it is cut", async () => {
-    const packed = await compressGzip(pcap);
-    const whole = flat(itemsOf(pcap));
+  it("returns the readable packets of a truncated gzip file and one problem", async () => {
+    const compressed = await compressGzip(pcap);
+    const whole = toJsonLines(readItems(pcap));
     let least = 0;
-    for (let n = 1; n < packed.length; n += 9) {
-      const items = await opened(packed.subarray(0, n));
+    for (let n = 1; n < compressed.length; n += 9) {
+      const items = read(compressed.subarray(0, n));
       const problems = items.filter(({ kind }) => kind === "problem");
       expect(problems.map((problem) => problem.kind === "problem" && problem.code)).toEqual([
         "capture-truncated",
       ]);
-      expect(flat(items.slice(0, -1))).toEqual(whole.slice(0, items.length - 1));
+      expect(toJsonLines(items.slice(0, -1))).toEqual(whole.slice(0, items.length - 1));
       expect(items.length).toBeGreaterThanOrEqual(least);
       least = items.length;
     }
     expect(least).toBeGreaterThan(3);
   });
 
-  it("tells a wrong checksum of gzip, behind all packets", async () => {
-    const packed = await compressGzip(pcap);
-    packed[packed.length - 5]! ^= 1;
-    const items = await opened(packed);
+  it("reports a wrong gzip checksum after all packets", async () => {
+    const compressed = await compressGzip(pcap);
+    compressed[compressed.length - 5]! ^= 1;
+    const items = read(compressed);
     expect(items.length).toBe(packets.length + 1);
-    expect(problemsOf(items)).toEqual([
-      `capture-corrupt@${pcap.length} ×1: What was unpacked has another checksum`,
+    expect(formatProblems(items)).toEqual([
+      `capture-corrupt@${pcap.length} ×1: The gzip checksum does not match the decompressed data`,
     ]);
   });
 
-  it("refuses what it cannot read, by name and with advice", async () => {
-    const expected = "Cannot read the capture: expected pcap or pcapng, found ";
-    const nested = await compressGzip(await compressGzip(pcap));
-    const cases: readonly [source: Uint8Array, format: unknown, found: string][] = [
-      [fromHex("28b52ffd00"), "zstd", "zstd; unpack it first, as with unzstd"],
-      [fromHex("04224d1800"), "lz4", "lz4; unpack it first, as with unlz4"],
+  it("names an unsupported format and explains how to convert it", async () => {
+    const zstd = "a zstd file. Decompress it with unzstd first.";
+    const cases: readonly [file: Uint8Array, found: string, description: string][] = [
+      [fromHex("28b52ffd00"), "zstd", zstd],
+      [fromHex("04224d1800"), "lz4", "an LZ4 file. Decompress it with unlz4 first."],
       [
         fromHex("736e6f6f7000000000"),
         "snoop",
-        "snoop; convert it first, as with editcap -F pcapng",
+        "a snoop file. Convert it with editcap -F pcapng first.",
       ],
-      [fromHex("474d4255"), "netmon", "NetMon; convert it first, as with editcap -F pcapng"],
-      [await compressGzip(fromHex("28b52ffd00")), "zstd", "zstd; unpack it first, as with unzstd"],
-      [nested, "gzip", "gzip; unpack it first, as with gunzip"],
-      [ascii("a text of some length"), undefined, "other bytes"],
-      [ascii("abc"), undefined, "other bytes"],
-      [counting(0), undefined, "no bytes"],
-      [await compressGzip(counting(0)), undefined, "no bytes"],
+      [fromHex("474d4255"), "netmon", "a NetMon file. Convert it with editcap -F pcapng first."],
+      [await compressGzip(fromHex("28b52ffd00")), "zstd", zstd],
+      [
+        await compressGzip(await compressGzip(pcap)),
+        "gzip",
+        "a gzip file. Decompress it with gunzip first.",
+      ],
+      [ascii("a text of some length"), UNRECOGNIZED, "unrecognized data"],
+      [ascii("abc"), UNRECOGNIZED, "unrecognized data"],
+      [counting(0), UNRECOGNIZED, "an empty input"],
+      [await compressGzip(counting(0)), UNRECOGNIZED, "an empty input"],
     ];
-    for (const [source, format, found] of cases) {
-      for (const error of [await failure(source), await failure(pieces(source, 1))]) {
-        if (!(error instanceof UnknownFormatError)) throw new Error(`Cannot match ${found}`);
-        expect([error.name, error.format, error.message]).toEqual([
-          "UnknownFormatError",
-          format,
-          expected + found,
-        ]);
+    for (const [file, found, description] of cases) {
+      for (const size of [Infinity, 1]) {
+        const error = outcome(() => read(file, size));
+        expect(error).toBeInstanceOf(DecodeError);
+        expect(error).toMatchObject({
+          reason: "unknown-format",
+          found,
+          problem: `expected pcap or pcapng, found ${description}`,
+        });
       }
     }
   });
 
-  it("takes the first bytes of a magic for a file that is cut", async () => {
+  it("treats an incomplete magic number as a truncated file", () => {
     for (const hex of ["d4", "d4c3", "a1b2c3", "0a0d0d", "1f"]) {
-      const items = await opened(fromHex(hex));
-      expect(problemsOf(items)).toEqual([
-        `capture-truncated@0 ×1: The file ends inside its header, after ${hex.length / 2} ` +
-        `byte${hex.length === 2 ? "" : "s"} of it`,
+      const items = read(fromHex(hex));
+      expect(formatProblems(items)).toEqual([
+        `capture-truncated@0 ×1: The file is truncated ${hex.length / 2} ` +
+        `byte${hex.length === 2 ? "" : "s"} into its header`,
       ]);
     }
-  });
-
-  it("throws what the source throws, and lets the source go when it is left early", async () => {
-    const broken = async function* () {
-      yield await pcap.subarray(0, 200);
-      throw new Error("the disk is gone");
-    };
-    expect(String(await failure(broken()))).toBe("Error: the disk is gone");
-    let closed = 0;
-    const watched = async function* () {
-      try {
-        for (;;) yield await pcap;
-      } finally {
-        closed++;
-      }
-    };
-    for await (const item of openCapture(watched())) if (item.kind === "packet") break;
-    let cancelled = 0;
-    const stream = new ReadableStream<Uint8Array>({
-      pull: (controller) => controller.enqueue(pcap),
-      cancel: () => void cancelled++,
-    });
-    for await (const item of openCapture(stream)) if (item.kind === "packet") break;
-    expect([closed, cancelled]).toEqual([1, 1]);
   });
 });

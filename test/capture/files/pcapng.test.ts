@@ -15,12 +15,12 @@ import {
   simplePacket,
   statistics,
 } from "../../support/capture_writer.ts";
-import { itemsOf, packetsOf, problemsOf } from "./reading.ts";
+import { formatProblems, readItems, selectPackets } from "./reading.ts";
 
 const T = { seconds: 1_700_000_000, nanoseconds: 123_456_789 };
 const data = counting(5);
 
-describe("PacketReader, pcapng", () => {
+describe("PacketReader with pcapng", () => {
   for (const bigEndian of [false, true]) {
     it(`reads all three packet blocks, ${bigEndian ? "big" : "little"}-endian`, () => {
       const file = pcapngFile(
@@ -31,7 +31,7 @@ describe("PacketReader, pcapng", () => {
         obsoletePacket({ t: T, data, iface: 0, drops: 2 }),
         simplePacket({ data: counting(4), origLen: 9 }),
       );
-      const items = itemsOf(file);
+      const items = readItems(file);
       expect(items).toEqual([
         {
           kind: "packet",
@@ -68,15 +68,15 @@ describe("PacketReader, pcapng", () => {
     });
   }
 
-  it("tells no loss where none, or an unknown number of packets was dropped", () => {
-    const items = itemsOf(pcapngFile(
+  it("reports no loss if the drop count is zero or unknown", () => {
+    const items = readItems(pcapngFile(
       interfaceBlock(),
       enhancedPacket({ data, drops: 0 }),
       enhancedPacket({ data, flags: 2 }),
       obsoletePacket({ data, drops: 0xffff }),
       obsoletePacket({ data, drops: 0 }),
     ));
-    expect(packetsOf(items).map((packet) => "lost" in packet)).toEqual([
+    expect(selectPackets(items).map((packet) => "lost" in packet)).toEqual([
       false,
       false,
       false,
@@ -85,7 +85,7 @@ describe("PacketReader, pcapng", () => {
     expect(items.length).toBe(4);
   });
 
-  it("counts time as the interface says", () => {
+  it("applies the interface's timestamp resolution and offset", () => {
     const ticks = 1_700_000_000_123_456_789n;
     const cases: readonly [
       options: Parameters<typeof interfaceBlock>[0],
@@ -107,30 +107,33 @@ describe("PacketReader, pcapng", () => {
     ];
     for (const [options, ticks, t] of cases) {
       const file = pcapngFile(interfaceBlock(options), enhancedPacket({ data, ticks }));
-      expect(packetsOf(itemsOf(file))[0]!.t).toEqual(t);
+      expect(selectPackets(readItems(file))[0]!.t).toEqual(t);
     }
   });
 
-  it("leaves out a time that no number holds", () => {
+  it("omits a timestamp that is out of range", () => {
     const file = pcapngFile(
       interfaceBlock({ resolution: 0 }),
       enhancedPacket({ data, ticks: (1n << 64n) - 1n }),
       enhancedPacket({ data, ticks: 1n }),
     );
-    const items = itemsOf(file);
-    expect(packetsOf(items).map(({ t }) => t)).toEqual([undefined, { seconds: 1, nanoseconds: 0 }]);
-    expect(problemsOf(items)).toEqual([
-      "bad-time@60 ×1: 1 packet with a time of more seconds than fit, which is left out",
+    const items = readItems(file);
+    expect(selectPackets(items).map(({ t }) => t)).toEqual([undefined, {
+      seconds: 1,
+      nanoseconds: 0,
+    }]);
+    expect(formatProblems(items)).toEqual([
+      "bad-time@60 ×1: Invalid timestamp in 1 packet: the value is out of range and was omitted",
     ]);
   });
 
-  it("cuts a simple packet at the snap length of the first interface", () => {
+  it("truncates a simple packet at the snap length of the first interface", () => {
     const lengths = (snaplen: number, held: number, origLen: number) => {
       const file = pcapngFile(
         interfaceBlock({ snaplen }),
         simplePacket({ data: counting(held), origLen }),
       );
-      return packetsOf(itemsOf(file)).map(({ data, origLen }) => [data.length, origLen]);
+      return selectPackets(readItems(file)).map(({ data, origLen }) => [data.length, origLen]);
     };
     expect(lengths(0, 6, 6)).toEqual([[6, 6]]);
     expect(lengths(8, 6, 6)).toEqual([[6, 6]]);
@@ -139,13 +142,13 @@ describe("PacketReader, pcapng", () => {
     expect(lengths(0, 6, 100)).toEqual([]);
   });
 
-  it("numbers interfaces anew in each section, whatever its byte order and length", () => {
+  it("restarts interface IDs in each section, whatever its byte order and length", () => {
     const sections = [false, true, true, false].flatMap((bigEndian, i): Block[] => [
       section({ bigEndian, length: i % 2 ? -1n : 12n }),
       interfaceBlock({ linkType: i, resolution: i % 2 ? 9 : 6 }),
       enhancedPacket({ t: T, data, perSecond: i % 2 ? 1e9 : 1e6 }),
     ]);
-    const packets = packetsOf(itemsOf(pcapngFile(...sections)));
+    const packets = selectPackets(readItems(pcapngFile(...sections)));
     expect(packets.map(({ number, linkType, t }) => [number, linkType, t!.nanoseconds])).toEqual([
       [1, 0, 123_456_000],
       [2, 1, 123_456_789],
@@ -153,12 +156,12 @@ describe("PacketReader, pcapng", () => {
       [4, 3, 123_456_789],
     ]);
     const lone = pcapngFile(interfaceBlock(), section(), enhancedPacket({ data }));
-    expect(problemsOf(itemsOf(lone))).toEqual([
-      "capture-corrupt@76 ×1: Cannot read the block at byte 76: expected an interface that the section describes, found another",
+    expect(formatProblems(readItems(lone))).toEqual([
+      "capture-corrupt@76 ×1: Cannot read the block at byte 76: unknown interface ID",
     ]);
   });
 
-  it("passes blocks it does not know, of any size and cut anywhere", () => {
+  it("skips unknown blocks of any size, in any chunking", () => {
     const file = pcapngFile(
       interfaceBlock(),
       ...[4, 9, 0xbad, 0x40000bad, 0x80000001, 0].map((type, i) =>
@@ -168,12 +171,12 @@ describe("PacketReader, pcapng", () => {
       enhancedPacket({ data }),
     );
     for (const cuts of [[], [50], [100_000, 200_000, file.length - 50]]) {
-      expect(itemsOf(file, { cuts }).map(({ kind }) => kind)).toEqual(["packet"]);
+      expect(readItems(file, { cuts }).map(({ kind }) => kind)).toEqual(["packet"]);
     }
   });
 
-  it("notes lost packets, as far as they were not noted before", () => {
-    const items = itemsOf(pcapngFile(
+  it("reports only the increase of the drop counters", () => {
+    const items = readItems(pcapngFile(
       interfaceBlock(),
       interfaceBlock(),
       statistics({ ifDrop: 3, osDrop: 4 }),
@@ -188,15 +191,15 @@ describe("PacketReader, pcapng", () => {
     expect(items).toEqual([7, 1, 3, 2].map((count) => ({ kind: "note", note: "lost", count })));
   });
 
-  it("notes a log of TLS keys, and no other secrets", () => {
-    const items = itemsOf(pcapngFile(
+  it("reports a TLS key log but no other secrets", () => {
+    const items = readItems(pcapngFile(
       secretsBlock("CLIENT_RANDOM 00 00"),
       secretsBlock("wireguard", 0x57474b4c),
     ));
     expect(items).toEqual([{ kind: "note", note: "tls-keys", count: 1 }]);
   });
 
-  it("reads on behind a block that is wrong in itself", () => {
+  it("continues after a malformed block", () => {
     const file = pcapngFile(
       section({ options: [[4, counting(7)]] }),
       interfaceBlock(),
@@ -212,33 +215,36 @@ describe("PacketReader, pcapng", () => {
       interfaceBlock({ linkType: 9 }),
       enhancedPacket({ data, iface: 2 }),
     );
-    const items = itemsOf(file);
-    expect(packetsOf(items).map(({ number, linkType }) => [number, linkType])).toEqual([[7, 9]]);
-    const faults = problemsOf(items).map((text) => text.replace(/^.*: expected /, ""));
+    const items = readItems(file);
+    expect(selectPackets(items).map(({ number, linkType }) => [number, linkType])).toEqual([[
+      7,
+      9,
+    ]]);
+    const faults = formatProblems(items).map((text) => text.replace(/^.*: /, ""));
     expect(faults).toEqual([
-      "a block with all its fields, found a shorter one",
-      "a packet within its block, found a longer one",
-      "a block with all its fields, found a shorter one",
-      "a block with all its fields, found a shorter one",
-      "a block with all its fields, found a shorter one",
-      "a block with all its fields, found a shorter one",
-      "a block with all its fields, found a shorter one",
-      "an interface that the section describes, found another",
-      "an interface that the section describes, found another",
+      "the block is too short",
+      "the packet is longer than its block",
+      "the block is too short",
+      "the block is too short",
+      "the block is too short",
+      "the block is too short",
+      "the block is too short",
+      "unknown interface ID",
+      "unknown interface ID",
     ]);
   });
 
-  it("folds equal problems after 10", () => {
+  it("combines identical problems after the first 10", () => {
     const bad = Array.from({ length: 15 }, () => enhancedPacket({ data, iface: 1 }));
-    const problems = problemsOf(itemsOf(pcapngFile(interfaceBlock(), ...bad)));
+    const problems = formatProblems(readItems(pcapngFile(interfaceBlock(), ...bad)));
     expect(problems.length).toBe(11);
     expect(problems[10]).toBe(
       `capture-corrupt@${28 + 20 + 10 * 40} ×5: Cannot read 5 more blocks: ` +
-        "expected an interface that the section describes, found another",
+        "unknown interface ID",
     );
   });
 
-  it("passes sections it cannot read", () => {
+  it("skips sections that it cannot read", () => {
     const packets = [interfaceBlock(), enhancedPacket({ data })];
     const file = pcapngFile(
       section(),
@@ -251,22 +257,22 @@ describe("PacketReader, pcapng", () => {
     const short = pack([[4, 0x0a0d0d0a], [4, 16], [4, 0x1a2b3c4d], [4, 16]], false);
     for (
       const [bad, fault] of [
-        [file, "a section of major version 1, found another version"],
+        [file, "the section's major version is not 1"],
         [
           concat(file.subarray(0, 88), short, file.subarray(116)),
-          "a section header with all its fields, found a shorter one",
+          "the section header is too short",
         ],
       ] as const
     ) {
-      const items = itemsOf(bad);
-      expect(packetsOf(items).map(({ number }) => number)).toEqual([1, 2]);
-      expect(problemsOf(items)).toEqual([
+      const items = readItems(bad);
+      expect(selectPackets(items).map(({ number }) => number)).toEqual([1, 2]);
+      expect(formatProblems(items)).toEqual([
         `capture-corrupt@88 ×1: Cannot read the block at byte 88: expected ${fault}`,
       ]);
     }
   });
 
-  it("stops where blocks cannot be told apart any more", () => {
+  it("stops when the block boundaries are corrupt", () => {
     const start = pcapngFile(interfaceBlock(), enhancedPacket({ data }));
     const after = blockBytes(enhancedPacket({ data }));
     const bad: readonly [name: string, block: Uint8Array][] = [
@@ -280,26 +286,24 @@ describe("PacketReader, pcapng", () => {
       ["no byte order", pack([[4, 0x0a0d0d0a], [4, 28], [4, 0x1a2b3c4e], [8, 0], [8, 0]], false)],
     ];
     const found = bad.map(([name, block]) => {
-      const items = itemsOf(concat(start, block, after));
-      expect(packetsOf(items).length).toBe(1);
-      const [text, ...others] = problemsOf(items);
+      const items = readItems(concat(start, block, after));
+      expect(selectPackets(items).length).toBe(1);
+      const [text, ...others] = formatProblems(items);
       expect(others).toEqual([]);
-      return [name, text!.replace("capture-corrupt@88 ×1: Cannot read on from ", "")];
+      return [name, text!.replace("capture-corrupt@88 ×1: Stopped reading at ", "")];
     });
-    const length =
-      "a block at byte 88: expected a length of 12 or more that 4 divides, found another";
-    const lengths =
-      "a block at byte 88: expected the same length before and after it, found two lengths";
+    const length = "the block at byte 88: its length is below 12 or not a multiple of 4";
+    const lengths = "the block at byte 88: its two length fields differ";
     expect(found).toEqual([
       ["a length of 8", length],
       ["a length of 13", length],
       ["another length behind", lengths],
       ["another length behind what is passed", lengths],
-      ["no byte order", "a section at byte 88: expected a byte-order magic, found other bytes"],
+      ["no byte order", "the section at byte 88: invalid byte-order magic"],
     ]);
   });
 
-  it("limits captured bytes exactly, and reads on behind a packet that has more", () => {
+  it("allows exactly limits.packetBytes and continues after a larger packet", () => {
     const file = pcapngFile(
       interfaceBlock(),
       enhancedPacket({ data }),
@@ -308,12 +312,12 @@ describe("PacketReader, pcapng", () => {
       enhancedPacket({ data: counting(1) }),
     );
     const numbers = (packetBytes: number) =>
-      packetsOf(itemsOf(file, { limits: { packetBytes } })).map(({ number }) => number);
+      selectPackets(readItems(file, { limits: { packetBytes } })).map(({ number }) => number);
     expect([numbers(4), numbers(5), numbers(6)]).toEqual([[4], [1, 2, 3, 4], [1, 2, 3, 4]]);
-    expect(problemsOf(itemsOf(file, { limits: { packetBytes: 4 } })).length).toBe(3);
+    expect(formatProblems(readItems(file, { limits: { packetBytes: 4 } })).length).toBe(3);
   });
 
-  it("passes a block larger than any packet with its options, and keeps the numbers of interfaces", () => {
+  it("skips an oversized block and keeps the interface IDs", () => {
     const limits = { packetBytes: 100 };
     const large = new Uint8Array(1_048_576 + 101);
     const file = pcapngFile(
@@ -322,25 +326,28 @@ describe("PacketReader, pcapng", () => {
       otherBlock(6, large),
       enhancedPacket({ data, iface: 1 }),
     );
-    const items = itemsOf(file, { limits, cuts: [1_000, 2_000_000] });
-    expect(packetsOf(items).map(({ number, linkType }) => [number, linkType])).toEqual([[2, 5]]);
-    expect(problemsOf(items).map((text) => text.replace(/^.*: expected/, ""))).toEqual([
-      " a packet within the limit, or 1 MiB of options, found a larger block",
-      " a packet within the limit, or 1 MiB of options, found a larger block",
+    const items = readItems(file, { limits, cuts: [1_000, 2_000_000] });
+    expect(selectPackets(items).map(({ number, linkType }) => [number, linkType])).toEqual([[
+      2,
+      5,
+    ]]);
+    expect(formatProblems(items).map((text) => text.replace(/^.*: /, ""))).toEqual([
+      "it exceeds limits.packetBytes plus 1 MiB of options",
+      "it exceeds limits.packetBytes plus 1 MiB of options",
     ]);
   });
 
-  it("reads 65,536 interfaces of a section and no more", () => {
+  it("limits a section to 65,536 interfaces", () => {
     const one = blockBytes(interfaceBlock());
     const many = new Uint8Array(one.length * 65_537);
     for (let i = 0; i < 65_537; i++) many.set(one, i * one.length);
     const last = [65_535, 65_536].map((iface) => blockBytes(enhancedPacket({ data, iface })));
-    const items = itemsOf(concat(pcapngFile(), many, ...last));
-    expect(packetsOf(items).map(({ iface }) => iface)).toEqual([65_535]);
-    expect(problemsOf(items).length).toBe(2);
+    const items = readItems(concat(pcapngFile(), many, ...last));
+    expect(selectPackets(items).map(({ iface }) => iface)).toEqual([65_535]);
+    expect(formatProblems(items).length).toBe(2);
   });
 
-  it("survives options without end", () => {
+  it("tolerates options without an end marker", () => {
     const options = [
       pack([[2, 9], [2, 200]], false),
       pack([[2, 9]], false),
@@ -349,11 +356,11 @@ describe("PacketReader, pcapng", () => {
     for (const option of options) {
       const head = pack([[2, 1], [2, 0], [4, 0]], false);
       const file = pcapngFile(otherBlock(1, concat(head, option)), enhancedPacket({ data, t: T }));
-      expect(packetsOf(itemsOf(file))[0]!.t).toEqual({ ...T, nanoseconds: 123_456_000 });
+      expect(selectPackets(readItems(file))[0]!.t).toEqual({ ...T, nanoseconds: 123_456_000 });
     }
   });
 
-  it("C-29: gives the packets before a cut, and says once that the file is cut", () => {
+  it("returns the packets before a truncation and one problem", () => {
     const blocks = [
       section({ bigEndian: true }),
       interfaceBlock({ resolution: 9 }),
@@ -364,12 +371,12 @@ describe("PacketReader, pcapng", () => {
     const file = pcapngFile(...blocks);
     const ends = blocks.map((_, i) => pcapngFile(...blocks.slice(0, i + 1)).length);
     for (let n = 1; n < file.length; n++) {
-      const items = itemsOf(file.subarray(0, n));
+      const items = readItems(file.subarray(0, n));
       const [first, second] = [ends[2]! <= n, ends[3]! <= n];
-      expect(packetsOf(items).length).toBe(Number(first) + Number(second));
+      expect(selectPackets(items).length).toBe(Number(first) + Number(second));
       const start = ends.findLast?.((end) => end <= n) ??
         Math.max(0, ...ends.filter((e) => e <= n));
-      const codes = problemsOf(items).map((text) => text.replace(/ .*/, ""));
+      const codes = formatProblems(items).map((text) => text.replace(/ .*/, ""));
       expect(codes).toEqual(ends.includes(n) ? [] : [`capture-truncated@${start}`]);
     }
   });

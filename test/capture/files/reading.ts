@@ -1,4 +1,4 @@
-// Reads whole captures with the two lowest layers, cut as a test wants them.
+// Helpers that run PacketReader and SegmentReader over whole files.
 
 import type { PacketItem } from "../../../codec/capture/files/packet_parser.ts";
 import { PacketReader } from "../../../codec/capture/files/packet_reader.ts";
@@ -8,8 +8,8 @@ import type { CaptureProblem, Packet, Pdu, Segment } from "../../../codec/captur
 import { type Captured, pcapFile, type PcapOptions } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 
-/** All that a file gives, pushed in pieces that end at `cuts`. */
-export function itemsOf(
+/** Returns all items of a file that is pushed in chunks ending at `cuts`. */
+export function readItems(
   file: Uint8Array,
   { cuts = [], limits = {} }: { cuts?: readonly number[]; limits?: Partial<CaptureLimits> } = {},
 ): PacketItem[] {
@@ -29,60 +29,58 @@ export function itemsOf(
   return items;
 }
 
-/** The packets among them. */
-export function packetsOf(items: readonly PacketItem[]): Packet[] {
+export function selectPackets(items: readonly PacketItem[]): Packet[] {
   return items.filter((item) => item.kind === "packet");
 }
 
-/** What is wrong, in the short form of {@linkcode briefly}. */
-export function problemsOf(items: readonly (PacketItem | Segment | Pdu)[]): string[] {
-  return items.filter((item) => item.kind === "problem").map(briefly);
+/** Returns the problems, formatted by {@linkcode formatProblem}. */
+export function formatProblems(items: readonly (PacketItem | Segment | Pdu)[]): string[] {
+  return items.filter((item) => item.kind === "problem").map(formatProblem);
 }
 
-/** A problem as "code@offset ×count: text". */
-export function briefly({ code, text, fileOffset, count }: CaptureProblem): string {
+/** Formats a problem as "code@offset ×count: text". */
+export function formatProblem({ code, text, fileOffset, count }: CaptureProblem): string {
   return `${code}${fileOffset === undefined ? "" : `@${fileOffset}`} ×${count}: ${text}`;
 }
 
-/** Everything as plain text, to be compared. */
-export function flat(items: readonly (PacketItem | Segment | Pdu)[]): string[] {
+/** Converts items to JSON strings for comparison. */
+export function toJsonLines(items: readonly (PacketItem | Segment | Pdu)[]): string[] {
   return items.map((item) =>
     JSON.stringify(item, (_, value) => value instanceof Uint8Array ? toHex(value) : value)
   );
 }
 
-/** What the segment layer makes of a file. */
-export function segmentItemsOf(
+/** Returns the output of SegmentReader for a file. */
+export function readSegmentItems(
   file: Uint8Array,
   options: SegmentOptions = {},
 ): (Segment | Pdu | CaptureProblem)[] {
   const reader = new SegmentReader(options);
   const items: (Segment | Pdu | CaptureProblem)[] = [];
-  for (const packet of packetsOf(itemsOf(file))) {
+  for (const packet of selectPackets(readItems(file))) {
     for (const item of reader.push(packet)) items.push(item);
   }
   return [...items, ...reader.end()];
 }
 
-/** What it makes of packets of one link type. */
+/** Returns the output of SegmentReader for packets of one link type. */
 export function segmentItems(
   packets: readonly Captured[],
   options: SegmentOptions & PcapOptions = {},
 ): (Segment | Pdu | CaptureProblem)[] {
-  return segmentItemsOf(pcapFile(packets, options), options);
+  return readSegmentItems(pcapFile(packets, options), options);
 }
 
-/** The segments among them. */
-export function segmentsOf(items: readonly (Segment | Pdu | CaptureProblem)[]): Segment[] {
+export function selectSegments(items: readonly (Segment | Pdu | CaptureProblem)[]): Segment[] {
   return items.filter((item) => item.kind === "segment");
 }
 
-/** A segment as "flow seq flags payload+hole". */
-export function segmentText({ flow, seq, flags, payload, hole }: Segment): string {
+/** Formats a segment as "flow seq flags payload+hole". */
+export function formatSegment({ flow, seq, flags, payload, hole }: Segment): string {
   return `${flow.key} ${seq} ${flags} ${toHex(payload)}${hole > 0 ? `+${hole}` : ""}`;
 }
 
-/** All ways to cut `n` bytes at one place, at two, and byte by byte. */
+/** Yields every way to split `n` bytes once or twice, and then into single bytes. */
 export function* allCuts(n: number, step = 1): Generator<number[]> {
   for (let a = 0; a <= n; a += step) yield [a];
   for (let a = 0; a <= n; a += step) for (let b = a; b <= n; b += step) yield [a, b];

@@ -1,16 +1,25 @@
-// Captures that others wrote: the recordings of a cluster, and, where they are at hand, samples of many tools.
+// Reads third-party captures: the recordings of a real cluster and, if KAFKA_WIRE_SAMPLES is set,
+// the sample files in that directory.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { crc32 } from "../../../codec/protocol/records/crc32.ts";
 import type { Segment } from "../../../codec/capture/packet.ts";
+import { crc32 } from "../../../codec/protocol/records/crc32.ts";
 import { ascii } from "../../support/capture_writer.ts";
-import { flat, itemsOf, packetsOf, problemsOf, segmentItemsOf, segmentsOf } from "./reading.ts";
+import {
+  formatProblems,
+  readItems,
+  readSegmentItems,
+  selectPackets,
+  selectSegments,
+  toJsonLines,
+} from "./reading.ts";
 
 /**
- * How many packets tshark 4.0.17 counts, and the CRC-32 of what it reads in them, one line for each: frame.number,
- * frame.time_epoch, ip.src, tcp.srcport, ip.dst, tcp.dstport, tcp.seq_raw, tcp.ack_raw, tcp.flags (decimal), tcp.len.
+ * The packet count from tshark 4.0.17, and the CRC-32 of its output with these fields:
+ * frame.number, frame.time_epoch, ip.src, tcp.srcport, ip.dst, tcp.dstport, tcp.seq_raw,
+ * tcp.ack_raw, tcp.flags (decimal), tcp.len.
  */
 const tshark: readonly (readonly [file: string, packets: number, crc: number])[] = [
   ["alter.pcap", 1049, 0x3a4fa4a7],
@@ -51,31 +60,31 @@ function line(
   return `${packet} ${time} ${ends} ${seq} ${ack} ${flags} ${payload.length + hole}\n`;
 }
 
-describe("the two lowest layers read recordings of a cluster as tshark does", () => {
+describe("PacketReader and SegmentReader find the same segments as tshark in", () => {
   for (const [file, packets, crc] of tshark) {
     it(file, () => {
       const bytes = readFileSync(join("test/fixtures/captures/broker-4.4", file));
-      const items = segmentItemsOf(bytes);
-      expect(problemsOf(items)).toEqual([]);
-      expect(packetsOf(itemsOf(bytes)).length).toBe(packets);
-      expect(crc32(ascii(segmentsOf(items).map(line).join("")))).toBe(crc);
+      const items = readSegmentItems(bytes);
+      expect(formatProblems(items)).toEqual([]);
+      expect(selectPackets(readItems(bytes)).length).toBe(packets);
+      expect(crc32(ascii(selectSegments(items).map(line).join("")))).toBe(crc);
     });
   }
 });
 
 const samples = process.env["KAFKA_WIRE_SAMPLES"];
 if (samples) {
-  describe("the two lowest layers read samples of many tools, however they are cut", () => {
+  describe("PacketReader returns the same items in any chunking of the sample", () => {
     const names = readdirSync(samples, { recursive: true, encoding: "utf8" });
     for (const name of names.filter((name) => /cap(ng)?$/.test(name))) {
       it(name, () => {
         const bytes = readFileSync(join(samples, name));
-        const items = itemsOf(bytes);
+        const items = readItems(bytes);
         const cuts = Array.from({ length: bytes.length >> 6 }, (_, i) => 64 * i);
-        expect(flat(itemsOf(bytes, { cuts }))).toEqual(flat(items));
+        expect(toJsonLines(readItems(bytes, { cuts }))).toEqual(toJsonLines(items));
         expect(items.length).toBeGreaterThan(0);
-        const told = segmentItemsOf(bytes, { decap: ["vxlan", "geneve", "gre", "ip-in-ip"] });
-        expect(told.every(({ kind }) => kind !== "pdu")).toBe(true);
+        const reported = readSegmentItems(bytes, { decap: ["vxlan", "geneve", "gre", "ip-in-ip"] });
+        expect(reported.every(({ kind }) => kind !== "pdu")).toBe(true);
       });
     }
   });

@@ -27,12 +27,12 @@ import {
 } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import {
-  briefly,
-  problemsOf,
+  formatProblem,
+  formatProblems,
+  formatSegment,
+  readSegmentItems,
   segmentItems,
-  segmentItemsOf,
-  segmentsOf,
-  segmentText,
+  selectSegments,
 } from "../files/reading.ts";
 
 const requests = [counting(10)];
@@ -43,7 +43,7 @@ const V6 = {
   server: { address: "2001:db8::2", port: 9092 },
 };
 
-/** What has to come of the conversation, whatever it is wrapped in. */
+/** The expected segments, whatever the encapsulation. */
 const SEGMENTS = texts("10.0.0.1:40000", "10.0.0.2:9092");
 const SEGMENTS6 = texts("[fe80::1]:40000", "[2001:db8::2]:9092");
 
@@ -61,16 +61,16 @@ function texts(client: string, server: string): string[] {
 }
 
 function read(packets: readonly Captured[], options: Parameters<typeof segmentItems>[1]): string[] {
-  return segmentsOf(segmentItems(packets, options)).map(segmentText);
+  return selectSegments(segmentItems(packets, options)).map(formatSegment);
 }
 
-/** The conversation in this link layer. */
+/** Reads the conversation with the given link layer. */
 function through(link: (ip: Uint8Array) => Uint8Array, linkType: number, is = V4): string[] {
   return read(conversation({ ...is, link }), { linkType });
 }
 
-describe("SegmentReader, link layers", () => {
-  it("gives segments as they are declared, with time, packet and place", () => {
+describe("SegmentReader with link layers", () => {
+  it("returns segments with their time, packet number and file offset", () => {
     const segment = tcp(1, 2, {
       seq: 2 ** 32 - 1,
       ack: 2 ** 32 - 2,
@@ -99,13 +99,13 @@ describe("SegmentReader, link layers", () => {
     ]);
   });
 
-  it("gives no acknowledgement without its flag, and no time where there is none", () => {
+  it("omits the acknowledgment without the ACK flag, and the time without a timestamp", () => {
     const data = ip("::1", "::2", tcp(1, 2, { ack: 77, flags: 8 }));
     const file = pcapngFile(interfaceBlock({ linkType: LINK.raw }), {
       type: 3,
       body: (bigEndian) => pack([[4, data.length], data], bigEndian),
     });
-    const [segment] = segmentsOf(segmentItemsOf(file));
+    const [segment] = selectSegments(readSegmentItems(file));
     expect([segment!.ack, "t" in segment!, segment!.fileOffset]).toEqual([
       0,
       false,
@@ -113,7 +113,7 @@ describe("SegmentReader, link layers", () => {
     ]);
   });
 
-  it("C-23: NULL, in either byte order and with each number of IPv6", () => {
+  it("reads NULL in either byte order and with every IPv6 family number", () => {
     for (const bigEndian of [false, true]) {
       expect(through((ip) => nullLink(ip, 2, bigEndian), LINK.null)).toEqual(SEGMENTS);
       for (const family of [10, 24, 28, 30]) {
@@ -122,25 +122,25 @@ describe("SegmentReader, link layers", () => {
       expect(through((ip) => nullLink(ip, 7, bigEndian), LINK.null)).toEqual([]);
     }
   });
-  it("C-23: LOOP, in network order only", () => {
+  it("reads LOOP in network byte order only", () => {
     expect(through(loop, LINK.loop)).toEqual(SEGMENTS);
     expect(through(loop, LINK.loop, V6)).toEqual(SEGMENTS6);
     expect(through((ip) => nullLink(ip, 2, false), LINK.loop)).toEqual([]);
   });
-  it("C-23: RAW under each of its numbers", () => {
+  it("reads RAW under each of its link type numbers", () => {
     for (const linkType of [101, 12, 14, 228, 229]) {
       expect(through(raw, linkType)).toEqual(SEGMENTS);
       expect(through(raw, linkType, V6)).toEqual(SEGMENTS6);
     }
   });
-  it("C-23: SLL and SLL2, also with a VLAN tag", () => {
+  it("reads SLL and SLL2, with and without a VLAN tag", () => {
     for (const options of [{}, { vlan: 5 }]) {
       expect(through((ip) => sll(ip, options), LINK.sll)).toEqual(SEGMENTS);
       expect(through((ip) => sll2(ip, options), LINK.sll2)).toEqual(SEGMENTS);
       expect(through((ip) => sll2(ip, options), LINK.sll2, V6)).toEqual(SEGMENTS6);
     }
   });
-  it("C-24: IPv6, VLAN, QinQ, and a big-endian pcap with nanoseconds", () => {
+  it("reads IPv6, VLAN, QinQ and a big-endian nanosecond pcap", () => {
     expect(through(ethernet, LINK.ethernet, V6)).toEqual(SEGMENTS6);
     expect(through((ip) => ethernet(ip, { vlan: 5 }), LINK.ethernet)).toEqual(SEGMENTS);
     expect(through((ip) => ethernet(ip, { qinq: 5, vlan: 6 }), LINK.ethernet)).toEqual(SEGMENTS);
@@ -148,7 +148,7 @@ describe("SegmentReader, link layers", () => {
     expect(read(packets, { bigEndian: true, nanoseconds: true })).toEqual(SEGMENTS);
   });
 
-  it("reads what stands between Ethernet and IP", () => {
+  it("skips the headers between Ethernet and IP", () => {
     const cases = [
       { vlan: [1, 2, 3, 4] },
       { qinq: 1, vlan: [1, 2, 3] },
@@ -170,7 +170,7 @@ describe("SegmentReader, link layers", () => {
     expect(through(old, LINK.ethernet)).toEqual(SEGMENTS);
   });
 
-  it("takes no other packets for TCP, and says nothing of them", () => {
+  it("silently ignores packets that are not TCP", () => {
     const others = [
       ethernet(counting(46), { etherType: 0x0806 }),
       ethernet(counting(46), { etherType: 46 }),
@@ -185,25 +185,25 @@ describe("SegmentReader, link layers", () => {
     expect(segmentItems(others.map((data) => ({ data })))).toEqual([]);
   });
 
-  it("counts and names link types that are not read", () => {
+  it("counts and names unsupported link types", () => {
     const file = pcapngFile(
       ...[105, 1, 147, 300].map((linkType) => interfaceBlock({ linkType })),
       ...[0, 2, 1, 0, 3].map((iface) =>
         enhancedPacket({ data: ethernet(ip("1.1.1.1", "2.2.2.2", tcp(1, 2))), iface })
       ),
     );
-    const items = segmentItemsOf(file);
+    const items = readSegmentItems(file);
     expect(items.map(({ kind }) => kind)).toEqual(["segment", "problem", "problem", "problem"]);
-    expect(problemsOf(items)).toEqual([
-      "link-type ×2: 2 packets of link type 105 (IEEE 802.11) skipped",
-      "link-type ×1: 1 packet of link type 147 (USER0) skipped",
-      "link-type ×1: 1 packet of link type 300 skipped",
+    expect(formatProblems(items)).toEqual([
+      "link-type ×2: Skipped 2 packets of unsupported link type 105 (IEEE 802.11)",
+      "link-type ×1: Skipped 1 packet of unsupported link type 147 (USER0)",
+      "link-type ×1: Skipped 1 packet of unsupported link type 300",
     ]);
     const many = pcapFile(Array.from({ length: 3_412 }, () => ({ data: counting(1) })), {
       linkType: 105,
     });
-    expect(problemsOf(segmentItemsOf(many))).toEqual([
-      "link-type ×3412: 3,412 packets of link type 105 (IEEE 802.11) skipped",
+    expect(formatProblems(readSegmentItems(many))).toEqual([
+      "link-type ×3412: 3,41Skipped 2 packets of unsupported link type 105 (IEEE 802.11)",
     ]);
   });
 
@@ -220,14 +220,14 @@ describe("SegmentReader, link layers", () => {
       interfaceBlock({ linkType: LINK.loop }),
       ...first!.map((packet) => enhancedPacket({ ...packet, data: loop(packet.data) })),
     );
-    const segments = segmentsOf(segmentItemsOf(file));
-    const texts = segments.map(segmentText);
+    const segments = selectSegments(readSegmentItems(file));
+    const texts = segments.map(formatSegment);
     const mixed = SEGMENTS.flatMap((text, i) => [text, SEGMENTS6[i]!]);
     expect(texts).toEqual([...mixed, ...SEGMENTS]);
     expect(segments[2]!.t).toEqual(segments[3]!.t);
   });
 
-  it("tells broken link headers, by kind", () => {
+  it("reports each kind of malformed link-layer header", () => {
     const tags = (n: number) =>
       ethernet(ip("1.1.1.1", "2.2.2.2", tcp(1, 2)), { vlan: Array(n).fill(1) });
     const cases: readonly [linkType: number, data: Uint8Array][] = [
@@ -245,32 +245,32 @@ describe("SegmentReader, link layers", () => {
     ];
     const found = cases.map(([linkType, data]) =>
       segmentItems([{ data }], { linkType }).map((item) =>
-        item.kind === "problem" ? briefly(item) : item.kind
+        item.kind === "problem" ? formatProblem(item) : item.kind
       )
     );
     const bad = (
       expected: string,
     ) => [`bad-packet@40 ×1: Cannot read packet 1: expected ${expected}`];
-    const cut = bad("a whole link header, found fewer bytes");
-    const noIp = bad("a whole IP header, found fewer bytes");
-    const other = bad("IP of version 4 or 6, found another version");
+    const cut = bad("the link-layer header is truncated");
+    const noIp = bad("the IP header is truncated");
+    const other = bad("the IP version is not 4 or 6");
     expect(found).toEqual([
       ...[cut, cut, cut, cut],
-      bad("at most 4 VLAN tags, found more"),
+      bad("it has more than 4 VLAN tags"),
       ...[cut, cut, noIp, other, cut, cut],
     ]);
     expect(read([{ data: tags(4) }], {}).length).toBe(1);
   });
 });
 
-describe("SegmentReader, exported PDUs", () => {
+describe("SegmentReader with exported PDUs", () => {
   const source = { address: "10.0.0.1", port: 40_000 };
   const destination = { address: "10.0.0.2", port: 9092 };
   const payload = counting(8, 100);
   const of = (data: Uint8Array, origLen = data.length) =>
     segmentItems([{ t: timeAt(1), data, origLen }], { linkType: LINK.pdu });
 
-  it("C-31: reads tags and the frame behind them", () => {
+  it("reads the tags and the payload", () => {
     const data = exportedPdu(payload, { source, destination, frame: 12 });
     expect(of(data, data.length + 5)).toEqual([
       {
@@ -285,7 +285,7 @@ describe("SegmentReader, exported PDUs", () => {
       },
     ]);
   });
-  it("reads IPv6 ends, and ports above 32,767", () => {
+  it("reads IPv6 endpoints and ports above 32,767", () => {
     const ends = {
       source: { address: "::1", port: 65_535 },
       destination: { address: "::2", port: 40_000 },
@@ -296,7 +296,7 @@ describe("SegmentReader, exported PDUs", () => {
       flow: { ...ends, key: "[::1]:65535 > [::2]:40000" },
     });
   });
-  it("gives no flow where an end is missing or makes no sense, and passes other tags", () => {
+  it("omits the flow if an endpoint is missing or invalid, and skips unknown tags", () => {
     const address = counting(4);
     const cases = [
       exportedPdu(payload),
@@ -314,28 +314,29 @@ describe("SegmentReader, exported PDUs", () => {
     }
     expect("dissector" in of(exportedPdu(payload, { dissector: null }))[0]!).toBe(false);
   });
-  it("tells tags without an end", () => {
+  it("reports tags without an end marker", () => {
     const data = exportedPdu(counting(0), { source, destination });
     for (let n = 0; n < data.length; n++) {
-      expect(problemsOf(of(data.subarray(0, n)))).toEqual([
+      expect(formatProblems(of(data.subarray(0, n)))).toEqual([
         "bad-packet@40 ×1: Cannot read packet 1: " +
-        "expected tags of an exported PDU up to the last one, found fewer bytes",
+        "the tags of the exported PDU are truncated",
       ]);
     }
     expect(of(data)).toMatchObject([{ kind: "pdu", payload: counting(0) }]);
   });
-  it("takes packets of USER link types for frames if it is told to", () => {
+  it("treats packets of the userLinkTypes as PDUs", () => {
     const packets = [{ t: timeAt(1), data: payload, origLen: 9 }];
     expect(segmentItems(packets, { linkType: 150, userLinkTypes: [147, 150] })).toEqual([
       { kind: "pdu", payload, hole: 1, t: timeAt(1), packet: 1, fileOffset: 40 },
     ]);
-    expect(problemsOf(segmentItems(packets, { linkType: 150, userLinkTypes: [147] })).length).toBe(
-      1,
-    );
+    expect(formatProblems(segmentItems(packets, { linkType: 150, userLinkTypes: [147] })).length)
+      .toBe(
+        1,
+      );
   });
 });
 
-describe("SegmentReader, tunnels", () => {
+describe("SegmentReader with tunnels", () => {
   const inner = ip("10.0.0.1", "10.0.0.2", tcp(1, 2, { payload: counting(4) }));
   const inner6 = ip("::1", "::2", tcp(1, 2, { payload: counting(4) }));
   const outer = (protocol: number, payload: Uint8Array) => [
@@ -370,7 +371,7 @@ describe("SegmentReader, tunnels", () => {
   const TEXT = `10.0.0.1:1 > 10.0.0.2:2 0 16 ${toHex(counting(4))}`;
 
   for (const [kind, name, protocol, payload] of tunnels) {
-    it(`looks into ${name} if it is told to`, () => {
+    it(`decapsulates ${name} only if it is enabled`, () => {
       const packets = outer(protocol, payload).map((data) => ({ data }));
       const others = ["vxlan", "geneve", "gre", "ip-in-ip"].filter((other) =>
         other !== kind
@@ -379,7 +380,7 @@ describe("SegmentReader, tunnels", () => {
       expect(segmentItems(packets, { decap: others })).toEqual([]);
       expect(segmentItems(packets)).toEqual([]);
     });
-    it(`tells where ${name} is cut`, () => {
+    it(`reports a truncated ${name} header`, () => {
       const [data] = outer(protocol, payload);
       for (let n = 35; n < data!.length - 5; n++) {
         const items = segmentItems([{ data: data!.subarray(0, n), origLen: data!.length }], {
@@ -391,7 +392,7 @@ describe("SegmentReader, tunnels", () => {
       }
     });
   }
-  it("looks into IPv6 in IP, and into tunnels in tunnels, up to 8 packets deep", () => {
+  it("decapsulates IPv6 in IP and nested tunnels, up to 8 IP headers", () => {
     const decap = ["ip-in-ip", "gre"] as const;
     const [data] = outer(41, inner6);
     expect(read([{ data: data! }], { decap }).length).toBe(1);
@@ -402,11 +403,13 @@ describe("SegmentReader, tunnels", () => {
       packet = ipv4("1.1.1.1", "2.2.2.2", packet, { protocol: 4 });
     }
     expect(counts).toEqual([1, 1, 1, 1, 1, 1, 1, 1, 0]);
-    expect(problemsOf(segmentItems([{ data: packet }], { decap, linkType: LINK.raw }))).toEqual([
-      "bad-packet@40 ×1: Cannot read packet 1: expected at most 8 packets inside each other, found more",
-    ]);
+    expect(formatProblems(segmentItems([{ data: packet }], { decap, linkType: LINK.raw }))).toEqual(
+      [
+        "bad-packet@40 ×1: Cannot read packet 1: it has more than 8 nested IP headers",
+      ],
+    );
   });
-  it("leaves other ports and protocols of GRE alone", () => {
+  it("ignores other UDP ports and GRE protocols", () => {
     const others = [
       ...outer(17, udp(4789, 9, vxlan)),
       ...outer(47, gre(1, 0x880b, inner)),
@@ -415,7 +418,7 @@ describe("SegmentReader, tunnels", () => {
     const decap = ["vxlan", "geneve", "gre", "ip-in-ip"] as const;
     expect(segmentItems(others.map((data) => ({ data })), { decap })).toEqual([]);
   });
-  it("counts what is missing in the packet inside", () => {
+  it("reports uncaptured bytes of the inner packet as a hole", () => {
     const [data] = outer(17, udp(9, 4789, vxlan));
     const cut = { data: data!.subarray(0, -3), origLen: data!.length };
     expect(read([cut], { decap: ["vxlan"] })).toEqual([`10.0.0.1:1 > 10.0.0.2:2 0 16 00+3`]);

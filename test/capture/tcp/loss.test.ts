@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureLimits } from "../../../codec/capture/options.ts";
 import { captureLimits } from "../../../codec/capture/options.ts";
-import { handshake, type SegmentInit, Segments, told, Tracked } from "../../support/segments.ts";
+import { handshake, type SegmentInit, Segments, track, Tracked } from "../../support/segments.ts";
 
-/** A tracker that has seen a handshake and the first byte of side 0, which was number 1. */
-function begun(limits: Partial<CaptureLimits> = {}): Tracked {
+/** Returns a tracker that has seen the handshake and byte 1 of side 0. */
+function startTracker(limits: Partial<CaptureLimits> = {}): Tracked {
   const tracked = new Tracked(limits);
   tracked.push(...handshake(), { seq: 1, data: "a", ack: 1, ms: 0 });
   return tracked;
@@ -13,8 +13,8 @@ function begun(limits: Partial<CaptureLimits> = {}): Tracked {
 const AHEAD = { seq: 5, data: "efgh" } as const;
 const GIVEN_UP = ["#0.0 hole 3 lost-segment", "#0.0 efgh"];
 
-describe("TcpTracker declares lost what is missing", () => {
-  it("C-03 at the end of the capture, as a hole of known size, with all that is behind it", () => {
+describe("TcpTracker reports a gap as lost", () => {
+  it("at the end of the capture, with its size and the data after it", () => {
     const lost = 64;
     const segments = [
       ...handshake(),
@@ -23,7 +23,7 @@ describe("TcpTracker declares lost what is missing", () => {
       { seq: 11 + lost, data: "last" },
       { seq: 20 + lost, data: "!" },
     ];
-    expect(told(segments)).toEqual([
+    expect(track(segments)).toEqual([
       "#0 open",
       "#0.0 first",
       "#0.0 hole 64 lost-segment",
@@ -35,15 +35,15 @@ describe("TcpTracker declares lost what is missing", () => {
     ]);
   });
 
-  it("C-03 and goes on in order after that; what comes later still is old", () => {
-    const tracked = begun({ pendingSegments: 0 });
+  it("and then continues in order, dropping the missing data if it arrives later", () => {
+    const tracked = startTracker({ pendingSegments: 0 });
     expect(tracked.push(AHEAD)).toEqual(GIVEN_UP);
     expect(tracked.push({ seq: 9, data: "i" }, { seq: 2, data: "bcd" })).toEqual(["#0.0 i"]);
     expect(tracked.end()).toEqual(["#0 close end"]);
   });
 
-  it("gives a hole the time of the segment behind it", () => {
-    const tracked = begun();
+  it("with the time of the segment after it", () => {
+    const tracked = startTracker();
     tracked.push({ ...AHEAD, ms: 25 }, { seq: 2, ms: 1_500 });
     tracked.end();
     const hole = tracked.chunks.find(({ kind }) => kind === "hole");
@@ -51,7 +51,7 @@ describe("TcpTracker declares lost what is missing", () => {
   });
 
   it("at a reset, in both directions", () => {
-    const tracked = begun();
+    const tracked = startTracker();
     tracked.push(AHEAD, { side: 1, seq: 4, data: "D" }, { side: 1, seq: 1, data: "A" });
     expect(tracked.push({ side: 1, seq: 5, flags: "R" })).toEqual([
       ...GIVEN_UP,
@@ -61,21 +61,21 @@ describe("TcpTracker declares lost what is missing", () => {
     ]);
   });
 
-  it("reliability row 70: not at a FIN that comes before the gap is filled", () => {
-    const tracked = begun();
+  it("but not when a FIN arrives before the gap is filled", () => {
+    const tracked = startTracker();
     expect(tracked.push({ seq: 9, flags: "F" }, { seq: 4, data: "defgh" })).toEqual([]);
     expect(tracked.push({ seq: 2, data: "bc" })).toEqual(["#0.0 bc", "#0.0 defgh"]);
     expect(tracked.push({ side: 1, seq: 1, ack: 10, flags: "F" })).toEqual(["#0 close fin by 0"]);
   });
 
-  it("reliability row 70: but when the connection closes, at the latest", () => {
-    const tracked = begun();
+  it("when the connection closes, at the latest", () => {
+    const tracked = startTracker();
     tracked.push({ seq: 9, flags: "F" }, { side: 1, seq: 1, flags: "F" });
     expect(tracked.end()).toEqual(["#0.0 hole 7 lost-segment", "#0 close fin by 0"]);
   });
 
-  it("reliability row 70: before a FIN, once it has been waited for long enough", () => {
-    const tracked = begun();
+  it("before a FIN, once the wait has timed out", () => {
+    const tracked = startTracker();
     tracked.push({ seq: 9, flags: "F", ms: 10 }, { side: 1, seq: 1, flags: "F" });
     const others = new Segments("10.0.0.3:1", "10.0.0.4:2");
     expect(tracked.pushOf(others, { ms: 2_010.001 })).toEqual([
@@ -86,43 +86,43 @@ describe("TcpTracker declares lost what is missing", () => {
   });
 });
 
-describe("TcpTracker waits for what is missing", () => {
-  it("up to pendingBytes bytes, exactly", () => {
+describe("TcpTracker buffers data behind a gap", () => {
+  it("up to exactly pendingBytes", () => {
     for (const [limit, isLost] of [[3, true], [4, false], [5, false]] as const) {
-      const tracked = begun({ pendingBytes: limit });
+      const tracked = startTracker({ pendingBytes: limit });
       expect(tracked.push(AHEAD)).toEqual(isLost ? GIVEN_UP : []);
     }
-    const tracked = begun({ pendingBytes: 6 });
+    const tracked = startTracker({ pendingBytes: 6 });
     const more = tracked.push(AHEAD, { side: 1, seq: 9, data: "IJ" }, { seq: 12, data: "lm" });
     expect(more).toEqual([]);
     expect(tracked.push({ seq: 14, data: "n" })).toEqual(GIVEN_UP);
   });
 
-  it("without counting bytes that were not captured", () => {
-    expect(begun({ pendingBytes: 4 }).push({ ...AHEAD, hole: 1_000 })).toEqual([]);
+  it("without counting uncaptured bytes", () => {
+    expect(startTracker({ pendingBytes: 4 }).push({ ...AHEAD, hole: 1_000 })).toEqual([]);
   });
 
-  it("up to pendingSegments segments, exactly", () => {
+  it("up to exactly pendingSegments", () => {
     for (const [limit, isLost] of [[2, true], [3, false], [4, false]] as const) {
-      const tracked = begun({ pendingSegments: limit });
+      const tracked = startTracker({ pendingSegments: limit });
       const segments = [AHEAD, { seq: 20, data: "t" }, { seq: 22, data: "v", flags: "F" }];
       expect(tracked.push(...segments)).toEqual(isLost ? GIVEN_UP : []);
     }
   });
 
-  it("up to pendingMs milliseconds of capture time, exactly", () => {
+  it("for exactly pendingMs of capture time", () => {
     const nanosecond = 1e-6;
     for (
       const [ms, isLost] of [[299 - nanosecond, false], [299, false], [299.001, true]] as const
     ) {
-      const tracked = begun({ pendingMs: 200 });
+      const tracked = startTracker({ pendingMs: 200 });
       tracked.push({ ...AHEAD, ms: 99 });
       expect(tracked.push({ side: 1, seq: 1, ms })).toEqual(isLost ? GIVEN_UP : []);
     }
   });
 
-  it("no longer because other pieces came meanwhile", () => {
-    const tracked = begun({ pendingMs: 200 });
+  it("without extending the timeout when more data arrives", () => {
+    const tracked = startTracker({ pendingMs: 200 });
     tracked.push({ ...AHEAD, ms: 99 }, { seq: 11, data: "k", ms: 150 });
     expect(tracked.push({ seq: 14, data: "n", ms: 300 })).toEqual(GIVEN_UP);
     expect(tracked.push({ seq: 15, data: "o", ms: 350 })).toEqual([]);
@@ -132,8 +132,8 @@ describe("TcpTracker waits for what is missing", () => {
     ]);
   });
 
-  it("from anew for the next gap once one is filled", () => {
-    const tracked = begun({ pendingMs: 200 });
+  it("with a new timeout for the next gap once the first is filled", () => {
+    const tracked = startTracker({ pendingMs: 200 });
     tracked.push({ ...AHEAD, ms: 99 }, { seq: 11, data: "k", ms: 150 });
     expect(tracked.push({ seq: 2, data: "bcd", ms: 299 })).toEqual(["#0.0 bcd", "#0.0 efgh"]);
     expect(tracked.push({ side: 1, seq: 1, ms: 350 })).toEqual([]);
@@ -143,8 +143,8 @@ describe("TcpTracker waits for what is missing", () => {
     ]);
   });
 
-  it("and gives up for a silent connection when packets of others show the time", () => {
-    const tracked = begun({ pendingMs: 200 });
+  it("until packets of other connections advance the clock past the timeout", () => {
+    const tracked = startTracker({ pendingMs: 200 });
     const [second, third] = [new Segments("10.0.0.3:1", "10.0.0.4:2"), new Segments("10.0.0.5:3")];
     tracked.push({ ...AHEAD, ms: 100 });
     tracked.pushOf(second, { seq: 1, data: "A", ms: 150 }, { seq: 3, data: "C" });
@@ -157,24 +157,24 @@ describe("TcpTracker waits for what is missing", () => {
     ]);
   });
 
-  it("and is late for a silent connection at most, not for one whose own packet comes", () => {
-    const tracked = begun({ pendingMs: 200 });
+  it("and applies the timeout at the latest on the connection's own next packet", () => {
+    const tracked = startTracker({ pendingMs: 200 });
     const [second, third, clock] = [3, 4, 5].map((i) => new Segments(`10.0.0.${i}:1`));
     tracked.push({ ...AHEAD, ms: 0 }, { seq: 11, data: "k", ms: 90 });
     tracked.pushOf(second!, { seq: 1, data: "A", ms: 50 }, { seq: 3, data: "C" });
     tracked.push({ seq: 2, data: "bcd", ms: 100 });
     tracked.pushOf(third!, { seq: 1, data: "A", ms: 150 }, { seq: 3, data: "C" });
-    // The first gap was filled: the second one counts, from 90 ms, and no other connection is held up by it.
+    // The first gap is filled. The second has waited since 90 ms and delays no other connection.
     expect(tracked.pushOf(clock!, { ms: 210 })).toEqual(["#3 open"]);
     expect(tracked.pushOf(clock!, { ms: 260 })).toEqual(["#1.0 hole 1 lost-segment", "#1.0 C"]);
-    expect(tracked.pushOf(clock!, { ms: 295 })).toEqual([]); // looks at the one that waits from 150 ms
+    expect(tracked.pushOf(clock!, { ms: 295 })).toEqual([]); // Checks the stream that has waited since 150 ms.
     expect(tracked.push({ seq: 9, data: "ij", ms: 296 })).toEqual([
       "#0.0 hole 2 lost-segment",
       "#0.0 k",
     ]);
   });
 
-  it("without end where packets have no time", () => {
+  it("indefinitely if packets have no timestamps", () => {
     const tracked = new Tracked({ pendingMs: 0 });
     const inits = [
       { seq: 1, data: "a" },
@@ -188,23 +188,23 @@ describe("TcpTracker waits for what is missing", () => {
     expect(tracked.end().slice(0, 2)).toEqual(GIVEN_UP);
   });
 
-  it("from the first time on, for what came before it", () => {
+  it("and starts the timeout at the first timestamp if earlier packets had none", () => {
     const tracked = new Tracked({ pendingMs: 200 });
     tracked.push({ seq: 1, data: "a", ms: null }, { ...AHEAD, ms: null });
     expect(tracked.push({ seq: 9, ms: 5_000 }, { seq: 9, ms: 5_200 })).toEqual([]);
     expect(tracked.push({ seq: 9, ms: 5_200.1 })).toEqual(GIVEN_UP);
   });
 
-  it("with the limits of the specification, if none are given", () => {
+  it("up to the default limits", () => {
     const limits = captureLimits();
     expect(limits.pendingBytes).toBe(4 * 2 ** 20);
     const data = new Uint8Array(limits.pendingBytes / 4);
-    const tracked = begun();
+    const tracked = startTracker();
     const inits = [0, 1, 2, 3].map((i) => ({ seq: 5 + i * data.length, data }));
     expect(tracked.push(...inits)).toEqual([]);
     const more = tracked.push({ seq: 5 + 4 * data.length, data: "x" });
     expect(more[0]).toBe("#0.0 hole 3 lost-segment");
-    const few = begun();
+    const few = startTracker();
     for (let i = 0; i < 1_024; i++) expect(few.push({ seq: 5 + 2 * i, data: "x" })).toEqual([]);
     expect(few.push({ seq: 5 + 2 * 1_024, data: "x" })).toEqual([
       "#0.0 hole 3 lost-segment",
@@ -213,67 +213,67 @@ describe("TcpTracker waits for what is missing", () => {
   });
 });
 
-describe("TcpTracker gives up what the other side has acknowledged", () => {
+describe("TcpTracker skips a gap that the receiver acknowledged", () => {
   const acknowledge = { side: 1, seq: 1, ack: 9 } as const;
   const nothing = { side: 1, seq: 1 } as const;
   const some = (n: number, init: SegmentInit) => Array.from({ length: n }, () => init);
 
-  it("64 packets of the connection later", () => {
-    const tracked = begun();
+  it("after 64 more packets of the connection", () => {
+    const tracked = startTracker();
     expect(tracked.push(AHEAD, acknowledge, ...some(63, nothing))).toEqual([]);
     expect(tracked.push(nothing)).toEqual(GIVEN_UP);
   });
 
-  it("whether these packets repeat it, or come from the side that is waited for", () => {
-    const tracked = begun();
+  it("whether those packets are duplicate ACKs or come from the sender", () => {
+    const tracked = startTracker();
     expect(tracked.push(AHEAD, ...some(32, acknowledge), ...some(32, { seq: 9 }))).toEqual([]);
     expect(tracked.push({ seq: 9, data: "i" })).toEqual([...GIVEN_UP, "#0.0 i"]);
   });
 
-  it("not if the packet that comes then fills the gap", () => {
-    const tracked = begun();
+  it("unless the 64th packet fills it", () => {
+    const tracked = startTracker();
     tracked.push(AHEAD, acknowledge, ...some(63, nothing));
     expect(tracked.push({ seq: 2, data: "bcd" })).toEqual(["#0.0 bcd", "#0.0 efgh"]);
   });
 
-  it("100 ms later", () => {
-    const tracked = begun();
+  it("after 100 ms", () => {
+    const tracked = startTracker();
     tracked.push(AHEAD, { ...acknowledge, ms: 40 });
     expect(tracked.push({ ...nothing, ms: 139.999 })).toEqual([]);
     expect(tracked.push({ ...nothing, ms: 140 })).toEqual(GIVEN_UP);
   });
 
-  it("not as long as packets of others go by", () => {
-    const tracked = begun();
+  it("without counting the packets of other connections", () => {
+    const tracked = startTracker();
     const others = new Segments("10.0.0.3:1", "10.0.0.4:2");
     tracked.push(AHEAD, acknowledge);
     expect(tracked.pushOf(others, ...some(100, { ms: 200 }))).toEqual(["#1 open"]);
   });
 
-  it("not if it has acknowledged only a part of the gap", () => {
-    const tracked = begun();
+  it("unless only part of the gap was acknowledged", () => {
+    const tracked = startTracker();
     expect(tracked.push(AHEAD, { ...acknowledge, ack: 4 }, ...some(100, nothing))).toEqual([]);
     expect(tracked.push({ ...acknowledge, ack: 5 }, ...some(63, nothing))).toEqual([]);
     expect(tracked.push(nothing)).toEqual(GIVEN_UP);
   });
 
-  it("counting from the data behind the gap, if that is the later one", () => {
-    const tracked = begun();
+  it("counting from the data after the gap if that arrived later than the ACK", () => {
+    const tracked = startTracker();
     expect(tracked.push(acknowledge, ...some(100, nothing), AHEAD, ...some(63, nothing))).toEqual(
       [],
     );
     expect(tracked.push(nothing)).toEqual(GIVEN_UP);
   });
 
-  it("counting from there, however far it acknowledges later, and in data of its own or not", () => {
-    const tracked = begun();
+  it("counting from the first ACK, whatever later packets acknowledge", () => {
+    const tracked = startTracker();
     tracked.push({ ...acknowledge, data: "A" }, { side: 1, seq: 2, ack: 9, data: "B" });
     tracked.push(AHEAD, ...some(30, nothing), { ...acknowledge, ack: 12 }, ...some(32, nothing));
     expect(tracked.push(nothing)).toEqual(GIVEN_UP);
   });
 
-  it("also behind many pieces that waited and are told", () => {
-    const tracked = begun();
+  it("even after many buffered segments have been emitted", () => {
+    const tracked = startTracker();
     for (let seq = 3; seq < 203; seq++) tracked.push({ seq, data: "x" });
     tracked.push({ seq: 210, data: "y" }, { ...acknowledge, ack: 211 });
     expect(tracked.push({ seq: 2, data: "x" })).toHaveLength(201);
@@ -282,8 +282,8 @@ describe("TcpTracker gives up what the other side has acknowledged", () => {
     expect(tracked.push(...some(100, nothing))).toEqual([]);
   });
 
-  it("counting for each gap from its own acknowledgement", () => {
-    const tracked = begun();
+  it("counting separately for each gap", () => {
+    const tracked = startTracker();
     const second = { seq: 11, data: "k" };
     const segments = [AHEAD, second, acknowledge, ...some(30, nothing)];
     expect(tracked.push(...segments, { ...acknowledge, ack: 12 }, ...some(32, nothing))).toEqual(
@@ -294,8 +294,8 @@ describe("TcpTracker gives up what the other side has acknowledged", () => {
     expect(tracked.push(nothing)).toEqual(["#0.0 hole 2 lost-segment", "#0.0 k"]);
   });
 
-  it("counting on where a late piece leaves a smaller gap", () => {
-    const tracked = begun();
+  it("without restarting the count when a late segment shrinks the gap", () => {
+    const tracked = startTracker();
     tracked.push(AHEAD, acknowledge, ...some(60, nothing));
     expect(tracked.push({ seq: 3, data: "c" }, ...some(2, nothing))).toEqual([]);
     expect(tracked.push(nothing)).toEqual([
@@ -306,16 +306,16 @@ describe("TcpTracker gives up what the other side has acknowledged", () => {
     ]);
   });
 
-  it("not for a number from far away", () => {
-    const tracked = begun();
+  it("unless the acknowledgment number is implausible", () => {
+    const tracked = startTracker();
     const wild = { ...acknowledge, ack: 2 + 2 ** 30 + 1 };
     expect(tracked.push(AHEAD, wild, ...some(100, nothing))).toEqual([]);
     expect(tracked.push({ ...wild, ack: 2 + 2 ** 30 }, ...some(64, nothing))).toEqual(GIVEN_UP);
   });
 });
 
-describe("TcpTracker bounds what waits over all connections", () => {
-  /** Two connections that wait for one byte each, with four and with three bytes behind it. */
+describe("TcpTracker's buffer limit for all connections", () => {
+  /** Creates two connections with a one-byte gap each, followed by four and three bytes. */
   function two(limits: Partial<CaptureLimits>): string[] {
     const tracked = new Tracked(limits);
     const other = new Segments("10.0.0.3:1", "10.0.0.4:2");
@@ -323,14 +323,14 @@ describe("TcpTracker bounds what waits over all connections", () => {
     return tracked.pushOf(other, { seq: 1, data: "A" }, { seq: 3, data: "CDE" }).slice(2);
   }
 
-  it("to totalPendingBytes, exactly: the one that waits for longest gives up", () => {
+  it("allows exactly totalPendingBytes and then flushes the oldest gap", () => {
     const oldest = ["#0.0 hole 1 lost-segment", "#0.0 cdef"];
     expect(two({ totalPendingBytes: 6 })).toEqual(oldest);
     expect(two({ totalPendingBytes: 7 })).toEqual([]);
     expect(two({ totalPendingBytes: 8 })).toEqual([]);
   });
 
-  it("with one after the other, if one does not do", () => {
+  it("flushes further gaps if one is not enough", () => {
     const tracked = new Tracked({ totalPendingBytes: 2 });
     tracked.push({ seq: 1, data: "a" }, { seq: 3, data: "c" }, { seq: 5, data: "e" });
     const other = new Segments("10.0.0.3:1", "10.0.0.4:2");
@@ -346,7 +346,7 @@ describe("TcpTracker bounds what waits over all connections", () => {
     ]);
   });
 
-  it("and frees what is told", () => {
+  it("no longer counts data that has been emitted", () => {
     const tracked = new Tracked({ totalPendingBytes: 3 });
     tracked.push({ seq: 1, data: "a" });
     for (let seq = 2; seq < 100; seq += 4) {
@@ -357,7 +357,7 @@ describe("TcpTracker bounds what waits over all connections", () => {
     }
   });
 
-  it("in pieces, too: many small ones cost more than their bytes", () => {
+  it("also bounds the number of small segments", () => {
     const tracked = new Tracked({ totalPendingBytes: 1_024 * 256 + 255 });
     let lost = 0;
     for (let i = 0; i < 1_030; i++) {

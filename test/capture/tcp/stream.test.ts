@@ -1,57 +1,65 @@
 import { describe, expect, it } from "vitest";
-import { ahead, positionOf } from "../../../codec/capture/tcp/sequence.ts";
-import { bytesOf, handshake, type SegmentInit, told, Tracked } from "../../support/segments.ts";
+import { seqDistance, toPosition } from "../../../codec/capture/tcp/sequence.ts";
+import { handshake, type SegmentInit, toBytes, track, Tracked } from "../../support/segments.ts";
 
-/** A stream whose byte at number n is that of the text, from `from` up to `to`. */
+/** Returns the segment from `from` to `to` of a stream with fixed content. */
 const ALPHABET = "abcdefghijklmnopqrstuvwxyz";
 function part(from: number, to: number, first = 1): SegmentInit {
   return { seq: first + from, data: ALPHABET.slice(from, to) };
 }
 
-/** What is told between the opening and the end, if a handshake comes first and nothing closes it. */
-function toldOf(...inits: SegmentInit[]): string[] {
-  const all = told([...handshake(), ...inits]);
+/** Returns the chunks between open and close, for segments that follow a handshake. */
+function trackAfterHandshake(...inits: SegmentInit[]): string[] {
+  const all = track([...handshake(), ...inits]);
   expect([all[0], all.at(-1)]).toEqual(["#0 open", "#0 close end"]);
   return all.slice(1, -1);
 }
 
-describe("sequence numbers", () => {
+describe("Sequence numbers", () => {
   it("are compared by their signed 32-bit difference", () => {
-    expect(ahead(5, 2 ** 32 - 5)).toBe(10);
-    expect(ahead(2 ** 32 - 5, 5)).toBe(-10);
-    expect(ahead(2 ** 31, 0)).toBe(-(2 ** 31));
+    expect(seqDistance(5, 2 ** 32 - 5)).toBe(10);
+    expect(seqDistance(2 ** 32 - 5, 5)).toBe(-10);
+    expect(seqDistance(2 ** 31, 0)).toBe(-(2 ** 31));
   });
-  it("have the position that is nearest", () => {
-    expect(positionOf(3, 2 ** 32 + 2)).toBe(2 ** 32 + 3);
-    expect(positionOf(2 ** 32 - 1, 2 ** 32 + 2)).toBe(2 ** 32 - 1);
-    expect(positionOf(2 ** 32 - 1, 2)).toBe(-1);
-    expect(positionOf(7, 2 ** 50 + 9)).toBe(2 ** 50 + 7);
+  it("unwrap to the nearest position", () => {
+    expect(toPosition(3, 2 ** 32 + 2)).toBe(2 ** 32 + 3);
+    expect(toPosition(2 ** 32 - 1, 2 ** 32 + 2)).toBe(2 ** 32 - 1);
+    expect(toPosition(2 ** 32 - 1, 2)).toBe(-1);
+    expect(toPosition(7, 2 ** 50 + 9)).toBe(2 ** 50 + 7);
   });
 });
 
-describe("TcpTracker.push() orders", () => {
-  it("C-01 segments that come as 0, 3, 1, 2, 4", () => {
+describe("TcpTracker.push()", () => {
+  it("reorders segments that arrive as 0, 3, 1, 2, 4", () => {
     const segments = [part(0, 2), part(6, 8), part(2, 4), part(4, 6), part(8, 10)];
-    expect(toldOf(...segments)).toEqual(["#0.0 ab", "#0.0 cd", "#0.0 ef", "#0.0 gh", "#0.0 ij"]);
+    expect(trackAfterHandshake(...segments)).toEqual([
+      "#0.0 ab",
+      "#0.0 cd",
+      "#0.0 ef",
+      "#0.0 gh",
+      "#0.0 ij",
+    ]);
   });
 
-  it("C-01 every order of five segments", () => {
+  it("reorders every permutation of five segments", () => {
     for (const order of permutations([0, 1, 2, 3, 4])) {
       const segments = order.map((i) => part(2 * i, 2 * i + 2));
-      expect(toldOf(...segments).join()).toBe("#0.0 ab,#0.0 cd,#0.0 ef,#0.0 gh,#0.0 ij");
+      expect(trackAfterHandshake(...segments).join()).toBe(
+        "#0.0 ab,#0.0 cd,#0.0 ef,#0.0 gh,#0.0 ij",
+      );
     }
   });
 
-  it("C-21 reliability row 69: numbers that wrap, whatever the order", () => {
+  it("handles wrapping sequence numbers in any order", () => {
     const first = 2 ** 32 - 10;
     for (const order of permutations([0, 1, 2, 3])) {
       const segments = order.map((i) => part(5 * i, 5 * i + 5, first + 1));
-      const all = told([...handshake(first), ...segments]);
+      const all = track([...handshake(first), ...segments]);
       expect(all.slice(1, -1).join()).toBe("#0.0 abcde,#0.0 fghij,#0.0 klmno,#0.0 pqrst");
     }
   });
 
-  it("C-21 a stream of more than two wraps", () => {
+  it("handles a stream that wraps more than twice", () => {
     const tracked = new Tracked();
     tracked.push(...handshake());
     const step = 2 ** 29;
@@ -66,23 +74,23 @@ describe("TcpTracker.push() orders", () => {
     expect(tracked.push({ seq: seq + 1, data: "z" })).toEqual(["#0.0 z", "#0.0 ?"]);
   });
 
-  it("rule 2: SYN and FIN take one number each, and SYN may carry data", () => {
+  it("counts one sequence number for SYN and FIN, and accepts data on a SYN", () => {
     const segments = [
       { seq: 100, flags: "S", data: "ab" },
       { side: 1, seq: 500, ack: 103, flags: "S" },
       { seq: 103, data: "cd", flags: "F" },
       { side: 1, seq: 501, ack: 106, flags: "F" },
     ] as const;
-    expect(told(segments)).toEqual(["#0 open", "#0.0 ab", "#0.0 cd", "#0 close fin by 0"]);
+    expect(track(segments)).toEqual(["#0 open", "#0.0 ab", "#0.0 cd", "#0 close fin by 0"]);
   });
 
-  it("rule 2: a FIN stands at the end of its segment, whatever is cut off that", () => {
+  it("places a FIN after the uncaptured bytes of its segment", () => {
     const segments = [...handshake(), part(2, 4), { ...part(0, 6), flags: "F" }, part(0, 1)];
     const tracked = new Tracked();
     tracked.push(...handshake(), part(3, 4), { ...part(2, 6), flags: "F" });
     expect(tracked.push(part(0, 2))).toEqual(["#0.0 ab", "#0.0 c*", "#0.0 d", "#0.0 ef*"]);
     expect(tracked.end()).toEqual(["#0 close fin by 0"]);
-    expect(told(segments).slice(1)).toEqual([
+    expect(track(segments).slice(1)).toEqual([
       "#0.0 ab*",
       "#0.0 cd",
       "#0.0 ef*",
@@ -90,35 +98,36 @@ describe("TcpTracker.push() orders", () => {
     ]);
   });
 
-  it("rule 2: data of a SYN that was not taken comes once more, and is told once", () => {
+  it("emits retransmitted SYN data once", () => {
     const segments: SegmentInit[] = [
       { seq: 100, flags: "S", data: "ab" },
       { side: 1, seq: 500, ack: 101, flags: "S" },
       { seq: 101, data: "abc" },
     ];
-    expect(told(segments)).toEqual(["#0 open", "#0.0 ab", "#0.0 c*", "#0 close end"]);
+    expect(track(segments)).toEqual(["#0 open", "#0.0 ab", "#0.0 c*", "#0 close end"]);
   });
 
-  it("rule 2: payload of a reset is no data", () => {
+  it("ignores the payload of a reset", () => {
     const segments = [...handshake(), { side: 1, seq: 1, flags: "R", data: "why" } as const];
-    expect(told(segments)).toEqual(["#0 open", "#0 close reset by 1"]);
+    expect(track(segments)).toEqual(["#0 open", "#0 close reset by 1"]);
   });
 
-  it("rule 4: ignores keep-alives of 0 and of 1 byte, also before the rest of a gap", () => {
+  it("ignores keep-alives of 0 and 1 bytes, including during a gap", () => {
     const alive = { seq: 2, data: "?" };
-    expect(toldOf(part(0, 2), alive, { seq: 2 }, part(3, 4), alive, part(2, 3))).toEqual([
-      "#0.0 ab",
-      "#0.0 c",
-      "#0.0 d",
-    ]);
+    expect(trackAfterHandshake(part(0, 2), alive, { seq: 2 }, part(3, 4), alive, part(2, 3)))
+      .toEqual([
+        "#0.0 ab",
+        "#0.0 c",
+        "#0.0 d",
+      ]);
   });
 
-  it("rule 4: ignores keep-alives behind a FIN", () => {
-    expect(told([...handshake(), { seq: 1, flags: "F" }, { seq: 1, data: "?" }, { seq: 1 }]))
+  it("ignores keep-alives after a FIN", () => {
+    expect(track([...handshake(), { seq: 1, flags: "F" }, { seq: 1, data: "?" }, { seq: 1 }]))
       .toEqual(["#0 open", "#0 close fin by 0"]);
   });
 
-  it("rule 8: without SYN begins at the first data, not at an ACK", () => {
+  it("starts a stream without a SYN at its first data, not at an ACK", () => {
     const segments: SegmentInit[] = [{ seq: 50, ack: 9 }, { seq: 70, data: "a" }, {
       seq: 71,
       data: "b",
@@ -133,9 +142,9 @@ describe("TcpTracker.push() orders", () => {
     expect(tracked.chunks[0]!.connection.opener).toBeUndefined();
   });
 
-  it("rule 8: says once that data from before the first segment is left out", () => {
+  it("reports once that data before the first segment is dropped", () => {
     const segments: SegmentInit[] = [part(4, 6), part(0, 2), part(2, 4), part(3, 8)];
-    expect(told(segments)).toEqual([
+    expect(track(segments)).toEqual([
       "#0 open",
       "#0.0 ef",
       "#0 data-left-out",
@@ -144,15 +153,15 @@ describe("TcpTracker.push() orders", () => {
     ]);
   });
 
-  it("rule 8: a FIN does not begin a stream: data that was sent before it may follow", () => {
+  it("accepts earlier data after a FIN that arrived first", () => {
     const segments = [{ seq: 5, flags: "F" }, part(2, 4), part(0, 1)] as const;
-    expect(told(segments)).toEqual([
+    expect(track(segments)).toEqual([
       "#0 open",
       "#0.0 cd",
       "#0 data-left-out",
       "#0 close fin by 0",
     ]);
-    expect(told([{ seq: 5, flags: "F" }, part(0, 3), part(3, 4)])).toEqual([
+    expect(track([{ seq: 5, flags: "F" }, part(0, 3), part(3, 4)])).toEqual([
       "#0 open",
       "#0.0 abc",
       "#0.0 d",
@@ -160,11 +169,11 @@ describe("TcpTracker.push() orders", () => {
     ]);
   });
 
-  it("reliability row 71: a reply that comes before its request, each side by itself", () => {
+  it("orders each direction independently when a response precedes its request", () => {
     const tracked = new Tracked();
-    const [syn, answer, ack] = handshake(10, 20);
+    const [syn, synAck, ack] = handshake(10, 20);
     const flip = (init: SegmentInit): SegmentInit => ({ ...init, side: init.side === 1 ? 0 : 1 });
-    const swapped = [answer!, syn!, { side: 1, seq: 21, data: "reply" } as const, ack!, {
+    const swapped = [synAck!, syn!, { side: 1, seq: 21, data: "reply" } as const, ack!, {
       seq: 11,
       data: "request",
     }].map(flip);
@@ -177,10 +186,10 @@ describe("TcpTracker.push() orders", () => {
   });
 });
 
-describe("TcpTracker.push() drops copies", () => {
-  it("C-02 of what was told, of what waits, and of both", () => {
+describe("TcpTracker with retransmissions", () => {
+  it("drops duplicates of emitted data, buffered data or both", () => {
     const segments = [part(0, 4), part(0, 4), part(2, 6), part(8, 10), part(8, 10), part(5, 12)];
-    expect(toldOf(...segments)).toEqual([
+    expect(trackAfterHandshake(...segments)).toEqual([
       "#0.0 abcd",
       "#0.0 ef*",
       "#0.0 gh*",
@@ -189,9 +198,9 @@ describe("TcpTracker.push() drops copies", () => {
     ]);
   });
 
-  it("C-02 of several pieces that wait: fills what is between them", () => {
+  it("fills the gaps between buffered segments from one retransmission", () => {
     const segments = [part(2, 4), part(6, 8), part(10, 12), part(1, 13), part(0, 1)];
-    expect(toldOf(...segments)).toEqual([
+    expect(trackAfterHandshake(...segments)).toEqual([
       "#0.0 a",
       "#0.0 b*",
       "#0.0 cd",
@@ -203,7 +212,7 @@ describe("TcpTracker.push() drops copies", () => {
     ]);
   });
 
-  it("rule 11: of every packet", () => {
+  it("handles a capture that has every packet twice", () => {
     const once = [...handshake(), part(0, 2), part(4, 6), part(2, 4), { seq: 7, flags: "F" }];
     const tracked = new Tracked();
     const twice = once.flatMap((init) => {
@@ -217,7 +226,7 @@ describe("TcpTracker.push() drops copies", () => {
     expect(tracked.end()).toEqual(["#0 close fin by 0"]);
   });
 
-  it("rule 3: the first bytes stand, and one problem tells of other ones", () => {
+  it("keeps the original bytes and reports one conflict", () => {
     const bad = { seq: 1, data: "abXd", fileOffset: 700 };
     const tracked = new Tracked();
     tracked.push(...handshake(), part(0, 4));
@@ -225,16 +234,16 @@ describe("TcpTracker.push() drops copies", () => {
     expect(tracked.chunks.at(-1)).toEqual({
       kind: "problem",
       code: "retransmission-conflict",
-      text: "Packet 5 brings bytes again, and others; those that came first stand",
+      text: "Packet 5 retransmits different data; the original data is kept",
       fileOffset: 702,
       count: 1,
       connection: tracked.chunks[0]!.connection,
     });
   });
 
-  it("rule 3: compares with what waits, too, on either side of a gap", () => {
+  it("detects conflicts with buffered data on either side of a gap", () => {
     const segments = [part(2, 4), part(6, 8), { seq: 5, data: "efgX" }, part(0, 2)];
-    expect(toldOf(...segments)).toEqual([
+    expect(trackAfterHandshake(...segments)).toEqual([
       "#0 retransmission-conflict",
       "#0.0 ab",
       "#0.0 cd",
@@ -243,15 +252,17 @@ describe("TcpTracker.push() drops copies", () => {
     ]);
   });
 
-  it("rule 3: compares only bytes that are there twice", () => {
-    expect(toldOf(part(0, 4), { seq: 3, data: "cdXX" }, { seq: 1, data: "?", hole: 3 })).toEqual([
+  it("compares only the bytes that were captured twice", () => {
+    expect(
+      trackAfterHandshake(part(0, 4), { seq: 3, data: "cdXX" }, { seq: 1, data: "?", hole: 3 }),
+    ).toEqual([
       "#0.0 abcd",
       "#0.0 XX*",
       "#0 retransmission-conflict",
     ]);
   });
 
-  it("rule 3: has every connection tell its own", () => {
+  it("reports conflicts separately for each connection", () => {
     const tracked = new Tracked();
     const segments = [part(0, 2), { seq: 1, data: "X" }, { seq: 1, data: "Y" }];
     expect(tracked.push(...handshake(), ...segments)).toEqual([
@@ -264,18 +275,18 @@ describe("TcpTracker.push() drops copies", () => {
       .toEqual(["#0 close reused", "#1 open", "#1.0 ab", "#1 retransmission-conflict"]);
   });
 
-  it("rule 3: does not keep more than 1,023 pieces to compare with", () => {
-    for (const [pieces, isKept] of [[1_023, true], [1_024, false]] as const) {
+  it("remembers at most 1,023 segments for comparison", () => {
+    for (const [chunks, isKept] of [[1_023, true], [1_024, false]] as const) {
       const tracked = new Tracked();
       tracked.push(...handshake());
-      for (let seq = 1; seq <= pieces; seq++) tracked.push({ seq, data: "a" });
+      for (let seq = 1; seq <= chunks; seq++) tracked.push({ seq, data: "a" });
       expect(tracked.push({ seq: 1, data: "X" })).toEqual(
         isKept ? ["#0 retransmission-conflict"] : [],
       );
     }
   });
 
-  it("rule 3: does not keep what is more than 4,096 packets ago to compare with", () => {
+  it("remembers at most the last 4,096 packets for comparison", () => {
     for (const [between, isKept] of [[4_095, true], [4_096, false]] as const) {
       const tracked = new Tracked();
       tracked.push(...handshake(), { seq: 1, data: "a" });
@@ -286,7 +297,7 @@ describe("TcpTracker.push() drops copies", () => {
     }
   });
 
-  it("rule 3: does not keep more than the last 1 MiB to compare with", () => {
+  it("remembers at most the last 1 MiB for comparison", () => {
     const tracked = new Tracked();
     const half = 2 ** 19;
     const push = (seq: number, fill: number) =>
@@ -295,51 +306,58 @@ describe("TcpTracker.push() drops copies", () => {
       );
     tracked.push(...handshake());
     [0, 1, 2].forEach((i) => push(1 + i * half, 1));
-    expect(push(1, 2)).toEqual([]); // that half MiB is gone
+    expect(push(1, 2)).toEqual([]); // That half MiB has been evicted.
     expect(push(1 + half, 2)).toEqual(["#0 retransmission-conflict"]);
   });
 });
 
-describe("TcpTracker.push() tells of snaplen cuts", () => {
-  it("C-18 as holes behind what was captured, in step with what follows", () => {
+describe("TcpTracker with segments cut by the snap length", () => {
+  it("emits a hole after the captured bytes and stays aligned", () => {
     const cut = { ...part(0, 4), hole: 6 };
-    expect(toldOf(cut, part(10, 12))).toEqual(["#0.0 abcd", "#0.0 hole 6 snaplen", "#0.0 kl"]);
+    expect(trackAfterHandshake(cut, part(10, 12))).toEqual([
+      "#0.0 abcd",
+      "#0.0 hole 6 snaplen",
+      "#0.0 kl",
+    ]);
   });
 
-  it("C-18 where nothing was captured at all", () => {
-    expect(toldOf({ seq: 1, hole: 3 }, part(3, 4))).toEqual(["#0.0 hole 3 snaplen", "#0.0 d"]);
+  it("emits only a hole if no payload was captured", () => {
+    expect(trackAfterHandshake({ seq: 1, hole: 3 }, part(3, 4))).toEqual([
+      "#0.0 hole 3 snaplen",
+      "#0.0 d",
+    ]);
   });
 
-  it("C-18 in pieces that wait, whatever is cut off them", () => {
+  it("emits the holes of buffered segments", () => {
     const cut = { ...part(2, 4), hole: 6 };
-    expect(toldOf(cut, part(0, 1), part(9, 12), part(1, 2))).toEqual([
+    expect(trackAfterHandshake(cut, part(0, 1), part(9, 12), part(1, 2))).toEqual([
       "#0.0 a",
       "#0.0 b",
       "#0.0 cd",
       "#0.0 hole 6 snaplen",
       "#0.0 kl*",
     ]);
-    expect(toldOf(part(0, 3), part(7, 8), { ...part(2, 4), hole: 5 })).toEqual([
+    expect(trackAfterHandshake(part(0, 3), part(7, 8), { ...part(2, 4), hole: 5 })).toEqual([
       "#0.0 abc",
       "#0.0 d*",
       "#0.0 hole 3 snaplen",
       "#0.0 h",
       "#0.0 hole 1 snaplen",
     ]);
-    expect(toldOf(part(0, 5), { ...part(2, 4), hole: 5 })).toEqual([
+    expect(trackAfterHandshake(part(0, 5), { ...part(2, 4), hole: 5 })).toEqual([
       "#0.0 abcde",
       "#0.0 hole 4 snaplen",
     ]);
   });
 
-  it("C-18 and a later copy does not fill them", () => {
+  it("does not fill a hole from a later retransmission", () => {
     const cut = { ...part(0, 2), hole: 4 };
-    expect(toldOf(cut, part(0, 6), part(6, 7))).toEqual([
+    expect(trackAfterHandshake(cut, part(0, 6), part(6, 7))).toEqual([
       "#0.0 ab",
       "#0.0 hole 4 snaplen",
       "#0.0 g",
     ]);
-    expect(toldOf({ ...part(1, 2), hole: 4 }, part(1, 6), part(0, 1))).toEqual([
+    expect(trackAfterHandshake({ ...part(1, 2), hole: 4 }, part(1, 6), part(0, 1))).toEqual([
       "#0.0 a",
       "#0.0 b",
       "#0.0 hole 4 snaplen",
@@ -348,7 +366,7 @@ describe("TcpTracker.push() tells of snaplen cuts", () => {
 });
 
 describe("TcpTracker chunks", () => {
-  it("have packet, time and place of the bytes, also after a cut and a wait", () => {
+  it("keep their packet number, time and file offset after slicing and buffering", () => {
     const tracked = new Tracked();
     tracked.push(
       ...handshake(),
@@ -364,7 +382,7 @@ describe("TcpTracker chunks", () => {
         connection,
         side: 0,
         t: t(60),
-        bytes: bytesOf("abcd"),
+        bytes: toBytes("abcd"),
         packet: 5,
         fileOffset: 2_000,
         retransmitted: true,
@@ -374,7 +392,7 @@ describe("TcpTracker chunks", () => {
         connection,
         side: 0,
         t: t(50),
-        bytes: bytesOf("efgh"),
+        bytes: toBytes("efgh"),
         packet: 4,
         fileOffset: 1_000,
       },
@@ -383,7 +401,7 @@ describe("TcpTracker chunks", () => {
         connection,
         side: 0,
         t: t(70),
-        bytes: bytesOf("i"),
+        bytes: toBytes("i"),
         packet: 6,
         fileOffset: 3_001,
         retransmitted: true,
@@ -392,7 +410,7 @@ describe("TcpTracker chunks", () => {
     expect(tracked.chunks.every((chunk) => chunk.connection === connection)).toBe(true);
   });
 
-  it("hold views of what comes in order, and copies of small pieces that waited", () => {
+  it("are views for in-order data and copies for small buffered segments", () => {
     const file = new Uint8Array(1_000);
     const tracked = new Tracked();
     const push = (seq: number) => tracked.push({ seq, data: file.subarray(seq, seq + 10) });
@@ -403,16 +421,16 @@ describe("TcpTracker chunks", () => {
     expect(buffers).toEqual([[true, 5], [true, 15], [false, 0]]);
   });
 
-  it("have neither time nor place where the segments have none", () => {
+  it("omit the time and file offset if the segment has none", () => {
     const tracked = new Tracked();
     tracked.push({ seq: 1, data: "a", ms: null }, { seq: 3, data: "c", ms: null });
     tracked.end();
     const { connection } = tracked.chunks[0]!;
     expect(tracked.chunks).toEqual([
       { kind: "open", connection, packet: 1 },
-      { kind: "bytes", connection, side: 0, bytes: bytesOf("a"), packet: 1 },
+      { kind: "bytes", connection, side: 0, bytes: toBytes("a"), packet: 1 },
       { kind: "hole", connection, side: 0, bytes: 1, cause: "lost-segment" },
-      { kind: "bytes", connection, side: 0, bytes: bytesOf("c"), packet: 2 },
+      { kind: "bytes", connection, side: 0, bytes: toBytes("c"), packet: 2 },
       { kind: "close", connection, how: "end" },
     ]);
   });

@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import type { Segment } from "../../../codec/capture/packet.ts";
 import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
 import { timeAt } from "../../support/capture_writer.ts";
-import { handshake, type SegmentInit, Segments, told, Tracked } from "../../support/segments.ts";
+import { handshake, type SegmentInit, Segments, track, Tracked } from "../../support/segments.ts";
 
-/** A connection that both sides have ended: numbers 1 and 2 of side 0, 1 of side 1, then the FINs. */
+/** A connection that both sides close, after two bytes from side 0 and one from side 1. */
 const ENDED: readonly SegmentInit[] = [
   ...handshake(),
   { seq: 1, data: "ab", ack: 1 },
@@ -12,10 +12,10 @@ const ENDED: readonly SegmentInit[] = [
   { seq: 3, ack: 3, flags: "F" },
   { side: 1, seq: 3, ack: 4 },
 ];
-const TOLD = ["#0 open", "#0.0 ab", "#0.1 A", "#0 close fin by 1"];
+const CLOSED_CHUNKS = ["#0 open", "#0.0 ab", "#0.1 A", "#0 close fin by 1"];
 
-describe("TcpTracker numbers connections", () => {
-  it("from 0 by their first packet, whether there is data or not", () => {
+describe("TcpTracker identifies connections", () => {
+  it("by numbers from 0 in order of their first packet, with or without data", () => {
     const tracked = new Tracked();
     const all = ["10.0.0.3:1", "10.0.0.3:2", "10.0.0.3:3"].map((end) => new Segments(end));
     expect(tracked.pushOf(all[0]!, { seq: 7, ack: 1 })).toEqual(["#0 open"]);
@@ -24,7 +24,7 @@ describe("TcpTracker numbers connections", () => {
     expect(tracked.pushOf(all[0]!, { side: 1, seq: 1, data: "y" })).toEqual(["#0.1 y"]);
   });
 
-  it("with the ends as the first packet has them, the same object for every chunk", () => {
+  it("by one object that has the endpoints of the first packet", () => {
     const tracked = new Tracked();
     tracked.push({ side: 1, seq: 7, data: "x" }, { seq: 1, data: "y" });
     const { connection } = tracked.chunks[0]!;
@@ -40,7 +40,7 @@ describe("TcpTracker numbers connections", () => {
     expect(tracked.chunks.every((chunk) => chunk.connection === connection)).toBe(true);
   });
 
-  it("by the text of a flow where its object is another one each time", () => {
+  it("by the flow key if every segment has a new flow object", () => {
     const tracker = new TcpTracker();
     const segments = Array.from({ length: 6 }, (_, i): Segment => {
       const side = i % 2 === 0 ? 0 : 1;
@@ -50,7 +50,7 @@ describe("TcpTracker numbers connections", () => {
     expect(kinds.join(" ")).toBe("open bytes bytes bytes bytes bytes bytes");
   });
 
-  it("rule 10: of equal addresses by their ports, and even of equal ends", () => {
+  it("by port if the addresses are equal, even if the ports are equal too", () => {
     const local = new Segments("127.0.0.1:40000", "127.0.0.1:9092");
     const both = [{ seq: 1, data: "a" }, { side: 1, seq: 1, data: "A" }, { seq: 2, data: "b" }];
     expect(new Tracked().pushOf(local, ...both as SegmentInit[])).toEqual([
@@ -76,37 +76,37 @@ describe("TcpTracker numbers connections", () => {
   });
 });
 
-describe("TcpTracker knows who opened a connection", () => {
-  const openerOf = (...inits: SegmentInit[]) => {
+describe("TcpTracker determines which side opened a connection", () => {
+  const findOpener = (...inits: SegmentInit[]) => {
     const tracked = new Tracked();
     tracked.push(...inits);
     expect(tracked.chunks.filter(({ kind }) => kind === "open")).toHaveLength(1);
     return tracked.chunks[0]!.connection.opener;
   };
 
-  it("by the SYN, or else by the answer to it", () => {
-    const [syn, answer, ack] = handshake() as [SegmentInit, SegmentInit, SegmentInit];
-    expect(openerOf(syn)).toBe(0);
-    expect(openerOf(answer)).toBe(1);
-    expect(openerOf(syn, answer, ack)).toBe(0);
-    expect(openerOf(answer, syn)).toBe(1);
-    expect(openerOf(ack, answer)).toBe(0);
-    expect(openerOf(ack)).toBeUndefined();
+  it("from the SYN, or else from the SYN-ACK", () => {
+    const [syn, synAck, ack] = handshake() as [SegmentInit, SegmentInit, SegmentInit];
+    expect(findOpener(syn)).toBe(0);
+    expect(findOpener(synAck)).toBe(1);
+    expect(findOpener(syn, synAck, ack)).toBe(0);
+    expect(findOpener(synAck, syn)).toBe(1);
+    expect(findOpener(ack, synAck)).toBe(0);
+    expect(findOpener(ack)).toBeUndefined();
   });
 
-  it("also if the SYN comes after data of its side, or after an acknowledgement of it", () => {
+  it("even if the SYN arrives after that side's data or its acknowledgment", () => {
     const first = { seq: 11, data: "a" };
-    expect(openerOf(first, { seq: 10, flags: "S" })).toBe(0);
-    expect(openerOf({ seq: 13, data: "c" }, first, { seq: 10, flags: "S" })).toBe(0);
-    expect(openerOf({ side: 1, seq: 99, ack: 11, data: "x" }, { seq: 10, flags: "S" })).toBe(1);
+    expect(findOpener(first, { seq: 10, flags: "S" })).toBe(0);
+    expect(findOpener({ seq: 13, data: "c" }, first, { seq: 10, flags: "S" })).toBe(0);
+    expect(findOpener({ side: 1, seq: 99, ack: 11, data: "x" }, { seq: 10, flags: "S" })).toBe(1);
   });
 
-  it("also if something old was seen of the other side before its answer", () => {
+  it("even if a stale packet of the other side precedes the SYN-ACK", () => {
     const tracked = new Tracked();
     const segments: SegmentInit[] = [
       { seq: 2 ** 31, flags: "S" },
       { side: 1, seq: 5_000, ack: 77 },
-      { seq: 77, flags: "R" }, // of the connection that was here before
+      { seq: 77, flags: "R" }, // From the previous connection between these endpoints.
       { seq: 2 ** 31, flags: "S" },
       { side: 1, seq: 2 ** 30, ack: 2 ** 31 + 1, flags: "S" },
       { seq: 2 ** 31 + 1, data: "a" },
@@ -116,21 +116,21 @@ describe("TcpTracker knows who opened a connection", () => {
   });
 });
 
-describe("TcpTracker begins a new connection on the same ends", () => {
-  it("C-08 at a SYN with another number, and not at one that comes again", () => {
+describe("TcpTracker with reused endpoints", () => {
+  it("starts a new connection on a different SYN but not on a retransmitted one", () => {
     const again = handshake(9_000, 8_000);
-    expect(told([...handshake(), ...handshake(), { seq: 1, data: "a" }, ...again, ...again]))
+    expect(track([...handshake(), ...handshake(), { seq: 1, data: "a" }, ...again, ...again]))
       .toEqual(["#0 open", "#0.0 a", "#0 close reused", "#1 open", "#1 close end"]);
-    expect(told([...ENDED, ...handshake(), ...again])).toEqual([
-      ...TOLD,
+    expect(track([...ENDED, ...handshake(), ...again])).toEqual([
+      ...CLOSED_CHUNKS,
       "#1 open",
       "#1 close end",
     ]);
   });
 
-  it("C-08 with what waits told before", () => {
+  it("flushes buffered data before it starts the new connection", () => {
     const segments = [...handshake(), { seq: 3, data: "c" }, { seq: 900, flags: "S" }];
-    expect(told(segments)).toEqual([
+    expect(track(segments)).toEqual([
       "#0 open",
       "#0.0 hole 2 lost-segment",
       "#0.0 c",
@@ -140,15 +140,15 @@ describe("TcpTracker begins a new connection on the same ends", () => {
     ]);
   });
 
-  it("C-08 at a SYN that does not fit what was seen without one", () => {
+  it("starts a new connection on a SYN that is inconsistent with earlier data", () => {
     const seen = [{ seq: 1_000, data: "a" }, { side: 1, seq: 5, ack: 1_001 }] as const;
     const reused = ["#0 open", "#0.0 a", "#0 close reused", "#1 open", "#1 close end"];
-    expect(told([...seen, { seq: 1_000, flags: "S" }])).toEqual(reused);
-    expect(told([...seen, { side: 1, seq: 5, ack: 999, flags: "S" }])).toEqual(reused);
-    expect(told([{ side: 1, seq: 5, ack: 500, data: "a" }, { seq: 500, flags: "S" }])).toEqual(
+    expect(track([...seen, { seq: 1_000, flags: "S" }])).toEqual(reused);
+    expect(track([...seen, { side: 1, seq: 5, ack: 999, flags: "S" }])).toEqual(reused);
+    expect(track([{ side: 1, seq: 5, ack: 500, data: "a" }, { seq: 500, flags: "S" }])).toEqual(
       reused,
     );
-    expect(told([{ flags: "S" }, { side: 1, seq: 5, ack: 2 ** 25, flags: "S" }])).toEqual([
+    expect(track([{ flags: "S" }, { side: 1, seq: 5, ack: 2 ** 25, flags: "S" }])).toEqual([
       "#0 open",
       "#0 close reused",
       "#1 open",
@@ -156,7 +156,7 @@ describe("TcpTracker begins a new connection on the same ends", () => {
     ]);
   });
 
-  it("C-08 in the other direction, which is side 0 then", () => {
+  it("makes the new opener side 0 if the direction is reversed", () => {
     const tracked = new Tracked();
     tracked.push(...ENDED);
     expect(tracked.push({ side: 1, seq: 70, flags: "S" }, { side: 1, seq: 71, data: "x" })).toEqual(
@@ -169,15 +169,18 @@ describe("TcpTracker begins a new connection on the same ends", () => {
     });
   });
 
-  it("C-09 at data behind the FINs of both sides, without SYN, near or far", () => {
+  it("starts a new connection on data after both FINs, without a SYN", () => {
     const fresh = ["#1 open", "#1.0 x", "#1 close end"];
     for (const seq of [4, 5, 70_000, 2 ** 29, 2 ** 31 + 5, 2 ** 32 - 70_000]) {
-      expect(told([...ENDED, { seq, data: "x" }])).toEqual([...TOLD, ...fresh]);
+      expect(track([...ENDED, { seq, data: "x" }])).toEqual([...CLOSED_CHUNKS, ...fresh]);
     }
-    expect(told([...ENDED, { side: 1, seq: 500, data: "x" }])).toEqual([...TOLD, ...fresh]);
+    expect(track([...ENDED, { side: 1, seq: 500, data: "x" }])).toEqual([
+      ...CLOSED_CHUNKS,
+      ...fresh,
+    ]);
   });
 
-  it("C-09 and not at copies, keep-alives or acknowledgements behind the FINs", () => {
+  it("ignores retransmissions, keep-alives and ACKs after both FINs", () => {
     const late = [
       { seq: 1, data: "ab" },
       { seq: 3, data: "?" },
@@ -186,17 +189,17 @@ describe("TcpTracker begins a new connection on the same ends", () => {
       { side: 1, seq: 1, data: "A" },
       { side: 1, seq: 900, flags: "R" },
     ] as const;
-    expect(told([...ENDED, ...late])).toEqual(TOLD);
+    expect(track([...ENDED, ...late])).toEqual(CLOSED_CHUNKS);
   });
 
-  it("C-09 at data behind the FIN of its own side", () => {
+  it("starts a new connection on data after the sender's own FIN", () => {
     const half = [...handshake(), { seq: 1, flags: "F" }];
-    expect(told([...half, { side: 1, seq: 1, data: "A" }])).toEqual([
+    expect(track([...half, { side: 1, seq: 1, data: "A" }])).toEqual([
       "#0 open",
       "#0.1 A",
       "#0 close fin by 0",
     ]);
-    expect(told([...half, { seq: 2, data: "x" }])).toEqual([
+    expect(track([...half, { seq: 2, data: "x" }])).toEqual([
       "#0 open",
       "#0 close reused by 0",
       "#1 open",
@@ -205,21 +208,21 @@ describe("TcpTracker begins a new connection on the same ends", () => {
     ]);
   });
 
-  it("C-09 at data behind a reset of its own side, and of the other one if it is not near", () => {
+  it("starts a new connection on data after the sender's reset, or far after the peer's", () => {
     const reset = [...handshake(), { seq: 1, data: "ab" }, { seq: 3, flags: "R" }];
     const fresh = ["#0 open", "#0.0 ab", "#0 close reset by 0", "#1 open", "#1.0 x"];
-    expect(told([...reset, { seq: 3, data: "x" }]).slice(0, -1)).toEqual(fresh);
-    expect(told([...reset, { side: 1, seq: 2 + 2 ** 16, data: "x" }]).slice(0, -1)).toEqual(fresh);
-    expect(told([...reset, { side: 1, seq: 0, flags: "R" }, { side: 1, seq: 1, data: "x" }]))
+    expect(track([...reset, { seq: 3, data: "x" }]).slice(0, -1)).toEqual(fresh);
+    expect(track([...reset, { side: 1, seq: 2 + 2 ** 16, data: "x" }]).slice(0, -1)).toEqual(fresh);
+    expect(track([...reset, { side: 1, seq: 0, flags: "R" }, { side: 1, seq: 1, data: "x" }]))
       .toEqual([...fresh, "#1 close end"]);
   });
 
-  it("C-09 at data of a side that was not seen before the other one reset the connection", () => {
+  it("starts a new connection on data from a side that was silent before the reset", () => {
     const segments = [{ seq: 1, data: "a" }, { seq: 2, flags: "R" }, {
       side: 1,
       data: "x",
     }] as const;
-    expect(told(segments).slice(2)).toEqual([
+    expect(track(segments).slice(2)).toEqual([
       "#0 close reset by 0",
       "#1 open",
       "#1.0 x",
@@ -227,21 +230,21 @@ describe("TcpTracker begins a new connection on the same ends", () => {
     ]);
   });
 
-  it("C-09 at data from more than 16 MiB back, and not at copies that are nearer", () => {
+  it("starts a new connection on data more than 16 MiB back, but not on nearer data", () => {
     const hole = 2 ** 25;
     const long = [...handshake(), { seq: 1, hole }, { seq: 1 + hole, flags: "F" }];
     const ended = [...long, { side: 1, seq: 1, flags: "F" } as const];
     const seq = 2 + hole - 2 ** 24;
-    expect(told([...ended, { seq, data: "x" }]).at(-1)).toBe("#0 close fin by 0");
-    expect(told([...ended, { seq: seq - 1, data: "x" }]).at(-1)).toBe("#1 close end");
+    expect(track([...ended, { seq, data: "x" }]).at(-1)).toBe("#0 close fin by 0");
+    expect(track([...ended, { seq: seq - 1, data: "x" }]).at(-1)).toBe("#1 close end");
   });
 
-  it("C-08 at a SYN after the end of a connection whose own SYN was not seen", () => {
+  it("starts a new connection on a SYN after a closed connection that had none", () => {
     const segments = [{ seq: 10, data: "a" }, { seq: 11, flags: "R" }, { seq: 9, flags: "S" }];
-    expect(told(segments).slice(2)).toEqual(["#0 close reset by 0", "#1 open", "#1 close end"]);
+    expect(track(segments).slice(2)).toEqual(["#0 close reset by 0", "#1 open", "#1 close end"]);
   });
 
-  it("but not at data that was under way when the other side reset the connection", () => {
+  it("does not start a new connection for data in flight during the peer's reset", () => {
     const tracked = new Tracked();
     const reset = [...handshake(), { seq: 1, data: "ab" }, { seq: 3, flags: "R" }];
     tracked.push(...reset);
@@ -251,15 +254,15 @@ describe("TcpTracker begins a new connection on the same ends", () => {
     expect(tracked.push({ side: 1, seq: 4 + 2 ** 16, data: "far" }, { seq: 1, data: "ab" }))
       .toEqual([]);
     expect(tracked.chunks.at(-1)).toMatchObject({
-      text: "Packet 7 has data from after the end of its connection; it is left out",
+      text: "Ignored data in packet 7 that lies after the end of its connection",
     });
   });
 
-  it("nor at data that was sent before its own reset, and comes after it", () => {
+  it("does not start a new connection for data reordered after the sender's reset", () => {
     const reset = [...handshake(), { seq: 1, data: "ab" }, { seq: 10, flags: "R" }];
     const told0 = ["#0 open", "#0.0 ab", "#0 close reset by 0"];
-    expect(told([...reset, { seq: 9, data: "x" }])).toEqual([...told0, "#0 data-left-out"]);
-    expect(told([...reset, { seq: 10, data: "x" }])).toEqual([
+    expect(track([...reset, { seq: 9, data: "x" }])).toEqual([...told0, "#0 data-left-out"]);
+    expect(track([...reset, { seq: 10, data: "x" }])).toEqual([
       ...told0,
       "#1 open",
       "#1.0 x",
@@ -267,11 +270,11 @@ describe("TcpTracker begins a new connection on the same ends", () => {
     ]);
   });
 
-  it("rule 9: at a jump of more than 1 GiB, ahead or back", () => {
+  it("starts a new connection on a jump of more than 1 GiB in either direction", () => {
     const start = { seq: 0, data: "a" };
     for (const jump of [2 ** 30, -(2 ** 30)]) {
-      const near = told([start, { seq: 1 + jump, data: "x" }]);
-      const far = told([start, { seq: 1 + jump + Math.sign(jump), data: "x" }]);
+      const near = track([start, { seq: 1 + jump, data: "x" }]);
+      const far = track([start, { seq: 1 + jump + Math.sign(jump), data: "x" }]);
       expect(near.join()).not.toContain("#1");
       expect(far).toEqual([
         "#0 open",
@@ -284,18 +287,18 @@ describe("TcpTracker begins a new connection on the same ends", () => {
     }
   });
 
-  it("but ignores resets and FINs from far away", () => {
+  it("ignores resets and FINs with implausible sequence numbers", () => {
     const far = 2 ** 30 + 10;
     const segments = [...handshake(), { seq: 1, data: "a" }, { seq: far, flags: "R" }, {
       seq: far,
       flags: "F",
     }, { seq: 2, data: "b" }];
-    expect(told(segments)).toEqual(["#0 open", "#0.0 a", "#0.0 b", "#0 close end"]);
+    expect(track(segments)).toEqual(["#0 open", "#0.0 a", "#0.0 b", "#0 close end"]);
   });
 });
 
-describe("TcpTracker closes a connection", () => {
-  it("at the FINs of both sides, once all before them has been told", () => {
+describe("TcpTracker closing", () => {
+  it("happens after both FINs, once all earlier data has been emitted", () => {
     const tracked = new Tracked();
     tracked.push(...handshake(), { seq: 4, flags: "F" }, { side: 1, seq: 1, data: "A" });
     expect(tracked.push({ side: 1, seq: 2, data: "B", flags: "F", ms: 9 })).toEqual(["#0.1 B"]);
@@ -312,7 +315,7 @@ describe("TcpTracker closes a connection", () => {
     });
   });
 
-  it("lets the other side go on after one FIN", () => {
+  it("lets the other side continue after one FIN", () => {
     const segments = [
       ...handshake(),
       { side: 1, seq: 1, flags: "F" },
@@ -320,37 +323,38 @@ describe("TcpTracker closes a connection", () => {
       { seq: 2, data: "b" },
       { seq: 3, flags: "F" },
     ] as const;
-    expect(told(segments)).toEqual(["#0 open", "#0.0 a", "#0.0 b", "#0 close fin by 1"]);
-    expect(told(segments.slice(0, -1)).at(-1)).toBe("#0 close fin by 1");
+    expect(track(segments)).toEqual(["#0 open", "#0.0 a", "#0.0 b", "#0 close fin by 1"]);
+    expect(track(segments.slice(0, -1)).at(-1)).toBe("#0 close fin by 1");
   });
 
-  it("at a FIN of which nothing else was seen", () => {
-    expect(told([{ seq: 5, flags: "F" }])).toEqual(["#0 open", "#0 close fin by 0"]);
+  it("happens at a FIN even if nothing else was captured", () => {
+    expect(track([{ seq: 5, flags: "F" }])).toEqual(["#0 open", "#0 close fin by 0"]);
     const both = [{ seq: 5, flags: "F" }, { side: 1, seq: 9, flags: "F" }] as const;
     expect(new Tracked().push(...both)).toEqual(["#0 open", "#0 close fin by 0"]);
   });
 
-  it("not at a FIN that data of its side, or its SYN, contradicts", () => {
+  it("ignores a FIN that contradicts the sender's data or SYN", () => {
     const early = [{ seq: 20 }, { seq: 5, flags: "F" }, {
       seq: 11,
       flags: "S",
       data: "a",
     }] as const;
-    expect(told(early)).toEqual(["#0 open", "#0.0 a", "#0 close end by 0"]);
-    const ahead = { seq: 5, data: "ef" };
-    expect(told([...handshake(), ahead, { seq: 3, flags: "F" }, { seq: 1, data: "abcd" }])).toEqual(
-      [
-        "#0 open",
-        "#0.0 abcd",
-        "#0.0 ef",
-        "#0 close end",
-      ],
-    );
+    expect(track(early)).toEqual(["#0 open", "#0.0 a", "#0 close end by 0"]);
+    const seqDistance = { seq: 5, data: "ef" };
+    expect(track([...handshake(), seqDistance, { seq: 3, flags: "F" }, { seq: 1, data: "abcd" }]))
+      .toEqual(
+        [
+          "#0 open",
+          "#0.0 abcd",
+          "#0.0 ef",
+          "#0 close end",
+        ],
+      );
   });
 
-  it("and leaves out data that reaches behind a FIN", () => {
+  it("drops data that extends past a FIN", () => {
     const segments = [...handshake(), { seq: 3, flags: "F" }, { seq: 1, data: "abcd" }];
-    expect(told(segments)).toEqual([
+    expect(track(segments)).toEqual([
       "#0 open",
       "#0 data-left-out",
       "#0.0 ab",
@@ -358,15 +362,15 @@ describe("TcpTracker closes a connection", () => {
     ]);
   });
 
-  it("at a refused SYN", () => {
+  it("happens when a SYN is rejected with a reset", () => {
     const refused = { side: 1, seq: 0, ack: 1, flags: "R" } as const;
-    expect(told([{ flags: "S" }, refused, { flags: "S" }, refused])).toEqual([
+    expect(track([{ flags: "S" }, refused, { flags: "S" }, refused])).toEqual([
       "#0 open",
       "#0 close reset by 1",
     ]);
   });
 
-  it("at the end of the capture, the ones that were active last at last, and begins anew then", () => {
+  it("happens at the end of the capture in order of last activity, and resets the tracker", () => {
     const tracked = new Tracked();
     const other = new Segments("10.0.0.3:1");
     tracked.push({ seq: 1, data: "a" });
@@ -383,10 +387,10 @@ describe("TcpTracker closes a connection", () => {
   });
 });
 
-describe("TcpTracker bounds the connections it follows", () => {
+describe("TcpTracker's connection limits", () => {
   const pairOf = (i: number) => new Segments(`10.0.0.3:${i}`);
 
-  it("to `connections`, exactly: the least recently active one is evicted", () => {
+  it("evict the least recently active connection above limits.connections", () => {
     for (const [limit, evicted] of [[2, 1], [3, 0], [4, 0]] as const) {
       const tracked = new Tracked({ connections: limit });
       [1, 2, 1, 3].forEach((i) => tracked.pushOf(pairOf(i), { seq: 1 }));
@@ -395,7 +399,7 @@ describe("TcpTracker bounds the connections it follows", () => {
     }
   });
 
-  it("with what waits told, and the time of its last packet", () => {
+  it("flush an evicted connection and use the time of its last packet", () => {
     const tracked = new Tracked({ connections: 1 });
     tracked.push({ seq: 1, data: "a" }, { seq: 3, data: "c", ms: 5 });
     expect(tracked.pushOf(pairOf(1), { seq: 1, data: "x", ms: 90 })).toEqual([
@@ -415,7 +419,7 @@ describe("TcpTracker bounds the connections it follows", () => {
     ]);
   });
 
-  it("those that are over count less", () => {
+  it("evict closed connections first", () => {
     const tracked = new Tracked({ connections: 2 });
     tracked.pushOf(pairOf(1), { seq: 1 });
     tracked.push(...ENDED);
@@ -423,16 +427,16 @@ describe("TcpTracker bounds the connections it follows", () => {
     expect(tracked.pushOf(pairOf(3), { seq: 1 })).toEqual(["#0 close evicted", "#3 open"]);
   });
 
-  it("and remembers so many that are over as it may", () => {
+  it("bound the number of remembered closed connections", () => {
     const tracked = new Tracked();
     const reset = (i: number) =>
       tracked.pushOf(new Segments(`10.0.0.3:${i}`), { seq: 1, flags: "R" }).length;
-    const told = Array.from({ length: 10_002 }, (_, i) => reset(i));
-    expect(told.every((n) => n === 2)).toBe(true);
+    const counts = Array.from({ length: 10_002 }, (_, i) => reset(i));
+    expect(counts.every((n) => n === 2)).toBe(true);
     expect([reset(2), reset(0)]).toEqual([0, 2]);
   });
 
-  it("in time to idleMs, exactly, whatever packet shows it", () => {
+  it("close a connection after exactly idleMs", () => {
     for (const [ms, isIdle] of [[299.999999, false], [300, false], [300.000001, true]] as const) {
       const tracked = new Tracked({ idleMs: 200 });
       tracked.push({ seq: 1, data: "a", ms: 50 }, { seq: 2, data: "b", ms: 100 });
@@ -443,7 +447,7 @@ describe("TcpTracker bounds the connections it follows", () => {
     }
   });
 
-  it("in time, at the time of its last packet", () => {
+  it("date an idle close at the connection's last packet", () => {
     const tracked = new Tracked({ idleMs: 200 });
     tracked.push({ seq: 1, data: "a", ms: 50 });
     tracked.pushOf(pairOf(1), { ms: 900 });
@@ -453,7 +457,7 @@ describe("TcpTracker bounds the connections it follows", () => {
     });
   });
 
-  it("and says when that was found, where it was a packet of others that showed it", () => {
+  it("record when another connection's packet revealed the close", () => {
     const found = (ms: number, how: string) => ({
       kind: "close",
       t: timeAt(50_000),
@@ -477,7 +481,7 @@ describe("TcpTracker bounds the connections it follows", () => {
     for (const chunk of tracked.chunks.slice(3)) expect("found" in chunk).toBe(false);
   });
 
-  it("in time, but not by its own next packet, which shows that it is not idle", () => {
+  it("do not time out a connection on its own next packet", () => {
     const tracked = new Tracked({ idleMs: 200 });
     tracked.pushOf(pairOf(1), { ms: 10 });
     const two = [{ seq: 1, data: "a", ms: 50 }, { seq: 2, data: "b", ms: 900 }];
@@ -488,14 +492,14 @@ describe("TcpTracker bounds the connections it follows", () => {
     ]);
   });
 
-  it("in time, those that are over without a word", () => {
+  it("forget idle closed connections silently", () => {
     const tracked = new Tracked({ idleMs: 200 });
     tracked.push(...ENDED);
     expect(tracked.pushOf(pairOf(1), { ms: 900 })).toEqual(["#1 open"]);
     expect(tracked.push({ seq: 1, data: "ab" })).toEqual(["#2 open", "#2.0 ab"]);
   });
 
-  it("in time only if packets have one", () => {
+  it("do not time out connections without timestamps", () => {
     const tracked = new Tracked({ idleMs: 0 });
     const none = { ms: null };
     tracked.push({ seq: 1, data: "a", ...none });
@@ -504,7 +508,7 @@ describe("TcpTracker bounds the connections it follows", () => {
     expect(tracked.push(...more)).toEqual(["#0.0 b", "#1 close idle", "#0.0 c"]);
   });
 
-  it("in time, by default to 10 minutes", () => {
+  it("default to an idle timeout of 10 minutes", () => {
     const tracked = new Tracked();
     tracked.push({ seq: 1, ms: 0 });
     expect(tracked.pushOf(pairOf(1), { ms: 600_000 })).toEqual(["#1 open"]);

@@ -1,45 +1,48 @@
 import { describe, expect, it } from "vitest";
-import { crc32 } from "../../../codec/protocol/records/crc32.ts";
-import { crc32c } from "../../../codec/protocol/records/crc32.ts";
 import { xxhash32 } from "../../../codec/protocol/records/compression/lz4.ts";
+import { crc32, crc32c } from "../../../codec/protocol/records/crc32.ts";
 import { Random } from "../../support/random.ts";
 
 const ascii = (text: string) => new TextEncoder().encode(text);
 const bytes = new Random(32).bytes(64);
 
 describe("crc32c()", () => {
-  it("gives the check value of protocol.md 5.2", () => {
+  it("returns the standard check value", () => {
     expect(crc32c(ascii("123456789"))).toBe(0xe3069283);
   });
-  it("gives the values of RFC 3720, B.4", () => {
+  it("matches the test vectors of RFC 3720", () => {
     const up = Uint8Array.from({ length: 32 }, (_, i) => i);
     const all = [new Uint8Array(32), new Uint8Array(32).fill(255), up, up.slice().reverse()];
     expect(all.map((b) => crc32c(b))).toEqual([0x8a9136aa, 0x62a8ab43, 0x46dd794e, 0x113fdb5c]);
   });
-  it("of nothing is 0", () => {
+  it("returns 0 for empty input", () => {
     expect(crc32c(new Uint8Array(0))).toBe(0);
   });
-  it("agrees with a division bit by bit, at every start and length", () => {
+  it("matches a bitwise reference for every start and length", () => {
     expect(differences(crc32c, 0x82f63b78)).toEqual([]);
   });
 });
 
 describe("crc32()", () => {
-  it("gives its check value", () => {
+  it("continues from the checksum of the preceding bytes", () => {
+    const bytes = ascii("123456789");
+    expect(crc32(bytes, 4, 9, crc32(bytes, 0, 4))).toBe(0xcbf43926);
+  });
+  it("returns the standard check value", () => {
     expect(crc32(ascii("123456789"))).toBe(0xcbf43926);
   });
-  it("agrees with a division bit by bit, at every start and length", () => {
+  it("matches a bitwise reference for every start and length", () => {
     expect(differences(crc32, 0xedb88320)).toEqual([]);
   });
 });
 
 describe("xxhash32()", () => {
-  it("gives the values its author publishes", () => {
+  it("matches the published test vectors", () => {
     const texts = ["", "a", "abc", "Nobody inspects the spammish repetition"];
     const hashes = [0x02cc5d05, 0x550d7456, 0x32d153ff, 0xe2293b2f];
     expect(texts.map((text) => xxhash32(ascii(text)))).toEqual(hashes);
   });
-  it("does not see what is around", () => {
+  it("ignores bytes outside the range", () => {
     const alone = bytes.slice(3, 40);
     expect(xxhash32(bytes, 3, 40)).toBe(xxhash32(alone));
   });

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
 import {
   type BatchInit,
-  builtIn,
-  compressors,
   encodeBatch,
   encodePlainBatch,
   openBatch,
@@ -13,22 +11,29 @@ import {
 import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
-import { batchIn, outcome, sealed, settled, specified, withBlock } from "./specimens.ts";
+import {
+  outcome,
+  readSingleBatch,
+  referenceBatches,
+  settled,
+  withBlock,
+  withChecksum,
+} from "./specimens.ts";
 
 const T = 1_700_000_000_000n;
 const one: readonly RecordInit[] = [{ timestamp: T, value: Uint8Array.of(1) }];
 
 describe("encodePlainBatch()", () => {
-  it("has a default for everything but records and timestamps", () => {
+  it("applies defaults to everything except records and timestamps", () => {
     const bytes = encodePlainBatch({ records: [{ timestamp: T }, { timestamp: T + 5n }] });
-    const expected = withBlock(specified.L6, 2, "0c000000010100" + "0c000a02010100");
+    const expected = withBlock(referenceBatches.twoRecords, 2, "0c000000010100" + "0c000a02010100");
     const view = new DataView(expected.buffer);
     view.setBigInt64(0, 0n);
     view.setInt32(12, -1);
     view.setBigInt64(35, T + 5n);
-    expect(toHex(bytes)).toBe(toHex(sealed(expected)));
+    expect(toHex(bytes)).toBe(toHex(withChecksum(expected)));
   });
-  it("writes every field of the header", () => {
+  it("writes every header field", () => {
     const init = {
       baseOffset: -9_223_372_036_854_775_808n,
       lastOffset: -9_223_372_036_854_775_801n,
@@ -42,7 +47,7 @@ describe("encodePlainBatch()", () => {
       producerEpoch: -32_768,
       baseSequence: 2_147_483_647,
     } as const;
-    const batch = batchIn(encodePlainBatch({ ...init, records: one }));
+    const batch = readSingleBatch(encodePlainBatch({ ...init, records: one }));
     expect(batch).toMatchObject({
       ...init,
       magic: 2,
@@ -51,33 +56,35 @@ describe("encodePlainBatch()", () => {
       attributes: 0x78,
     });
   });
-  it("takes a batch with its records", () => {
-    const batch = batchIn(specified.L6);
+  it("accepts a decoded batch with its records", () => {
+    const batch = readSingleBatch(referenceBatches.twoRecords);
     const written = encodePlainBatch({ ...batch, records: readRecords(batch) });
-    expect(toHex(written)).toBe(toHex(specified.L6));
+    expect(toHex(written)).toBe(toHex(referenceBatches.twoRecords));
     const other = encodePlainBatch({ ...batch, baseOffset: 0n, records: readRecords(batch) });
-    expect(readRecords(batchIn(other)).map(({ offset }) => offset)).toEqual([1n, 2n]);
+    expect(readRecords(readSingleBatch(other)).map(({ offset }) => offset)).toEqual([1n, 2n]);
   });
-  it("counts offsets up from the one before", () => {
+  it("assigns each record the offset after the previous one", () => {
     const records = [{ timestamp: T }, { timestamp: T, offset: 17n }, { timestamp: T }];
-    const batch = batchIn(encodePlainBatch({ baseOffset: 10n, records }));
+    const batch = readSingleBatch(encodePlainBatch({ baseOffset: 10n, records }));
     expect(batch.lastOffset).toBe(18n);
     expect(readRecords(batch).map(({ offset }) => offset)).toEqual([10n, 17n, 18n]);
   });
   it("writes an empty batch, as compaction leaves it", () => {
-    const batch = batchIn(encodePlainBatch({ baseOffset: 5n, lastOffset: 9n, records: [] }));
+    const batch = readSingleBatch(
+      encodePlainBatch({ baseOffset: 5n, lastOffset: 9n, records: [] }),
+    );
     expect(batch).toMatchObject({ count: 0, baseOffset: 5n, lastOffset: 9n, maxTimestamp: -1n });
     expect(batch.bytes.length).toBe(61);
-    expect(batchIn(encodePlainBatch({ records: [] })).lastOffset).toBe(0n);
+    expect(readSingleBatch(encodePlainBatch({ records: [] })).lastOffset).toBe(0n);
   });
-  it("writes lengths of every width", () => {
+  it("writes record lengths of every varint size", () => {
     const wrong: number[] = [];
     for (const edge of [64, 8_192, 1_048_576]) {
       for (let length = edge - 12; length <= edge + 2; length++) {
         const value = new Uint8Array(length).fill(length);
         const headers = [{ key: "k".repeat(length % 5), value: new Uint8Array(length % 3) }];
         const bytes = encodePlainBatch({ records: [{ timestamp: T, value, headers }, ...one] });
-        const [first, second] = readRecords(batchIn(bytes));
+        const [first, second] = readRecords(readSingleBatch(bytes));
         const isSame = first!.value!.length === length &&
           first!.value!.every((x) => x === (length & 255));
         if (
@@ -89,16 +96,19 @@ describe("encodePlainBatch()", () => {
     }
     expect(wrong).toEqual([]);
   });
-  it("writes headers whose text and bytes differ in length, also behind a short value", () => {
+  it("writes multi-byte header keys, including after a short value", () => {
     const headers = [
       { key: "é".repeat(100), value: new Uint8Array(9_000) },
       { key: "\u{1f600}", value: null },
       { key: "", value: new Uint8Array(0) },
     ];
     const bytes = encodePlainBatch({ records: [{ timestamp: T, headers }, ...one] });
-    expect(readRecords(batchIn(bytes)).map((record) => record.headers)).toEqual([headers, []]);
+    expect(readRecords(readSingleBatch(bytes)).map((record) => record.headers)).toEqual([
+      headers,
+      [],
+    ]);
   });
-  it("writes one message a record in magic 0 and 1", () => {
+  it("writes one message per record for magic 0 and 1", () => {
     for (const magic of [0, 1] as const) {
       const timestamp = magic === 0 ? -1n : T;
       const records = [{ timestamp, key: Uint8Array.of(7) }, {
@@ -114,7 +124,7 @@ describe("encodePlainBatch()", () => {
     }
     expect(encodePlainBatch({ magic: 1, records: [] }).length).toBe(0);
   });
-  it("keeps what was written when something else is", () => {
+  it("does not overwrite an earlier result when it encodes again", () => {
     const first = encodePlainBatch({ records: one });
     const copy = first.slice();
     encodePlainBatch({ records: [{ timestamp: 0n, value: new Uint8Array(100) }] });
@@ -123,37 +133,41 @@ describe("encodePlainBatch()", () => {
   });
 });
 
-describe("encodePlainBatch() refuses", () => {
+describe("encodePlainBatch() rejects", () => {
   const legacy = { magic: 1, records: one } as const;
   const old = { magic: 0, records: [{ timestamp: -1n }] } as const;
   const key = { timestamp: T, headers: [{ key: "a", value: null }] };
   for (
     const [what, init, message] of [
-      ["nothing", null, "Batch: expected Batch, found null"],
-      ["no records", {}, "Batch.records: expected array, found undefined"],
+      ["a missing batch", null, "Batch: expected Batch, found null"],
+      ["a batch without records", {}, "Batch.records: expected array, found undefined"],
       [
-        "another magic",
+        "an unknown magic",
         { magic: 3, records: one },
-        "Batch.magic: expected 0, 1 or 2, found something else",
+        "Batch.magic: the magic must be 0, 1 or 2",
       ],
       [
-        "another text as magic",
+        "a magic that is a string",
         { magic: "2", records: one },
-        "Batch.magic: expected 0, 1 or 2, found something else",
+        "Batch.magic: the magic must be 0, 1 or 2",
       ],
-      ["a codec", { codec: "gzip", records: one }, "Batch.codec: expected none, found a codec"],
+      [
+        "a compression codec",
+        { codec: "gzip", records: one },
+        "Batch.codec: encodePlainBatch() cannot compress. Use encodeBatch().",
+      ],
       [
         "an unknown codec",
         { codec: "brotli", records: one },
-        "Batch.codec: expected none, gzip, snappy, lz4 or zstd, found something else",
+        'Batch.codec: the codec must be "none", "gzip", "snappy", "lz4" or "zstd"',
       ],
       [
         "an unknown timestamp type",
         { timestampType: "none", records: one },
-        "Batch.timestampType: expected create or logAppend, found something else",
+        'Batch.timestampType: the timestamp type must be "create" or "logAppend"',
       ],
       [
-        "a flag that is none",
+        "a flag that is not a boolean",
         { isControl: 1, records: one },
         "Batch.isControl: expected bool, found number",
       ],
@@ -178,24 +192,24 @@ describe("encodePlainBatch() refuses", () => {
         "Batch.producerEpoch: expected int16, found integer out of range",
       ],
       [
-        "a fraction",
+        "a fractional number",
         { baseSequence: 0.5, records: one },
         "Batch.baseSequence: expected int32, found fraction",
       ],
       [
         "a last offset below that of the last record",
         { lastOffset: 0n, records: [...one, ...one] },
-        "Batch.lastOffset: expected that of the last record or above, found a lower one",
+        "Batch.lastOffset: lastOffset is below the offset of the last record",
       ],
       [
         "a last offset below the first",
         { baseOffset: 2n, lastOffset: 1n, records: [] },
-        "Batch.lastOffset: expected that of the last record or above, found a lower one",
+        "Batch.lastOffset: lastOffset is below the offset of the last record",
       ],
       [
-        "a last offset too far away",
+        "a last offset too far from the base",
         { lastOffset: 2_147_483_648n, records: one },
-        "Batch.lastOffset: expected at most 2147483647 above baseOffset, found a higher one",
+        "Batch.lastOffset: lastOffset is more than 2147483647 above baseOffset",
       ],
       [
         "a delete horizon that is a number",
@@ -203,7 +217,7 @@ describe("encodePlainBatch() refuses", () => {
         "Batch.deleteHorizonMs: expected int64 (bigint), found number",
       ],
       [
-        "a base timestamp that is a text",
+        "a base timestamp that is a string",
         { baseTimestamp: "5", records: one },
         "Batch.baseTimestamp: expected int64 (bigint), found string",
       ],
@@ -212,7 +226,11 @@ describe("encodePlainBatch() refuses", () => {
         { records: [...one, null] },
         "Batch.records[1]: expected struct, found null",
       ],
-      ["a hole", { records: new Array(1) }, "Batch.records[0]: expected struct, found undefined"],
+      [
+        "a sparse records array",
+        { records: new Array(1) },
+        "Batch.records[0]: expected struct, found undefined",
+      ],
       [
         "a record without timestamp",
         { records: [{}] },
@@ -221,39 +239,39 @@ describe("encodePlainBatch() refuses", () => {
       ["a timestamp too far from the first", {
         baseTimestamp: -1n,
         records: [{ timestamp: 9_223_372_036_854_775_807n }],
-      }, "Batch.records[0].timestamp: expected int64 from baseTimestamp, found out of range"],
+      }, "Batch.records[0].timestamp: the difference from baseTimestamp does not fit in an int64"],
       [
         "an offset below the base",
         { baseOffset: 5n, records: [{ timestamp: T, offset: 4n }] },
-        "Batch.records[0].offset: expected baseOffset or above, found a lower one",
+        "Batch.records[0].offset: the offset is below baseOffset",
       ],
       [
         "offsets that do not ascend",
         { records: [...one, { timestamp: T, offset: 0n }] },
-        "Batch.records[1].offset: expected above that of the record before, found a lower one",
+        "Batch.records[1].offset: offsets must increase",
       ],
       [
         "a record too far from the base",
         { records: [{ timestamp: T, offset: 2_147_483_648n }] },
-        "Batch.lastOffset: expected at most 2147483647 above baseOffset, found a higher one",
+        "Batch.lastOffset: lastOffset is more than 2147483647 above baseOffset",
       ],
       [
-        "a key that is a text",
+        "a key that is a string",
         { records: [{ timestamp: T, key: "secret" }] },
         "Batch.records[0].key: expected Uint8Array or null, found string",
       ],
       [
-        "a value that is a list",
+        "a value that is an array",
         { records: [...one, { timestamp: T, value: [1] }] },
         "Batch.records[1].value: expected Uint8Array or null, found array",
       ],
       [
-        "headers that are none",
+        "headers that are not an array",
         { records: [{ timestamp: T, headers: null }] },
         "Batch.records[0].headers: expected array, found null",
       ],
       [
-        "a header that is a list",
+        "a header that is an array",
         { records: [{ timestamp: T, headers: ["a"] }] },
         "Batch.records[0].headers[0]: expected struct, found string",
       ],
@@ -265,41 +283,41 @@ describe("encodePlainBatch() refuses", () => {
       ["a header key that is null", {
         records: [{ timestamp: T, headers: [{ key: null, value: null }] }],
       }, "Batch.records[0].headers[0].key: expected string, found null"],
-      ["a header key that is no text", {
+      ["a header key that is not valid Unicode", {
         records: [{ timestamp: T, headers: [{ key: "\ud800", value: null }] }],
       }, "Batch.records[0].headers[0].key: expected string, found string with a lone surrogate"],
       [
         "headers before magic 2",
         { magic: 1, records: [key] },
-        "Batch.records[0].headers: expected its default, since only magic 2 has it, found another value",
+        "Batch.records[0].headers: a non-default value requires magic 2",
       ],
       [
         "timestamps in magic 0",
         { magic: 0, records: one },
-        "Batch.records[0].timestamp: expected its default, since only magic 1 and 2 has it, found another value",
+        "Batch.records[0].timestamp: a non-default value requires magic 1 or 2",
       ],
       [
         "an append time in magic 0",
         { ...old, timestampType: "logAppend" },
-        "Batch.timestampType: expected its default, since only magic 1 and 2 has it, found another value",
+        "Batch.timestampType: a non-default value requires magic 1 or 2",
       ],
       [
         "a largest timestamp in magic 0",
         { ...old, maxTimestamp: 1n },
-        "Batch.maxTimestamp: expected its default, since only magic 1 and 2 has it, found another value",
+        "Batch.maxTimestamp: a non-default value requires magic 1 or 2",
       ],
       [
         "zstd before magic 2",
         { ...legacy, codec: "zstd" },
-        "Batch.codec: expected a codec that magic 1 has, found zstd",
+        "Batch.codec: zstd requires magic 2",
       ],
       [
-        "an offset behind the last message",
+        "a lastOffset past the last legacy message",
         { ...legacy, lastOffset: 1n },
-        "Batch.lastOffset: expected that of the last record before magic 2, found a higher one",
+        "Batch.lastOffset: a non-default value requires magic 2",
       ],
       [
-        "a key in magic 1 that is a text",
+        "a key in magic 1 that is a string",
         { magic: 1, records: [{ timestamp: T, key: "secret" }] },
         "Batch.records[0].key: expected Uint8Array, found string",
       ],
@@ -315,7 +333,7 @@ describe("encodePlainBatch() refuses", () => {
         [
           `${name} before magic 2`,
           { ...legacy, [name]: value },
-          `Batch.${name}: expected its default, since only magic 2 has it, found another value`,
+          `Batch.${name}: a non-default value requires magic 2`,
         ] as const
       ),
     ] as const
@@ -323,95 +341,94 @@ describe("encodePlainBatch() refuses", () => {
     it(what, async () => {
       const expected = `EncodeError: Cannot encode ${message}`;
       expect(String(outcome(() => encodePlainBatch(init as unknown as BatchInit)))).toBe(expected);
-      if (what === "a codec") return;
+      if (what === "a compression codec") return;
       expect(String(await settled(encodeBatch(init as unknown as BatchInit)))).toBe(expected);
     });
   }
 });
 
 describe("encodeBatch()", () => {
-  it("rejects without a compressor for the codec", async () => {
+  it("rejects a codec that has no compressor", async () => {
     const error = await settled(
-      encodeBatch({ codec: "zstd", records: one }, { compress: compressors }),
+      encodeBatch({ codec: "zstd", records: one }),
     );
     expect(error).toBeInstanceOf(EncodeError);
     expect(String(error)).toBe(
-      "EncodeError: Cannot encode Batch.codec: expected a codec with a compressor, found zstd",
+      'EncodeError: Cannot encode Batch.codec: no compressor for "zstd". Pass one in the `compressors` option.',
     );
-    expect(await settled(encodeBatch({ codec: "gzip", records: one }))).toBeInstanceOf(EncodeError);
   });
   for (const magic of [1, 2] as const) {
     for (const found of [undefined, "text", [1, 2], new ArrayBuffer(2)]) {
-      it(`rejects what a compressor gives that is no bytes: magic ${magic}, ${typeof found}`, async () => {
-        const compress = { gzip: () => found as never };
-        expect(await settled(encodeBatch({ magic, codec: "gzip", records: one }, { compress })))
-          .toEqual(new TypeError("Cannot compress gzip: expected the compressor to give bytes"));
+      it(`rejects a compressor that returns ${typeof found} instead of bytes (magic ${magic})`, async () => {
+        const compressors = { gzip: () => found as never };
+        expect(await settled(encodeBatch({ magic, codec: "gzip", records: one }, { compressors })))
+          .toEqual(new TypeError("The gzip compressor must return a Uint8Array"));
       });
     }
   }
-  it("gives the compressor all records and takes its block as it is", async () => {
+  it("passes all records to the compressor and stores its output unchanged", async () => {
     const given: string[] = [];
     const zstd = (bytes: Uint8Array) => {
       given.push(toHex(bytes));
       return Promise.resolve(Uint8Array.of(1, 2, 3));
     };
-    const bytes = await encodeBatch({ codec: "zstd", records: one }, { compress: { zstd } });
-    const batch = batchIn(bytes);
+    const bytes = await encodeBatch({ codec: "zstd", records: one }, { compressors: { zstd } });
+    const batch = readSingleBatch(bytes);
     expect(batch).toMatchObject({ codec: "zstd", count: 1, attributes: 4 });
     expect(toHex(batch.block)).toBe("010203");
     expect(given).toEqual(["0e00000001020100"]);
   });
-  it("does not compress an empty batch, as Kafka does not", async () => {
+  it("leaves an empty batch uncompressed, as Kafka does", async () => {
     const init = { codec: "zstd", timestampType: "logAppend", records: [] } as const;
-    expect(batchIn(await encodeBatch(init))).toMatchObject({
+    expect(readSingleBatch(await encodeBatch(init))).toMatchObject({
       attributes: 8,
       count: 0,
       codec: "none",
     });
   });
-  it("writes a wrapper with the last offset and the largest timestamp", async () => {
+  it("writes a legacy wrapper with the last offset and the largest timestamp", async () => {
     const records = [{ timestamp: T + 9n, offset: 100n }, { timestamp: T, offset: 107n }];
     const sets: Uint8Array[] = [];
     const gzip = (set: Uint8Array) => (sets.push(set), set);
     const init = { codec: "gzip", records } as const;
-    const v1 = batchIn(await encodeBatch({ ...init, magic: 1 }, { compress: { gzip } }));
+    const v1 = readSingleBatch(await encodeBatch({ ...init, magic: 1 }, { compressors: { gzip } }));
     expect(v1).toMatchObject({ baseOffset: 107n, maxTimestamp: T + 9n, codec: "gzip" });
     const old = records.map(({ offset }) => ({ offset, timestamp: -1n }));
-    const v0 = batchIn(
-      await encodeBatch({ ...init, magic: 0, records: old }, { compress: { gzip } }),
+    const v0 = readSingleBatch(
+      await encodeBatch({ ...init, magic: 0, records: old }, { compressors: { gzip } }),
     );
     expect(v0).toMatchObject({ baseOffset: 107n, maxTimestamp: -1n, codec: "gzip" });
     expect(sets.map((set) => [...readBatches(set)].map(({ baseOffset }) => baseOffset)))
       .toEqual([[0n, 7n], [100n, 107n]]);
   });
-  it("writes the append time into a wrapper and into what is inside", async () => {
+  it("writes the log append time into a wrapper and its inner messages", async () => {
     const gzip = (set: Uint8Array) => set;
     const init = { magic: 1, codec: "gzip", timestampType: "logAppend", records: one } as const;
-    const batch = batchIn(await encodeBatch({ ...init, maxTimestamp: 7n }, { compress: { gzip } }));
+    const batch = readSingleBatch(
+      await encodeBatch({ ...init, maxTimestamp: 7n }, { compressors: { gzip } }),
+    );
     expect(batch).toMatchObject({ timestampType: "logAppend", maxTimestamp: 7n });
-    expect(batchIn(batch.block).timestampType).toBe("logAppend");
-    expect((await openBatch(batch, { decompress: { gzip } }))[0]!.timestamp).toBe(7n);
+    expect(readSingleBatch(batch.block).timestampType).toBe("logAppend");
+    expect((await openBatch(batch, { decompressors: { gzip } }))[0]!.timestamp).toBe(7n);
   });
-  it("refuses an empty compressed set", async () => {
+  it("rejects an empty compressed message set", async () => {
     for (const magic of [0, 1] as const) {
       const init = { magic, codec: "gzip", records: [] } as const;
-      expect(String(await settled(encodeBatch(init, { compress: compressors })))).toBe(
-        "EncodeError: Cannot encode Batch.records: expected at least 1 record, found none",
+      expect(String(await settled(encodeBatch(init)))).toBe(
+        "EncodeError: Cannot encode Batch.records: a compressed message set needs at least one record",
       );
     }
   });
-  it("reliability R-01: what is written is read again", async () => {
+  it("round-trips random batches", async () => {
     const random = new Random(2_026);
     const wrong: string[] = [];
     for (let i = 0; i < 300; i++) {
       const init = randomInit(random);
-      const bytes = await encodeBatch(init, { compress: compressors });
+      const bytes = await encodeBatch(init);
       const batches = [...readBatches(bytes)];
-      const read = await Promise.all(batches.map((b) => openBatch(b, { decompress: builtIn })));
+      const read = await Promise.all(batches.map((b) => openBatch(b)));
       const records = read.flat();
-      const again = await encodeBatch({ ...init, ...batches[0], records }, {
-        compress: compressors,
-      });
+      const again = await encodeBatch({ ...init, ...batches[0], records });
       const expected = init.records.map(({ timestamp, key, value, headers }) => [
         timestamp,
         key,

@@ -1,11 +1,11 @@
-// Reads files below test/fixtures/captures/logs on Node, on Deno and in a page.
+// Loads the log fixtures in test/fixtures/captures/logs.
 
-/** What a broker left. */
+/** Returns a log file that a real broker wrote. */
 export function logFile(name: string): Promise<Uint8Array<ArrayBuffer>> {
   return readBytes(new URL(`../../fixtures/captures/logs/${name}`, here));
 }
 
-/** The lines that Kafka's dump tool printed about it. */
+/** Returns the output of kafka-dump-log for a log file. */
 export async function dumpLines(name: string): Promise<string[]> {
   const file = await logFile(`${name}.dump.txt.gz`);
   const text = await new Response(isGzip(file) ? gunzip(file) : file).text();
@@ -21,7 +21,9 @@ async function readBytes(url: URL): Promise<Uint8Array<ArrayBuffer>> {
   return new Uint8Array(await readFile(url));
 }
 
-/** False where the server of a page has announced the compression, so that `fetch` undid it. */
+/**
+ * A web server may have sent the file with Content-Encoding, so that it is already decompressed.
+ */
 function isGzip(file: Uint8Array): boolean {
   return file[0] === 0x1f && file[1] === 0x8b;
 }

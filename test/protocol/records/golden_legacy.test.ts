@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "vitest";
 import {
-  builtIn,
   encodePlainBatch,
   type LogRecord,
   openBatch,
@@ -24,7 +23,7 @@ const FIRST = 1_700_000_000_000;
 const APPENDED = 1_700_000_000_099n;
 const lines: Line[] = (await goldenLines("legacy-3.9")).map((line) => JSON.parse(line));
 
-it("there are sets of both magics in every codec", () => {
+it("The golden message sets cover both magics and every codec", () => {
   const kinds = new Set(lines.map(({ magic, codec }) => `${magic} ${codec}`));
   expect(lines.length).toBe(36);
   expect([...kinds].sort()).toEqual(
@@ -32,22 +31,22 @@ it("there are sets of both magics in every codec", () => {
   );
 });
 
-describe("protocol 5: readBatches() and openBatch() read the set", () => {
+describe("readBatches() and openBatch() read the golden message set", () => {
   for (const line of lines) {
-    it(nameOf(line), async () => {
+    it(getName(line), async () => {
       const batches = [...readBatches(fromHex(line.hex))];
       expect(batches.length).toBe(line.codec === "none" ? line.records.length : 1);
       const records: LogRecord[] = [];
       for (const batch of batches) {
         expect(batch).toMatchObject({ magic: line.magic, codec: line.codec, crcValid: true });
-        records.push(...await openBatch(batch, { decompress: builtIn }));
+        records.push(...await openBatch(batch));
       }
-      expect(records.map(({ key, value }) => [textOf(key), textOf(value)])).toEqual(line.records);
+      expect(records.map(({ key, value }) => [toText(key), toText(value)])).toEqual(line.records);
       expect(records.map(({ offset }) => offset)).toEqual(
         line.records.map((_, i) => BigInt(line.baseOffset + i)),
       );
       expect(records.map(({ timestamp }) => timestamp)).toEqual(
-        line.records.map((_, i) => timestampOf(line, i)),
+        line.records.map((_, i) => getTimestamp(line, i)),
       );
     });
   }
@@ -55,9 +54,9 @@ describe("protocol 5: readBatches() and openBatch() read the set", () => {
 
 describe("encodePlainBatch() writes the same bytes as Kafka for", () => {
   for (const line of lines.filter(({ codec }) => codec === "none")) {
-    it(nameOf(line), () => {
+    it(getName(line), () => {
       const records = line.records.map(([key, value], i) => ({
-        timestamp: timestampOf(line, i),
+        timestamp: getTimestamp(line, i),
         key: key === null ? null : new TextEncoder().encode(key),
         value: value === null ? null : new TextEncoder().encode(value),
       }));
@@ -73,15 +72,15 @@ describe("encodePlainBatch() writes the same bytes as Kafka for", () => {
   }
 });
 
-function nameOf({ magic, codec, baseOffset, timestampType, records }: Line): string {
+function getName({ magic, codec, baseOffset, timestampType, records }: Line): string {
   return `magic ${magic}, ${codec}, ${records.length} from ${baseOffset}, ${timestampType}`;
 }
 
-function timestampOf({ magic, timestampType }: Line, i: number): bigint {
+function getTimestamp({ magic, timestampType }: Line, i: number): bigint {
   if (magic === 0) return -1n;
   return timestampType === "LogAppendTime" ? APPENDED : BigInt(FIRST + i);
 }
 
-function textOf(bytes: Uint8Array | null): string | null {
+function toText(bytes: Uint8Array | null): string | null {
   return bytes && new TextDecoder().decode(bytes);
 }

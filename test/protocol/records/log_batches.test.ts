@@ -1,9 +1,9 @@
-// What a broker left on disk, compared line by line with what Kafka's own tool says about it.
+// Compares real broker logs, line by line, with the output of kafka-dump-log.
 
 import { describe, expect, it } from "vitest";
+import { readControlType } from "../../../codec/protocol/records/control_record.ts";
 import {
   type Batch,
-  controlType,
   encodePlainBatch,
   type LogRecord,
   openBatch,
@@ -11,10 +11,10 @@ import {
   readRecords,
 } from "../../../codec/protocol/records/mod.ts";
 import { toHex } from "../../support/hex.ts";
+import { decompressors } from "./decompressors.ts";
 import { dumpLines, logFile } from "./files.ts";
-import { decompress } from "./decompressors.ts";
 
-/** Batches, records. Of the logs in `texts` the tool printed keys and values as they are. */
+/** The batch and record counts. For the logs in `texts`, the dump has raw keys and values. */
 const texts: Record<string, [batches: number, records: number]> = {
   "orders-none-0/00000000000000000000.log": [3, 120],
   "orders-gzip-0/00000000000000000000.log": [3, 120],
@@ -36,14 +36,14 @@ const others: Record<string, [batches: number, records: number]> = {
 };
 const logs = { ...texts, ...others };
 
-describe("readBatches() and openBatch() say what Kafka's dump tool says about", () => {
+describe("readBatches() and openBatch() match kafka-dump-log for", () => {
   for (const [name, counts] of Object.entries(logs)) {
     it(name, async () => {
       const isText = name in texts;
       const ours: string[] = [];
       const batches = readBatches(await logFile(name));
       for (const batch of batches) {
-        const records = await openBatch(batch, { decompress });
+        const records = await openBatch(batch, { decompressors });
         ours.push(batchLine(batch), ...records.map((record) => recordLine(record, batch, isText)));
       }
       const theirs = (await dumpLines(name)).filter((line) => /^baseOffset|^\|/.test(line))
@@ -56,7 +56,7 @@ describe("readBatches() and openBatch() say what Kafka's dump tool says about", 
   }
 });
 
-describe("encodePlainBatch() writes the same bytes as the broker of", () => {
+describe("encodePlainBatch() reproduces the broker's bytes for", () => {
   for (const name of Object.keys(logs)) {
     it(name, async () => {
       const batches = [...readBatches(await logFile(name))].filter(({ codec }) => codec === "none");
@@ -69,19 +69,19 @@ describe("encodePlainBatch() writes the same bytes as the broker of", () => {
   }
 });
 
-describe("header values are those that the producer of the recording sent:", () => {
+describe("openBatch() returns the header values that the producer sent in", () => {
   for (const codec of ["none", "gzip", "snappy", "lz4", "zstd"]) {
     it(codec, async () => {
       const log = await logFile(`orders-${codec}-0/00000000000000000000.log`);
       const found: string[] = [];
       for (const batch of readBatches(log)) {
-        for (const { headers } of await openBatch(batch, { decompress })) {
+        for (const { headers } of await openBatch(batch, { decompressors })) {
           found.push(
             headers.map(({ key, value }) => `${key}=${value && utf8.decode(value)}`).join(),
           );
         }
       }
-      // record i of 40 has headers if i is a multiple of 4
+      // Every fourth of the 40 records has headers.
       const sent = Array.from(
         { length: 40 },
         (_, i) => i % 4 === 0 ? `trace=t${i},empty=null` : "",
@@ -91,7 +91,7 @@ describe("header values are those that the producer of the recording sent:", () 
   }
 });
 
-it("the bytes of all logs are in their batches", async () => {
+it("readBatches() accounts for every byte of the recorded logs", async () => {
   const gaps: string[] = [];
   for (const name of Object.keys(logs)) {
     const file = await logFile(name);
@@ -118,15 +118,18 @@ const CONTROL_TYPES = [
   "KRaftVoters",
 ];
 
-/** The line without key and value, which the tool has decoded; of a control record its type remains. */
+/** Removes the key and value that the tool decoded, except for a control record's type. */
 function shortened(line: string): string {
-  return line.replace(/( headerKeys: \[[^\]]*\])(?: endTxnMarker:)? ?(\w*).*/, (_, facts, word) => {
-    const type = CONTROL_TYPES.indexOf(word);
-    return type < 0 ? facts : `${facts} control ${type}`;
-  });
+  return line.replace(
+    /( headerKeys: \[[^\]]*\])(?: endTxnMarker:)? ?(\w*).*/,
+    (_, prefix, word) => {
+      const type = CONTROL_TYPES.indexOf(word);
+      return type < 0 ? prefix : `${prefix} control ${type}`;
+    },
+  );
 }
 
-/** As the tool writes it. */
+/** Formats a batch as kafka-dump-log does. */
 function batchLine(batch: Batch): string {
   const { deleteHorizonMs, lastOffset, baseOffset, baseSequence } = batch;
   const horizon = deleteHorizonMs === null
@@ -151,10 +154,10 @@ function recordLine(record: LogRecord, batch: Batch, isText: boolean): string {
   return `| offset: ${record.offset} ${timeName(batch)}: ${record.timestamp} ` +
     `keySize: ${key?.length ?? -1} valueSize: ${value?.length ?? -1} ` +
     `sequence: ${record.sequence} headerKeys: [${headers.map((header) => header.key)}]` +
-    (batch.isControl ? ` control ${controlType(record)}` : isText ? textOf(record) : "");
+    (batch.isControl ? ` control ${readControlType(record)}` : isText ? toText(record) : "");
 }
 
-function textOf({ key, value }: LogRecord): string {
+function toText({ key, value }: LogRecord): string {
   const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
   return (key === null ? "" : ` key: ${text(key)}`) +
     (value === null ? "" : ` payload: ${text(value)}`);

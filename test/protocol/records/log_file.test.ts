@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { identifyLogFile } from "../../../codec/protocol/records/mod.ts";
+import { identifyLogFile } from "../../../codec/protocol/records/log_file.ts";
 
 for (
   const [name, kind] of [
@@ -24,5 +24,6 @@ for (
     ["00000000000000000000.log.gz", undefined],
   ] as const
 ) {
-  it(`identifyLogFile("${name}") is ${kind}`, () => expect(identifyLogFile(name)?.kind).toBe(kind));
+  it(`identifyLogFile("${name}") returns ${kind}`, () =>
+    expect(identifyLogFile(name)?.kind).toBe(kind));
 }

@@ -1,8 +1,9 @@
-// The records of what a broker left on disk, compared line by line with what Kafka's own tool decoded.
+// Compares the internal records of real broker logs with the output of kafka-dump-log.
 
 import { describe, expect, it } from "vitest";
-import { formatJson } from "../../../codec/protocol/json/mod.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
+import { formatJson } from "../../../codec/protocol/json/mod.ts";
 import {
   type ConsumerProtocolAssignment,
   decodeConsumerProtocolAssignment,
@@ -12,19 +13,20 @@ import {
   decodeConsumerProtocolSubscription,
 } from "../../../codec/protocol/messages/consumer-protocol-subscription.ts";
 import type { GroupMetadataValue } from "../../../codec/protocol/messages/group-metadata-value.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import type { ControlRecord, CoordinatorRecord } from "../../../codec/protocol/records/mod.ts";
 import {
+  type ControlRecord,
+  type CoordinatorRecord,
+  encodeMetadataRecord,
+  type MetadataRecord,
   readSegment,
   type RecordEvent,
   type SegmentEvent,
 } from "../../../codec/protocol/records/mod.ts";
-import { encodeMetadataRecord, type MetadataRecord } from "../../../codec/protocol/records/mod.ts";
 import { toHex } from "../../support/hex.ts";
-import { decompress } from "./decompressors.ts";
+import { decompressors } from "./decompressors.ts";
 import { dumpLines, logFile } from "./files.ts";
 
-/** By log: the topic, and how many of its records say what. */
+/** The topic of each log and the number of records of each type. */
 const logs: Record<string, [topic: string, counts: Counts]> = {
   "__cluster_metadata-0/00000000000000000415.log": ["__cluster_metadata", { metadata: 40 }],
   "__cluster_metadata-0/00000000000000000441-0000000001.checkpoint": [
@@ -50,37 +52,37 @@ const logs: Record<string, [topic: string, counts: Counts]> = {
   "payments-1/00000000000000000000.log": ["payments", { control: 3, plain: 6 }],
 };
 
-type Told = "metadata" | "control" | "coordinator" | "plain";
-type Counts = Partial<Record<Told, number>>;
+type ContentName = "metadata" | "control" | "coordinator" | "plain";
+type Counts = Partial<Record<ContentName, number>>;
 
-describe("readSegment() says what Kafka's dump tool says about the records of", () => {
+describe("readSegment() decodes the same records as kafka-dump-log in", () => {
   for (const [name, [topic, counts]] of Object.entries(logs)) {
     it(name, async () => {
-      const records = recordsIn(await eventsOf(await logFile(name), topic));
+      const records = recordsIn(await readEvents(await logFile(name), topic));
       const theirs = (await dumpLines(name)).filter((line) => line.startsWith("|"))
         .map((line) => line.replace(/^.* headerKeys: \[[^\]]*\] ?/, ""));
-      expect(records.map(lineOf)).toEqual(theirs);
-      expect(countsOf(records)).toEqual(counts);
+      expect(records.map(formatLine)).toEqual(theirs);
+      expect(countByName(records)).toEqual(counts);
       expect(records.flatMap(({ issues }) => issues)).toEqual([]);
     });
   }
 });
 
-describe("readSegment() recognises the metadata log by its content:", () => {
+describe("readSegment() detects the metadata log from the content of", () => {
   for (const [name, [topic, counts]] of Object.entries(logs)) {
     it(name, async () => {
-      const { metadata = 0 } = countsOf(recordsIn(await eventsOf(await logFile(name))));
+      const { metadata = 0 } = countByName(recordsIn(await readEvents(await logFile(name))));
       expect(metadata).toBe(topic === "__cluster_metadata" ? counts.metadata : 0);
     });
   }
 });
 
-it("encodeMetadataRecord() writes the same bytes as the controller, for every record", async () => {
+it("encodeMetadataRecord() reproduces the controller's bytes for every recorded record", async () => {
   const different: string[] = [];
   let count = 0;
   for (const [name, [topic]] of Object.entries(logs)) {
     if (topic !== "__cluster_metadata") continue;
-    for (const { metadata, value } of recordsIn(await eventsOf(await logFile(name), topic))) {
+    for (const { metadata, value } of recordsIn(await readEvents(await logFile(name), topic))) {
       if (metadata === undefined) continue;
       const { type, version, data } = metadata as MetadataRecord;
       const again = encodeMetadataRecord(registry.record(type)!, data, version);
@@ -92,9 +94,9 @@ it("encodeMetadataRecord() writes the same bytes as the controller, for every re
   expect(count).toBe(40 + 67 + 21 + 8 + 3397);
 });
 
-async function eventsOf(log: Uint8Array, topic?: string): Promise<SegmentEvent[]> {
+async function readEvents(log: Uint8Array, topic?: string): Promise<SegmentEvent[]> {
   const events: SegmentEvent[] = [];
-  const options = { registry, decompress, ...topic === undefined ? {} : { topic } };
+  const options = { registry, decompressors, ...topic === undefined ? {} : { topic } };
   for await (const event of readSegment(log, options)) events.push(event);
   return events;
 }
@@ -103,18 +105,18 @@ function recordsIn(events: readonly SegmentEvent[]): RecordEvent[] {
   return events.filter((event) => event.kind === "record");
 }
 
-function toldBy({ metadata, control, coordinator }: RecordEvent): Told {
+function getContentName({ metadata, control, coordinator }: RecordEvent): ContentName {
   return metadata ? "metadata" : control ? "control" : coordinator ? "coordinator" : "plain";
 }
 
-function countsOf(records: readonly RecordEvent[]): Counts {
+function countByName(records: readonly RecordEvent[]): Counts {
   const counts: Counts = {};
-  for (const told of records.map(toldBy)) counts[told] = (counts[told] ?? 0) + 1;
+  for (const decoded of records.map(getContentName)) counts[decoded] = (counts[decoded] ?? 0) + 1;
   return counts;
 }
 
-/** What stands behind the header keys. */
-function lineOf(record: RecordEvent): string {
+/** Returns the part of a dump line after the header keys. */
+function formatLine(record: RecordEvent): string {
   const { metadata, control, coordinator } = record;
   if (metadata) return metadataText(metadata as MetadataRecord);
   if (control) return controlText(control);
@@ -123,7 +125,7 @@ function lineOf(record: RecordEvent): string {
 
 function metadataText({ name, version, data }: MetadataRecord): string {
   const type = name.replace(/(?<=[a-z])(?=[A-Z])/g, "_").toUpperCase();
-  return `payload: {"type":"${type}","version":${version},"data":${jsonOf(name, data, version)}}`;
+  return `payload: {"type":"${type}","version":${version},"data":${toJson(name, data, version)}}`;
 }
 
 const CONTROL: readonly (readonly [title: string, name: string])[] = [
@@ -138,14 +140,14 @@ const CONTROL: readonly (readonly [title: string, name: string])[] = [
 
 function controlText({ type, data }: ControlRecord): string {
   const [title, name] = CONTROL[type]!;
-  if (name !== "") return `${title} ${jsonOf(name, data, 0)}`;
+  if (name !== "") return `${title} ${toJson(name, data, 0)}`;
   return `${title} coordinatorEpoch: ${(data as { coordinatorEpoch: number }).coordinatorEpoch}`;
 }
 
 function coordinatorText({ type, name, key, version, value }: CoordinatorRecord): string {
-  const keyText = `key: {"type":"${type}","data":${jsonOf(`${name}Key`, key, 0)}}`;
+  const keyText = `key: {"type":"${type}","data":${toJson(`${name}Key`, key, 0)}}`;
   if (value === null) return `${keyText} payload: <DELETE>`;
-  const json = spelledOut(jsonOf(`${name}Value`, value, version!), name, value);
+  const json = expandNested(toJson(`${name}Value`, value, version!), name, value);
   return `${keyText} payload: {"version":"${version}","data":${json}}`;
 }
 
@@ -158,8 +160,8 @@ const STATUS = [
   "CompleteAbort",
 ];
 
-/** The tool decodes the blobs of members, and names the status of a transaction. */
-function spelledOut(json: string, name: string, value: object): string {
+/** The tool also decodes member metadata and prints transaction states by name. */
+function expandNested(json: string, name: string, value: object): string {
   if (name === "TransactionLog") {
     return json.replace(/("transactionStatus":)(\d)/, (_, field, i) => `${field}"${STATUS[i]}"`);
   }
@@ -182,7 +184,7 @@ function blobText(
   ) => ConsumerProtocolSubscription | ConsumerProtocolAssignment,
 ): string {
   const version = new DataView(blob.buffer, blob.byteOffset).getInt16(0);
-  return jsonOf(name, decode(blob.subarray(2), version), version);
+  return toJson(name, decode(blob.subarray(2), version), version);
 }
 
 function plainText({ key, value }: RecordEvent): string {
@@ -190,6 +192,6 @@ function plainText({ key, value }: RecordEvent): string {
   return `key: ${text(key)} payload: ${text(value)}`;
 }
 
-function jsonOf(name: string, message: object, version: number): string {
+function toJson(name: string, message: object, version: number): string {
   return formatJson(findShape(name)!, message, version);
 }

@@ -1,21 +1,21 @@
 import { describe, expect, it } from "vitest";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { BrokerRegistrationRequestCodec } from "../../../codec/protocol/messages/broker-registration.ts";
 import { FeatureLevelRecordCodec } from "../../../codec/protocol/messages/feature-level-record.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { readMetadataFrame } from "../../../codec/protocol/records/metadata_record.ts";
 import {
   decodeControlRecord,
+  decodeCoordinatorRecord,
   decodeMetadataRecord,
   encodeMetadataRecord,
-  readMetadataFrame,
 } from "../../../codec/protocol/records/mod.ts";
-import { decodeCoordinatorRecord } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { goldenRecords } from "../../support/golden.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { LOG } from "../messages/focus_vectors.ts";
 
 describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
-  it("read and write what Kafka's own classes wrote", async () => {
+  it("read and write records produced by Kafka's classes", async () => {
     const lines = await goldenRecords("metadata-frames-4.4");
     const wrong: string[] = [];
     for (const { record, version, value } of lines) {
@@ -28,7 +28,7 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
     expect(wrong).toEqual([]);
     expect(lines.length).toBe(109);
   });
-  it("protocol 8.7: L1 to L4", () => {
+  it("round-trip the reference records", () => {
     const names = Object.values(LOG).map((hex) => {
       const { name, version } = decodeMetadataRecord(fromHex(hex), registry);
       return `${name} v${version}`;
@@ -43,7 +43,7 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
       { type: 20, version: 0, body: fromHex("00") },
     );
   });
-  it("give views", () => {
+  it("return views of the input", () => {
     const value = fromHex(LOG.L1);
     expect(readMetadataFrame(value).body.buffer).toBe(value.buffer);
   });
@@ -59,20 +59,26 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
         "MetadataRecord.frameVersion at byte 0: expected frame version 1, found version 15",
       ],
       ["01ff7f00", "MetadataRecord.type at byte 1: expected a known type, found type 16383"],
-      ["0108ffffff7f00", "MetadataRecord.version at byte 2: expected at most 32767, found more"],
-      ["01ffffff7f0000", "MetadataRecord.type at byte 1: expected at most 32767, found more"],
+      [
+        "0108ffffff7f00",
+        "MetadataRecord.version at byte 2: expected at most 32767, found a larger value",
+      ],
+      [
+        "01ffffff7f0000",
+        "MetadataRecord.type at byte 1: expected at most 32767, found a larger value",
+      ],
       ["01140300", "NoOpRecord at byte 3: expected version 0 to 0, found version 3"],
       ["0114000000", "NoOpRecord at byte 4: expected end of message, found 1 byte"],
       ["010c0005", "FeatureLevelRecord.name at byte 3: expected at most 0 bytes, found 4"],
     ] as const
   ) {
-    it(`refuse ${hex || "nothing"}`, () => {
+    it(`reject ${hex || "an empty value"}`, () => {
       const decode = () => decodeMetadataRecord(fromHex(hex), registry);
       expect(decode).toThrow(DecodeError);
       expect(decode).toThrow(`Cannot decode ${sentence}`);
     });
   }
-  it("refuse a codec of something else, and what the version cannot say", () => {
+  it("reject a codec that is not a metadata record's, and values invalid for the version", () => {
     expect(() => encodeMetadataRecord(BrokerRegistrationRequestCodec, {} as never, 0)).toThrow(
       "Cannot encode MetadataRecord.type: expected a metadata record, found BrokerRegistrationRequest",
     );
@@ -89,7 +95,7 @@ describe("decodeControlRecord()", () => {
       { key: fromHex(key), value: value === null ? null : fromHex(value) },
       registry,
     );
-  it("reads the markers of transactions at the version that stands in them", () => {
+  it("decodes transaction markers at their stored version", () => {
     expect(decode("00000001", "000000000007")).toEqual(
       {
         type: 1,
@@ -104,7 +110,7 @@ describe("decodeControlRecord()", () => {
       "Cannot decode EndTxnMarker at byte 2: expected version 0 to 0, found version 1",
     );
   });
-  it("protocol 5.4: reads the others at version 0, whatever stands in them", () => {
+  it("decodes KRaft control records at version 0, whatever their stored version", () => {
     expect(decode("00000005", "0007000100")).toMatchObject(
       { type: 5, name: "KRAFT_VERSION", version: 7, data: { version: 7, kRaftVersion: 1 } },
     );
@@ -116,11 +122,11 @@ describe("decodeControlRecord()", () => {
       [
         "ffff0001",
         "",
-        "ControlRecord.key at byte 0: expected version 0 or above, found a negative one",
+        "ControlRecord.key at byte 0: expected version 0 or above, found a negative version",
       ],
       ["00000009", "0000", "ControlRecord.type at byte 2: expected a known type, found type 9"],
       ["0000ffff", "0000", "ControlRecord.type at byte 2: expected a known type, found type -1"],
-      ["00000001", null, "ControlRecord.value at byte 0: expected bytes, found null"],
+      ["00000001", null, "ControlRecord.value at byte 0: expected int16 (2 bytes), found null"],
       ["00000001", "00", "ControlRecord.version at byte 0: expected int16 (2 bytes), found 1 byte"],
       [
         "00000001",
@@ -129,7 +135,7 @@ describe("decodeControlRecord()", () => {
       ],
     ] as const
   ) {
-    it(`refuses ${key} ${value}`, () => {
+    it(`rejects key ${key} with value ${value}`, () => {
       expect(() => decode(key, value)).toThrow(`Cannot decode ${sentence}`);
     });
   }
@@ -141,12 +147,12 @@ describe("decodeCoordinatorRecord()", () => {
       key: key === null ? null : fromHex(key),
       value: value === null ? null : fromHex(value),
     }, registry);
-  it("names tombstones", () => {
+  it("returns the record name and key of a tombstone", () => {
     expect(decode("0002000161", null)).toEqual(
       { type: 2, name: "GroupMetadata", key: { group: "a" }, version: null, value: null },
     );
   });
-  it("has a number space for each module", () => {
+  it("uses separate type IDs for each coordinator", () => {
     const key = fromHex("0000000161");
     const { name } = decodeCoordinatorRecord("transaction", { key, value: null }, registry);
     expect(name).toBe("TransactionLog");
@@ -169,7 +175,7 @@ describe("decodeCoordinatorRecord()", () => {
       ],
     ] as const
   ) {
-    it(`refuses ${key} ${value}`, () => {
+    it(`rejects key ${key} with value ${value}`, () => {
       expect(() => decode(key, value)).toThrow(`Cannot decode ${sentence}`);
     });
   }

@@ -2,41 +2,60 @@ import { describe, expect, it } from "vitest";
 import {
   type Batch,
   type Codec,
-  compressors,
-  type DecompressRequest,
+  type Decompress,
   encodeBatch,
   type LogRecord,
-  MissingDecompressorError,
   openBatch,
   type OpenBatchOptions,
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { fromHex } from "../../support/hex.ts";
-import { decompress } from "./decompressors.ts";
-import { batchIn, patched, sealed, settled, specified, withBlock } from "./specimens.ts";
+import { decompressors } from "./decompressors.ts";
+import {
+  patch,
+  readSingleBatch,
+  referenceBatches,
+  settled,
+  withBlock,
+  withChecksum,
+} from "./specimens.ts";
 
-const { L5, L6 } = specified;
+const { leaderChange, twoRecords } = referenceBatches;
+type DecompressRequest = Parameters<Decompress>[1];
+
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"];
 
 describe("openBatch()", () => {
-  it("needs no decompressor for a batch that is not compressed", async () => {
-    expect((await openBatch(batchIn(L6))).map(({ offset }) => offset)).toEqual([1n, 2n]);
+  it("reads an uncompressed batch without options", async () => {
+    expect((await openBatch(readSingleBatch(twoRecords))).map(({ offset }) => offset)).toEqual([
+      1n,
+      2n,
+    ]);
+  });
+  it("rejects zstd without a decompressor and leaves the batch readable", async () => {
+    const batch = compressed("zstd", twoRecords);
+    const error = await settled(openBatch(batch));
+    expect(error).toBeInstanceOf(DecodeError);
+    expect(error).toMatchObject({
+      reason: "missing-decompressor",
+      found: "zstd",
+      problem: 'no decompressor for "zstd". Pass one in the `decompressors` option.',
+    });
+    expect(batch).toMatchObject({ codec: "zstd", baseOffset: 1n, lastOffset: 2n, count: 2 });
+    expect(batch.block).toEqual(twoRecords.subarray(61));
+  });
+  it("suggests the correct name for a misspelled option", async () => {
+    const error = await settled(
+      openBatch(readSingleBatch(twoRecords), { decompressor: {} } as never),
+    );
+    expect(String(error)).toContain('Did you mean "decompressors"?');
   });
   for (const codec of ["gzip", "snappy", "lz4", "zstd"] as const) {
-    it(`rejects without a decompressor for ${codec}, and the batch stays readable`, async () => {
-      const batch = compressed(codec, L6);
-      const error = await settled(openBatch(batch, { decompress: without(codec) }));
-      expect(error).toBeInstanceOf(MissingDecompressorError);
-      expect(error).toMatchObject({ codec, name: "MissingDecompressorError" });
-      expect(await settled(openBatch(batch))).toBeInstanceOf(MissingDecompressorError);
-      expect(batch).toMatchObject({ codec, baseOffset: 1n, lastOffset: 2n, count: 2 });
-      expect(batch.block).toEqual(L6.subarray(61));
-    });
-    it(`asks the decompressor for ${codec} once, and waits for it`, async () => {
+    it(`calls the ${codec} decompressor once and awaits its result`, async () => {
       const requests: DecompressRequest[] = [];
-      const batch = compressed(codec, L6);
+      const batch = compressed(codec, twoRecords);
       const records = await openBatch(batch, {
-        decompress: {
+        decompressors: {
           [codec]: (block: Uint8Array, request: DecompressRequest) => {
             requests.push(request);
             expect(block).toBe(batch.block);
@@ -50,90 +69,107 @@ describe("openBatch()", () => {
     });
   }
   for (const found of [undefined, "text", [1, 2], new ArrayBuffer(2)]) {
-    it(`rejects what a decompressor gives that is no bytes: ${typeof found}`, async () => {
-      const decompress = { zstd: () => found as never };
-      expect(await settled(openBatch(compressed("zstd", L6), { decompress })))
-        .toEqual(new TypeError("Cannot decompress zstd: expected the decompressor to give bytes"));
+    it(`rejects a decompressor that returns ${typeof found} instead of bytes`, async () => {
+      const decompressors = { zstd: () => found as never };
+      expect(await settled(openBatch(compressed("zstd", twoRecords), { decompressors })))
+        .toEqual(new TypeError("The zstd decompressor must return a Uint8Array"));
     });
   }
-  it("rejects a decompressor that is no function", async () => {
+  it("rejects a decompressor that is not a function", async () => {
     const error = await settled(
-      openBatch(compressed("gzip", L6), { decompress: { gzip: 5 as never } }),
+      openBatch(compressed("gzip", twoRecords), { decompressors: { gzip: 5 as never } }),
     );
-    expect(error).toEqual(new TypeError("Cannot decompress gzip: expected a function"));
+    expect(error).toMatchObject({
+      name: "OptionsError",
+      issues: [{ setting: "decompressors.gzip" }],
+    });
   });
-  it("tells the two framings of snappy apart", async () => {
+  it("detects xerial and raw snappy framing", async () => {
     const framings: string[] = [];
     for (const start of ["82534e4150505900", "82534e41505059", "82534e4150505901", "", "00"]) {
-      const batch = { ...compressed("snappy", L6), block: fromHex(start) };
+      const batch = { ...compressed("snappy", twoRecords), block: fromHex(start) };
       const snappy = (_: Uint8Array, { framing }: DecompressRequest) => {
         framings.push(framing);
-        return L6.subarray(61);
+        return twoRecords.subarray(61);
       };
-      await openBatch(batch, { decompress: { snappy } });
+      await openBatch(batch, { decompressors: { snappy } });
     }
     expect(framings).toEqual(["xerial", "raw", "raw", "raw", "raw"]);
   });
-  it("counts bytes from the start of what was decompressed", async () => {
-    expect(await textOf(compressed("gzip", withBlock(L6, 2, "0c000000010100" + "0c0000020301"))))
+  it("reports error offsets relative to the decompressed data", async () => {
+    expect(
+      await toText(compressed("gzip", withBlock(twoRecords, 2, "0c000000010100" + "0c0000020301"))),
+    )
       .toBe(
         "corrupt: Cannot decode Batch.records at byte 0: expected at most 1 elements, found 2 " +
-          "in the batch at byte 0, offsets 1 to 2",
+          "(batch at byte 0, offsets 1 to 2)",
       );
-    expect(await textOf(compressed("gzip", withBlock(L6, 2, "0c000000010100" + "0c000002030100"))))
+    expect(
+      await toText(
+        compressed("gzip", withBlock(twoRecords, 2, "0c000000010100" + "0c000002030100")),
+      ),
+    )
       .toContain("corrupt: Cannot decode Batch.records[1].key at byte 11: expected at least -1");
   });
-  it("does not decompress the block of an empty batch, since there is none", async () => {
-    expect(await openBatch(compressed("zstd", withBlock(L6, 0, "")))).toEqual([]);
+  it("does not call the decompressor for an empty batch", async () => {
+    expect(await openBatch(compressed("zstd", withBlock(twoRecords, 0, "")))).toEqual([]);
   });
-  it("refuses a block without records that holds some", async () => {
-    const batch = compressed("gzip", withBlock(L6, 0, "0c000000010100"));
-    expect(await textOf(batch)).toContain(
+  it("rejects a batch whose count is 0 but whose block has records", async () => {
+    const batch = compressed("gzip", withBlock(twoRecords, 0, "0c000000010100"));
+    expect(await toText(batch)).toContain(
       "corrupt: Cannot decode Batch at byte 0: expected end of",
     );
-    const empty = { ...inside, decompress: { gzip: () => new Uint8Array(0) } };
+    const empty = { ...inside, decompressors: { gzip: () => new Uint8Array(0) } };
     expect(await openBatch(batch, empty)).toEqual([]);
   });
-  it("gives views of what was decompressed", async () => {
-    const bytes = L6.slice(61);
-    const records = await openBatch(compressed("lz4", L6), { decompress: { lz4: () => bytes } });
+  it("returns views of the decompressed data", async () => {
+    const bytes = twoRecords.slice(61);
+    const records = await openBatch(compressed("lz4", twoRecords), {
+      decompressors: { lz4: () => bytes },
+    });
     expect(records.every(({ value }) => value!.buffer === bytes.buffer)).toBe(true);
   });
-  it("has the limits of reading records", async () => {
-    const batch = compressed("gzip", L6);
+  it("applies the record limits", async () => {
+    const batch = compressed("gzip", twoRecords);
     expect((await openBatch(batch, { ...inside, limits: { elements: 2 } })).length).toBe(2);
-    expect(await textOf(batch, { limits: { elements: 1 } })).toMatch(
-      /^limit: Cannot decode Batch.records at byte 0: .* in the batch at byte 0, offsets 1 to 2$/,
+    expect(await toText(batch, { limits: { elements: 1 } })).toMatch(
+      /^limit: Cannot decode Batch.records at byte 0: .* (batch at byte 0, offsets 1 to 2$)/,
     );
-    expect(await textOf(batch, { limits: { budget: 100 } })).toMatch(/^limit-memory: /);
+    expect(await toText(batch, { limits: { budget: 100 } })).toMatch(/^limit-memory: /);
   });
-  it("reliability 4.4: limits what a batch may decompress to, exactly", async () => {
-    const batch = compressed("gzip", L6);
+  it("allows exactly limits.decompressedBytes", async () => {
+    const batch = compressed("gzip", twoRecords);
     const { length } = batch.block;
     for (const decompressedBytes of [length, length + 1, 2_000_000_000]) {
       expect((await openBatch(batch, { ...inside, limits: { decompressedBytes } })).length).toBe(2);
     }
-    for (const decompressedBytes of [length - 1, 0, NaN, -1]) {
-      expect(await textOf(batch, { limits: { decompressedBytes } })).toMatch(
-        /^limit: Cannot decode Batch.block at byte 0: expected at most -?\d+ bytes, found more in the batch/,
+    for (const decompressedBytes of [length - 1, 0]) {
+      expect(await toText(batch, { limits: { decompressedBytes } })).toMatch(
+        /^limit: Cannot decode Batch.block at byte 0: .* larger than \d+ bytes .* \(batch at/,
       );
     }
   });
-  it("reliability 4.4: tells the decompressor the limit, at most 1 GiB", async () => {
-    const asked: number[] = [];
-    for (const decompressedBytes of [1_000, 1_073_741_824, 1_073_741_825, Infinity, NaN]) {
+  it("rejects a negative or NaN limit", async () => {
+    for (const decompressedBytes of [NaN, -1]) {
+      const error = await toText(compressed("gzip", twoRecords), { limits: { decompressedBytes } });
+      expect(error).toMatch(/^OptionsError: .*limits.decompressedBytes/);
+    }
+  });
+  it("passes the limit to the decompressor, capped at 1 GiB", async () => {
+    const limitsSeen: number[] = [];
+    for (const decompressedBytes of [1_000, 1_073_741_824, 1_073_741_825, Infinity]) {
       const gzip = (block: Uint8Array, { maxBytes }: DecompressRequest) => {
-        asked.push(maxBytes);
+        limitsSeen.push(maxBytes);
         return block;
       };
       const limits = { decompressedBytes };
-      await settled(openBatch(compressed("gzip", L6), { decompress: { gzip }, limits }));
+      await settled(openBatch(compressed("gzip", twoRecords), { decompressors: { gzip }, limits }));
     }
-    expect(asked).toEqual([1_000, 1_073_741_824, 1_073_741_824, 1_073_741_824, 0]);
+    expect(limitsSeen).toEqual([1_000, 1_073_741_824, 1_073_741_824, 1_073_741_824]);
   });
-  it("reliability 6.1 row 22: an error of a decompressor names the batch", async () => {
+  it("adds the batch's location to a decompressor's error", async () => {
     const failing = (error: unknown): OpenBatchOptions => ({
-      decompress: {
+      decompressors: {
         gzip: () => {
           throw error;
         },
@@ -147,20 +183,20 @@ describe("openBatch()", () => {
       expected: "at most 5 bytes",
       found: "more",
     });
-    const batch = { ...compressed("gzip", L6), offset: 91 };
-    expect(await textOf(batch, failing(limit))).toBe(
+    const batch = { ...compressed("gzip", twoRecords), offset: 91 };
+    expect(await toText(batch, failing(limit))).toBe(
       "limit: Cannot decode Batch.block at byte 9: expected at most 5 bytes, found more " +
-        "in the batch at byte 91, offsets 1 to 2",
+        "(batch at byte 91, offsets 1 to 2)",
     );
     const secret = new RangeError("Cannot read 736563726574");
     const error = await settled(openBatch(batch, failing(secret)));
     expect(String(error)).toBe(
-      "DecodeError: Cannot decode Batch.block at byte 0: expected a gzip block, found another " +
-        "in the batch at byte 91, offsets 1 to 2",
+      "DecodeError: Cannot decode Batch.block at byte 0: invalid gzip data " +
+        "(batch at byte 91, offsets 1 to 2)",
     );
     expect(error).toMatchObject({ reason: "corrupt" });
     expect((error as Error).cause).toBe(undefined);
-    expect(await textOf(batch, { decompress: { gzip: () => Promise.reject(limit) } })).toMatch(
+    expect(await toText(batch, { decompressors: { gzip: () => Promise.reject(limit) } })).toMatch(
       /^limit: /,
     );
   });
@@ -169,7 +205,7 @@ describe("openBatch()", () => {
 describe("openBatch() and encodeBatch()", () => {
   for (const codec of ["gzip", "snappy", "lz4"] as const) {
     for (const magic of [0, 1, 2] as const) {
-      it(`${codec} in magic ${magic}`, async () => {
+      it(`round-trip ${codec} with magic ${magic}`, async () => {
         const records = Array.from({ length: 40 }, (_, i): LogRecord => ({
           offset: 1_000n + BigInt(i),
           timestamp: magic === 0 ? -1n : 1_700_000_000_000n + BigInt(i % 7),
@@ -178,46 +214,40 @@ describe("openBatch() and encodeBatch()", () => {
           value: i % 5 === 0 ? null : new Uint8Array(100).fill(i),
           headers: [],
         }));
-        const bytes = await encodeBatch({ magic, codec, records, baseOffset: 1_000n }, {
-          compress: compressors,
-        });
-        const batch = batchIn(bytes);
+        const bytes = await encodeBatch({ magic, codec, records, baseOffset: 1_000n });
+        const batch = readSingleBatch(bytes);
         expect(batch).toMatchObject({ magic, codec, lastOffset: 1_039n });
         expect(batch.block.length).toBeLessThan(2_500);
-        expect(await openBatch(batch, { decompress })).toEqual(records);
+        expect(await openBatch(batch, { decompressors })).toEqual(records);
       });
     }
-    it(`${codec}: every cut of the block is corrupt`, async () => {
+    it(`report every truncation of a ${codec} block as corrupt`, async () => {
       const records = [{ timestamp: 0n, value: new Uint8Array(300).fill(7) }, { timestamp: 0n }];
-      const batch = batchIn(await encodeBatch({ codec, records }, { compress: compressors }));
+      const batch = readSingleBatch(await encodeBatch({ codec, records }));
       const wrong: string[] = [];
       for (let length = 0; length < batch.block.length; length++) {
         const cut = { ...batch, block: batch.block.subarray(0, length) };
-        const text = await textOf(cut, { decompress });
+        const text = await toText(cut, { decompressors });
         if (!text.startsWith("corrupt: ")) wrong.push(`${length}: ${text}`);
       }
       expect(wrong).toEqual([]);
     });
   }
-  it("control records survive", async () => {
-    const batch = batchIn(L5);
+  it("round-trip control records", async () => {
+    const batch = readSingleBatch(leaderChange);
     const records = await openBatch(batch);
-    expect(await encodeBatch({ ...batch, records })).toEqual(L5);
+    expect(await encodeBatch({ ...batch, records })).toEqual(leaderChange);
   });
 });
 
-/** What the batch would be if its block were compressed with a codec that does nothing. */
+/** Marks a batch as compressed without changing its block. */
 function compressed(codec: Codec, bytes: Uint8Array): Batch {
-  return batchIn(sealed(patched(bytes, 21, `000${CODECS.indexOf(codec)}`)));
+  return readSingleBatch(withChecksum(patch(bytes, 21, `000${CODECS.indexOf(codec)}`)));
 }
 
-const inside: OpenBatchOptions = { decompress: { gzip: (block) => block } };
+const inside: OpenBatchOptions = { decompressors: { gzip: (block) => block } };
 
-function without(codec: Codec): OpenBatchOptions["decompress"] & object {
-  return Object.fromEntries(Object.entries(decompress).filter(([name]) => name !== codec));
-}
-
-async function textOf(batch: Batch, options: OpenBatchOptions = {}): Promise<string> {
+async function toText(batch: Batch, options: OpenBatchOptions = {}): Promise<string> {
   const error = await settled(openBatch(batch, { ...inside, ...options }));
   return error instanceof DecodeError ? `${error.reason}: ${error.message}` : String(error);
 }

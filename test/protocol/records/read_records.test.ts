@@ -1,25 +1,30 @@
 import { describe, expect, it } from "vitest";
 import {
   type LogRecord,
-  MissingDecompressorError,
+  type OpenBatchOptions,
   readRecords,
-  type ReadRecordsOptions,
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import { Random } from "../../support/random.ts";
 import { varint } from "../../support/varint.ts";
-import { batchIn, outcome, patched, sealed, specified, withBlock } from "./specimens.ts";
+import {
+  outcome,
+  patch,
+  readSingleBatch,
+  referenceBatches,
+  withBlock,
+  withChecksum,
+} from "./specimens.ts";
 
-const { L6 } = specified;
+const { twoRecords } = referenceBatches;
 const LONGEST = "feffffffffffffffff01"; // 2⁶³ − 1
 
 describe("readRecords()", () => {
   it("reads every field", () => {
     const block = "32" + "00" + "d00f" + "02" + "066b6579" + "0a76616c7565" + "06" +
       "0261" + "0278" + "00" + "00" + "04c3a9" + "01";
-    const batch = batchIn(
-      withBlock(patched(L6, 43, "00000000000007d2" + "0003" + "00000005"), 1, block),
+    const batch = readSingleBatch(
+      withBlock(patch(twoRecords, 43, "00000000000007d2" + "0003" + "00000005"), 1, block),
     );
     expect(readRecords(batch)).toEqual([{
       offset: 2n,
@@ -34,31 +39,31 @@ describe("readRecords()", () => {
       ],
     }]);
   });
-  it("tells null from empty", () => {
+  it("distinguishes null from empty", () => {
     const [nulls, empties] = recordsIn(2, "0c000000010100" + "0c000002000000");
     expect(nulls).toMatchObject({ key: null, value: null, headers: [] });
     expect(empties).toMatchObject({ key: new Uint8Array(0), value: new Uint8Array(0) });
   });
-  it("counts offsets and timestamps from those of the batch", () => {
+  it("adds the deltas to the batch's base offset and timestamp", () => {
     const records = recordsIn(3, "0c000100010100" + "0c000003010100" + "0c000206010100");
     expect(records.map(({ offset }) => offset)).toEqual([1n, -1n, 4n]);
     expect(records.map(({ timestamp }) => timestamp - 1_700_000_000_000n)).toEqual([-1n, 0n, 1n]);
   });
-  it("takes the append time where the broker has set the timestamps", () => {
-    const appended = patched(patched(L6, 21, "0008"), 35, "0000018bcfe56bff");
-    const [record] = readRecords(batchIn(withBlock(appended, 1, "0c000a00010100")));
+  it("uses the log append time if the broker set the timestamps", () => {
+    const appended = patch(patch(twoRecords, 21, "0008"), 35, "0000018bcfe56bff");
+    const [record] = readRecords(readSingleBatch(withBlock(appended, 1, "0c000a00010100")));
     expect(record!.timestamp).toBe(1_700_000_001_023n);
   });
-  it("counts from the delete horizon", () => {
-    const horizon = patched(L6, 21, "0040");
-    const batch = batchIn(withBlock(horizon, 1, "0c00" + "0900" + "010100"));
+  it("uses the delete horizon as the base timestamp", () => {
+    const horizon = patch(twoRecords, 21, "0040");
+    const batch = readSingleBatch(withBlock(horizon, 1, "0c00" + "0900" + "010100"));
     expect(batch.deleteHorizonMs).toBe(1_700_000_000_000n);
     expect(readRecords(batch)[0]!.timestamp).toBe(1_699_999_999_995n);
   });
-  it("goes on with sequence 0 behind 2³¹ − 1, and has none without a producer", () => {
+  it("wraps sequence numbers after 2^31 - 1 and returns -1 without a producer", () => {
     const sequencesFrom = (hex: string) =>
-      readRecords(batchIn(withBlock(
-        patched(L6, 53, hex),
+      readRecords(readSingleBatch(withBlock(
+        patch(twoRecords, 53, hex),
         3,
         "0c000000010100" + "0c000002010100" + "0c000004010100",
       ))).map(({ sequence }) => sequence);
@@ -66,42 +71,44 @@ describe("readRecords()", () => {
     expect(sequencesFrom("00000000")).toEqual([0, 1, 2]);
     expect(sequencesFrom("ffffffff")).toEqual([-1, -1, -1]);
   });
-  it("ignores the attributes of a record, which no Kafka has used", () => {
+  it("ignores the unused record attributes", () => {
     expect(recordsIn(1, "0cff0000010100").length).toBe(1);
   });
-  it("accepts varints longer than needed", () => {
+  it("accepts non-minimal varints", () => {
     const [record] = recordsIn(1, "960000" + "8000" + "8000" + "8100" + "8100" + "8000");
     expect(record).toMatchObject({ offset: 1n, key: null, value: null, headers: [] });
   });
-  it("refuses a batch that is compressed", () => {
-    const error = outcome(() => readRecords(batchIn(sealed(patched(L6, 21, "0004")))));
-    expect(error).toBeInstanceOf(MissingDecompressorError);
+  it("rejects a compressed batch", () => {
+    const error = outcome(() =>
+      readRecords(readSingleBatch(withChecksum(patch(twoRecords, 21, "0004"))))
+    );
+    expect(error).toBeInstanceOf(DecodeError);
     expect(error).toMatchObject({
-      name: "MissingDecompressorError",
-      codec: "zstd",
-      message: "Cannot open a batch: expected a decompressor for zstd, found none",
+      reason: "missing-decompressor",
+      found: "zstd",
+      problem: 'no decompressor for "zstd". Use openBatch() to read compressed batches.',
     });
   });
 });
 
-describe("readRecords() refuses as corrupt", () => {
-  const where = "in the batch at byte 0, offsets 1 to 2";
+describe("readRecords() rejects as corrupt", () => {
+  const where = "(batch at byte 0, offsets 1 to 2)";
   for (
     const [what, count, block, message] of [
       [
-        "a count of the first record too few",
+        "a count that is too low",
         1,
         "0c000000010100" + "0c000002010100",
         "Batch at byte 68: expected end of message, found 7 bytes",
       ],
       [
-        "one more than there are",
+        "a count that is too high",
         2,
         "0c000000010100" + "0c00000201",
         "Batch.records at byte 61: expected at most 1 elements, found 2",
       ],
       [
-        "one more, which has no bytes",
+        "a count that includes a missing record",
         2,
         "1a00000001" + "0e01020304050607" + "00",
         "Batch.records[1] at byte 75: expected uvarint (1 byte), found 0 bytes",
@@ -137,7 +144,7 @@ describe("readRecords() refuses as corrupt", () => {
         "Batch.records[0] at byte 61: expected at most 4 bytes, found 2147483647",
       ],
       [
-        "a length with more bits",
+        "a length of more than 32 bits",
         1,
         "feffffff1f00000001",
         "Batch.records[0] at byte 61: expected uvarint of 32 bits, found more bits",
@@ -161,19 +168,19 @@ describe("readRecords() refuses as corrupt", () => {
         "Batch.records[0] at byte 61: expected 0 bytes, found 6",
       ],
       [
-        "a timestamp without an end",
+        "a timestamp varint that does not end",
         1,
         `1800${"ff".repeat(11)}`,
-        "Batch.records[0] at byte 63: expected varint of 64 bits, found more bits",
+        "Batch.records[0] at byte 63: expected a varint of at most 64 bits, found a longer one",
       ],
       [
-        "an offset without an end",
+        "an offset varint that does not end",
         1,
         "0e0000ffffffffff",
         "Batch.records[0] at byte 64: expected uvarint of 32 bits, found more bits",
       ],
       [
-        "a key below null",
+        "a key length below -1",
         1,
         "0c000000030100",
         "Batch.records[0].key at byte 65: expected at least -1, found -2",
@@ -185,13 +192,13 @@ describe("readRecords() refuses as corrupt", () => {
         "Batch.records[0].key at byte 65: expected at most 2 bytes, found 3",
       ],
       [
-        "a key that takes the rest",
+        "a key that leaves no bytes for the value",
         1,
         "0c000000040100",
         "Batch.records[0].value at byte 68: expected uvarint (1 byte), found 0 bytes",
       ],
       [
-        "a value below null",
+        "a value length below -1",
         1,
         "0c000000010300",
         "Batch.records[0].value at byte 66: expected at least -1, found -2",
@@ -247,41 +254,41 @@ describe("readRecords() refuses as corrupt", () => {
     ] as const
   ) {
     it(what, () => {
-      expect(textOf(count, block)).toBe(`corrupt: Cannot decode ${message} ${where}`);
+      expect(toText(count, block)).toBe(`corrupt: Cannot decode ${message} ${where}`);
     });
   }
-  it("reliability 6.1 row 5: 2³¹ − 1 records", () => {
-    expect(textOf(2_147_483_647, "0c000000010100")).toBe(
+  it("a count of 2^31 - 1 records", () => {
+    expect(toText(2_147_483_647, "0c000000010100")).toBe(
       `corrupt: Cannot decode Batch.records at byte 61: expected at most 1 elements, found 2147483647 ${where}`,
     );
   });
-  it("reliability 6.1 row 2: more records than a seventh of the bytes, exactly", () => {
+  it("a count that cannot fit at 7 bytes per record", () => {
     const block = "0c000000010100".repeat(8);
     expect(recordsIn(8, block).length).toBe(8);
-    expect(textOf(9, block)).toContain("records at byte 61: expected at most 8 elements, found 9");
-    expect(textOf(9, `${block}000000000000`)).toContain("expected at most 8 elements, found 9");
-    expect(textOf(9, `${block}00000000000000`)).toContain(
+    expect(toText(9, block)).toContain("records at byte 61: expected at most 8 elements, found 9");
+    expect(toText(9, `${block}000000000000`)).toContain("expected at most 8 elements, found 9");
+    expect(toText(9, `${block}00000000000000`)).toContain(
       "records[8] at byte 117: expected 0 bytes",
     );
   });
-  it("every proper prefix of records", () => {
-    const { block, count } = batchIn(L6);
+  it("records truncated at any byte", () => {
+    const { block, count } = readSingleBatch(twoRecords);
     const accepted: number[] = [];
     for (let length = 0; length < block.length; length++) {
-      if (!textOf(count!, toHex(block.subarray(0, length))).startsWith("corrupt: ")) {
+      if (!toText(count!, toHex(block.subarray(0, length))).startsWith("corrupt: ")) {
         accepted.push(length);
       }
     }
     expect(accepted).toEqual([]);
   });
-  it("a record with any other length before it", () => {
+  it("a record with a wrong length prefix", () => {
     const record = "000000066b6579047676020261026278".slice(0, -2);
     const length = record.length / 2;
     expect(recordsIn(1, hexVarint(length) + record).length).toBe(1);
     const accepted: number[] = [];
     for (let lie = -length; lie <= 64; lie++) {
       if (lie === 0) continue;
-      const text = textOf(1, hexVarint(length + lie) + record + "00".repeat(64));
+      const text = toText(1, hexVarint(length + lie) + record + "00".repeat(64));
       if (!text.startsWith("corrupt: ")) accepted.push(lie);
     }
     expect(accepted).toEqual([]);
@@ -290,13 +297,13 @@ describe("readRecords() refuses as corrupt", () => {
 
 describe("readRecords() with a header key that is not UTF-8", () => {
   const block = "160000000101" + "02" + "06ff6180" + "01";
-  it("refuses it", () => {
-    expect(textOf(1, block)).toBe(
+  it("throws by default", () => {
+    expect(toText(1, block)).toBe(
       "invalid-utf8: Cannot decode Batch.records[0].headers[0].key at byte 69: expected UTF-8, " +
-        "found something else in the batch at byte 0, offsets 1 to 2",
+        "found something else (batch at byte 0, offsets 1 to 2)",
     );
   });
-  it("replaces it if told so, and keeps its bytes", () => {
+  it("replaces it and keeps the raw bytes with replaceInvalidUtf8", () => {
     const [record] = recordsIn(1, block, { replaceInvalidUtf8: true });
     expect(record!.headers).toEqual([
       { key: "\u{fffd}a\u{fffd}", value: null, rawKey: fromHex("ff6180") },
@@ -308,29 +315,22 @@ describe("readRecords() with a header key that is not UTF-8", () => {
   });
 });
 
-describe("readRecords() has limits", () => {
+describe("readRecords() limits", () => {
   const eight = "0c000000010100".repeat(8);
-  it("elements are records and headers, exactly", () => {
+  it("count records and headers as elements", () => {
     const block = "140000000101" + "04" + "0001" + "0001";
     expect(recordsIn(1, block, { limits: { elements: 3 } }).length).toBe(1);
-    expect(textOf(1, block, { limits: { elements: 2 } })).toMatch(
-      /^limit: Cannot decode Batch.records\[0\].headers at byte 68: .* in the batch at byte 0, offsets/,
+    expect(toText(1, block, { limits: { elements: 2 } })).toMatch(
+      /^limit: Cannot decode Batch.records\[0\].headers at byte 68: .* \(batch at byte 0, offsets/,
     );
     expect(recordsIn(8, eight, { limits: { elements: 8 } }).length).toBe(8);
-    expect(textOf(8, eight, { limits: { elements: 7 } })).toMatch(
+    expect(toText(8, eight, { limits: { elements: 7 } })).toMatch(
       /^limit: Cannot decode Batch.records at/,
     );
   });
-  it("elements are 1,000,000 if nothing is said", () => {
-    const full = batchIn(withBlock(L6, 1_000_000, "0c000000010100".repeat(1_000_000)));
-    expect(readRecords(full).length).toBe(1_000_000);
-    const over = batchIn(withBlock(L6, 1_000_001, "0c000000010100".repeat(1_000_001)));
-    expect(outcome(() => readRecords(over))).toMatchObject({ reason: "limit" });
-    expect(readRecords(over, { limits: { elements: 2_000_000 } }).length).toBe(1_000_001);
-  });
-  it("reliability R-15: the budget charges records, views, headers and strings", () => {
+  it("charge records, views, headers and strings to the budget", () => {
     const costOf = (count: number, block: string) => {
-      const batch = batchIn(withBlock(L6, count, block));
+      const batch = readSingleBatch(withBlock(twoRecords, count, block));
       for (let budget = 0;; budget++) {
         const result = outcome(() => readRecords(batch, { limits: { budget } }));
         if (Array.isArray(result)) return budget;
@@ -346,39 +346,24 @@ describe("readRecords() has limits", () => {
     expect(costOf(1, "160000000101" + "02" + "0461" + "61" + "02" + "ff"))
       .toBe(2 * list + 152 + 56 + 26 + 208);
   });
-  it("reliability R-15: headers of two bytes and more are read, headers that keep most are refused", () => {
+  it("allow many small headers but reject those that amplify memory the most", () => {
     const recordsWith = (header: string, n: number) => {
       const record = `0000000101${(2 * n).toString(16).padStart(2, "0")}${header.repeat(n)}`;
-      return withBlock(L6, 2_000, `${record.length.toString(16)}${record}`.repeat(2_000));
+      return withBlock(twoRecords, 2_000, `${record.length.toString(16)}${record}`.repeat(2_000));
     };
-    expect(readRecords(batchIn(recordsWith("0661626306616263", 5))).length).toBe(2_000);
-    expect(readRecords(batchIn(recordsWith("0000", 5))).length).toBe(2_000);
-    expect(outcome(() => readRecords(batchIn(recordsWith("000261", 5)))))
+    expect(readRecords(readSingleBatch(recordsWith("0661626306616263", 5))).length).toBe(2_000);
+    expect(readRecords(readSingleBatch(recordsWith("0000", 5))).length).toBe(2_000);
+    expect(outcome(() => readRecords(readSingleBatch(recordsWith("000261", 5)))))
       .toMatchObject({ reason: "limit-memory" });
   });
 });
 
-it("reliability R-06: a byte changed behind a checksum that fits is read or refused, never worse", () => {
-  const random = new Random(50);
-  const untyped: string[] = [];
-  let refused = 0;
-  for (let i = 0; i < 20_000; i++) {
-    const block = batchIn(L6).block.slice();
-    block[random.below(block.length)] = random.uint32();
-    const result = outcome(() => readRecords({ ...batchIn(L6), bytes: framed(block), block }));
-    if (isCorrupt(result) || isInvalidText(result)) refused++;
-    else if (!Array.isArray(result)) untyped.push(`${toHex(block)}: ${result}`);
-  }
-  expect(untyped).toEqual([]);
-  expect(refused).toBeGreaterThan(100);
-});
-
-it("readRecords() has read all or refused, for any short block", () => {
+it("readRecords() consumes every byte or throws, for any short block", () => {
   const untyped: string[] = [];
   for (let n = 0; n < 65_536; n += 7) {
     const block = Uint8Array.of(n >> 8, n, n & 15, n >> 4, 1, 1, 0);
     const result = outcome(() =>
-      readRecords({ ...batchIn(L6), count: 1, bytes: framed(block), block })
+      readRecords({ ...readSingleBatch(twoRecords), count: 1, bytes: framed(block), block })
     );
     if (!isCorrupt(result) && !Array.isArray(result)) untyped.push(`${toHex(block)}: ${result}`);
   }
@@ -396,12 +381,12 @@ function framed(block: Uint8Array): Uint8Array {
 function recordsIn(
   count: number,
   block: string,
-  options?: ReadRecordsOptions,
+  options?: OpenBatchOptions,
 ): readonly LogRecord[] {
-  return readRecords(batchIn(withBlock(L6, count, block)), options);
+  return readRecords(readSingleBatch(withBlock(twoRecords, count, block)), options);
 }
 
-function textOf(count: number, block: string, options?: ReadRecordsOptions): string {
+function toText(count: number, block: string, options?: OpenBatchOptions): string {
   const error = outcome(() => recordsIn(count, block, options));
   return error instanceof DecodeError ? `${error.reason}: ${error.message}` : String(error);
 }
@@ -410,11 +395,7 @@ function isCorrupt(result: unknown): boolean {
   return result instanceof DecodeError && result.reason === "corrupt";
 }
 
-function isInvalidText(result: unknown): boolean {
-  return result instanceof DecodeError && result.reason === "invalid-utf8";
-}
-
-/** A number as a zig-zag varint. */
+/** Encodes a zigzag varint as hex. */
 function hexVarint(n: number): string {
   const bits = n < 0 ? -2 * n - 1 : 2 * n;
   return toHex(Uint8Array.from(varint(bits)));

@@ -1,23 +1,23 @@
 import { describe, expect, it } from "vitest";
-import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import {
   type BatchEvent,
   type ByteSource,
-  compressors,
   encodeBatch,
   encodePlainBatch,
   readSegment,
   type ReadSegmentOptions,
   type RecordEvent,
   type SegmentEvent,
-  type WarningEvent,
+  type SegmentWarningEvent,
 } from "../../../codec/protocol/records/mod.ts";
+import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
+import { concat } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
-import { decompress } from "./decompressors.ts";
+import { decompressors } from "./decompressors.ts";
 import { logFile } from "./files.ts";
 
-/** Batches of two records each, at offsets 10 · i and 10 · i + 1. */
+/** Returns a batch with two records, at offsets 10i and 10i + 1. */
 function batchAt(i: number): Uint8Array {
   const value = new TextEncoder().encode(`value of batch ${i}`);
   return encodePlainBatch({
@@ -29,11 +29,7 @@ function batchAt(i: number): Uint8Array {
 
 const [first, second, third] = [batchAt(0), batchAt(1), batchAt(2)];
 
-function joined(...parts: (Uint8Array | readonly number[])[]): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from(parts.flatMap((part) => [...part]));
-}
-
-async function eventsOf(
+async function readEvents(
   source: ByteSource,
   options: ReadSegmentOptions = {},
 ): Promise<SegmentEvent[]> {
@@ -50,13 +46,13 @@ function recordsIn(events: readonly SegmentEvent[]): RecordEvent[] {
   return events.filter((event) => event.kind === "record");
 }
 
-function warningsIn(events: readonly SegmentEvent[]): WarningEvent[] {
+function warningsIn(events: readonly SegmentEvent[]): SegmentWarningEvent[] {
   return events.filter((event) => event.kind === "warning");
 }
 
-/** What is left of a log: offsets of batches, and code, place and size of warnings. */
+/** Summarizes a log as its batch offsets and the code, position and size of its warnings. */
 async function outline(source: ByteSource, options?: ReadSegmentOptions): Promise<string[]> {
-  return (await eventsOf(source, options)).flatMap((event) => {
+  return (await readEvents(source, options)).flatMap((event) => {
     if (event.kind === "record") return [];
     if (event.kind === "batch") return [`${event.baseOffset}${event.crcOk ? "" : " crc"}`];
     return [`${event.code} ${event.fileOffset}+${event.bytes}`];
@@ -64,8 +60,8 @@ async function outline(source: ByteSource, options?: ReadSegmentOptions): Promis
 }
 
 describe("readSegment()", () => {
-  it("numbers its events, batches before their records", async () => {
-    const events = await eventsOf(joined(first, second));
+  it("numbers its events and emits each batch before its records", async () => {
+    const events = await readEvents(concat(first, second));
     expect(events.map(({ kind, id }) => `${id} ${kind}`)).toEqual(
       ["1 batch", "2 record", "3 record", "4 batch", "5 record", "6 record"],
     );
@@ -86,53 +82,57 @@ describe("readSegment()", () => {
     });
   });
   it("reads an empty log", async () => {
-    expect(await eventsOf(new Uint8Array(0))).toEqual([]);
-    expect(await eventsOf(new Blob([]))).toEqual([]);
+    expect(await readEvents(new Uint8Array(0))).toEqual([]);
+    expect(await readEvents(new Blob([]))).toEqual([]);
   });
-  it("opens compressed batches, or says what it lacks", async () => {
+  it("decompresses batches and reports a missing decompressor as an issue", async () => {
     const records = [{ timestamp: 0n, value: new Uint8Array(100) }];
-    const log = await encodeBatch({ codec: "gzip", records }, { compress: compressors });
-    const events = await eventsOf(log);
+    const zstd = (bytes: Uint8Array) => bytes;
+    const log = await encodeBatch({ codec: "zstd", records }, { compressors: { zstd } });
+    const events = await readEvents(log);
     expect(recordsIn(events)).toEqual([]);
     expect(batchesIn(events)[0]!.issues).toMatchObject([
-      { path: ["block"], offset: 0, what: expect.stringContaining("gzip") },
+      { path: ["block"], offset: 0, what: expect.stringContaining("zstd") },
     ]);
-    const own = async () => (await import("../../../codec/protocol/records/mod.ts")).builtIn;
-    expect(recordsIn(await eventsOf(log, { decompress: await own() })).length).toBe(1);
+    expect(recordsIn(await readEvents(log, { decompressors: { zstd } })).length).toBe(1);
+    expect(recordsIn(await readEvents(await encodeBatch({ codec: "gzip", records }))).length).toBe(
+      1,
+    );
   });
 });
 
-describe("readSegment(), as deep as is asked", () => {
-  const log = joined(first, second);
+describe("readSegment() with the records option", () => {
+  const log = concat(first, second);
   const kinds = async (source: ByteSource, options: ReadSegmentOptions) =>
-    (await eventsOf(source, options)).map(({ id, kind }) => `${id} ${kind}`);
+    (await readEvents(source, options)).map(({ id, kind }) => `${id} ${kind}`);
 
-  it("reads batches alone, and sees their checksums", async () => {
-    const damaged = joined(first, second);
+  it("reads only batch headers but still verifies checksums", async () => {
+    const damaged = concat(first, second);
     damaged[damaged.length - 1]! ^= 1;
     expect(await kinds(log, { records: "batches" })).toEqual(["1 batch", "2 batch"]);
-    const events = batchesIn(await eventsOf(damaged, { records: "batches" }));
+    const events = batchesIn(await readEvents(damaged, { records: "batches" }));
     expect(events.map(({ crcOk, issues }) => [crcOk, issues.length])).toEqual([[true, 0], [
       false,
       1,
     ]]);
   });
-  it("opens no batch then, so that nothing is asked of a decompressor", async () => {
+  it("does not decompress when it reads only batch headers", async () => {
     const records = [{ timestamp: 0n, value: new Uint8Array(100) }];
-    const zipped = await encodeBatch({ codec: "gzip", records }, { compress: compressors });
-    const [batch] = batchesIn(await eventsOf(zipped, { records: "batches" }));
-    expect(batch).toMatchObject({ codec: "gzip", count: 1, issues: [] });
+    const compressors = { zstd: (bytes: Uint8Array) => bytes };
+    const log = await encodeBatch({ codec: "zstd", records }, { compressors });
+    const [batch] = batchesIn(await readEvents(log, { records: "batches" }));
+    expect(batch).toMatchObject({ codec: "zstd", count: 1, issues: [] });
   });
-  it("reads the records of the metadata log, and of no other, if these are asked for", async () => {
+  it('emits records only for the metadata log with "metadata"', async () => {
     const metadata = await logFile("__cluster_metadata-0/00000000000000000415.log");
-    const asked = { registry, records: "metadata" } as const;
-    expect(await eventsOf(metadata, asked)).toEqual(await eventsOf(metadata, { registry }));
-    expect(await kinds(log, asked)).toEqual(["1 batch", "2 batch"]);
-    expect(await kinds(log, { ...asked, topic: "orders" })).toEqual(["1 batch", "2 batch"]);
+    const options = { registry, records: "metadata" } as const;
+    expect(await readEvents(metadata, options)).toEqual(await readEvents(metadata, { registry }));
+    expect(await kinds(log, options)).toEqual(["1 batch", "2 batch"]);
+    expect(await kinds(log, { ...options, topic: "orders" })).toEqual(["1 batch", "2 batch"]);
   });
 });
 
-describe("what is no source", () => {
+describe("readSegment() with an invalid source", () => {
   for (
     const [found, name] of [
       [undefined, "undefined"],
@@ -142,14 +142,14 @@ describe("what is no source", () => {
       [new ArrayBuffer(8), "ArrayBuffer"],
     ] as const
   ) {
-    it(`${name} is told`, async () => {
+    it(`throws for ${name}`, async () => {
       const expected = "a Uint8Array, a Blob, a ReadableStream or an async iterable";
-      await expect(eventsOf(found as never)).rejects.toThrow(
-        new TypeError(`Cannot read: expected ${expected}, found ${name}`),
+      await expect(readEvents(found as never)).rejects.toThrow(
+        new TypeError(`Cannot read the source: expected ${expected}, found ${name}`),
       );
     });
   }
-  it("chunks without bytes are told, and the source is let go", async () => {
+  it("throws for a chunk that is not bytes and releases the source", async () => {
     let isOver = false;
     async function* texts() {
       try {
@@ -158,64 +158,64 @@ describe("what is no source", () => {
         isOver = true;
       }
     }
-    await expect(eventsOf(texts() as never)).rejects.toThrow(
-      new TypeError("Cannot read: expected chunks that are a Uint8Array, found string"),
+    await expect(readEvents(texts() as never)).rejects.toThrow(
+      new TypeError("Cannot read the source: expected Uint8Array chunks, found string"),
     );
     expect(isOver).toBe(true);
   });
 });
 
-describe("capture 2.7: readSegment()", () => {
-  it("reports a tail that ends inside a batch, wherever it is cut", async () => {
+describe("readSegment() with a damaged log", () => {
+  it("reports a partial last batch for every truncation", async () => {
     for (let n = 1; n < second.length; n++) {
-      expect(await outline(joined(first, second.subarray(0, n))), `${n} bytes`)
+      expect(await outline(concat(first, second.subarray(0, n))), `${n} bytes`)
         .toEqual(["0", `partial ${first.length}+${n}`]);
     }
   });
-  it("reports zeros at the end as set aside", async () => {
+  it("reports trailing zeros as preallocated", async () => {
     for (const n of [12, 17, 61, 5_000_000]) {
       expect(await outline(new Blob([first as Uint8Array<ArrayBuffer>, new Uint8Array(n)])))
         .toEqual(["0", `preallocated ${first.length}+${n}`]);
     }
   });
-  it("finds the next batch behind zeros", async () => {
+  it("finds the next batch after zeros", async () => {
     for (const n of [17, 100, 100_000]) {
-      const log = joined(first, new Uint8Array(n), second);
+      const log = concat(first, new Uint8Array(n), second);
       expect(await outline(log)).toEqual(["0", `corrupt ${first.length}+${n}`, "10"]);
     }
   });
-  it("scans to the next batch behind rubbish", async () => {
+  it("finds the next batch after garbage", async () => {
     const random = new Random(11);
     for (let n = 17; n < 400; n += 13) {
       const rubbish = Array.from({ length: n }, () => 3 + random.below(250));
-      expect(await outline(joined(first, rubbish, second, third)), `${n} bytes`)
+      expect(await outline(concat(first, rubbish, second, third)), `${n} bytes`)
         .toEqual(["0", `corrupt ${first.length}+${n}`, "10", "20"]);
     }
   });
-  it("passes over a batch whose length or magic is broken", async () => {
+  it("skips a batch with a corrupt length or magic", async () => {
     for (const [at, value] of [[8, 0x80], [11, 13], [8, 0x7f], [16, 3], [16, 0xff]] as const) {
       const broken = second.slice();
       if (at === 11) broken.fill(0, 8, 11);
       broken[at] = value;
-      expect(await outline(joined(first, broken, third)), `byte ${at}`)
+      expect(await outline(concat(first, broken, third)), `byte ${at}`)
         .toEqual(["0", `corrupt ${first.length}+${broken.length}`, "20"]);
     }
   });
-  it("keeps a batch whose checksum is wrong, unopened, if the next one follows", async () => {
+  it("emits a batch with a bad checksum, without records, if a batch follows it", async () => {
     const broken = second.slice();
     broken[broken.length - 3]! ^= 1;
-    const events = await eventsOf(joined(first, broken, third));
+    const events = await readEvents(concat(first, broken, third));
     expect(batchesIn(events).map(({ crcOk }) => crcOk)).toEqual([true, false, true]);
     expect(recordsIn(events).map(({ offset }) => offset)).toEqual([0n, 1n, 20n, 21n]);
     expect(batchesIn(events)[1]!.issues[0]!.what).toBe(
       "Cannot decode Batch.crc at byte 107: expected that of its bytes, " +
-        "found another in the batch at byte 107, offsets 10 to 11",
+        "found another (batch at byte 107, offsets 10 to 11)",
     );
   });
-  it("says which record is broken and goes on", async () => {
+  it("reports a corrupt record and continues", async () => {
     const other = encodePlainBatch({ baseOffset: 30n, records: [{ timestamp: 0n, value: null }] });
-    const log = joined(first, other, third);
-    const records = recordsIn(await eventsOf(log, { registry, topic: "__cluster_metadata" }));
+    const log = concat(first, other, third);
+    const records = recordsIn(await readEvents(log, { registry, topic: "__cluster_metadata" }));
     expect(records.length).toBe(5);
     expect(records.every(({ issues, metadata }) => issues.length === 1 && metadata === undefined))
       .toBe(true);
@@ -224,28 +224,28 @@ describe("capture 2.7: readSegment()", () => {
         "expected uvarint (1 byte), found 0 bytes",
     );
   });
-  it("shows a record of an unknown type by its frame", async () => {
+  it("returns the type, version and body of an unknown metadata record", async () => {
     const value = Uint8Array.of(1, 200, 1, 7, 9, 9); // type 200, version 7
     const log = encodePlainBatch({ records: [{ timestamp: 0n, value }] });
-    const [record] = recordsIn(await eventsOf(log, { registry, topic: "__cluster_metadata" }));
+    const [record] = recordsIn(await readEvents(log, { registry, topic: "__cluster_metadata" }));
     expect(record!.metadata).toEqual({ type: 200, version: 7, body: Uint8Array.of(9, 9) });
     expect(record!.issues[0]!.what).toBe(
       "Cannot decode MetadataRecord.type at byte 1: expected a known type, found type 200",
     );
   });
-  it("folds warnings after ten of a code", async () => {
+  it("combines warnings after ten of one code", async () => {
     const rubbish = new Uint8Array(20).fill(255);
     const parts = Array.from({ length: 25 }, (_, i) => [batchAt(i), rubbish]).flat();
-    const warnings = warningsIn(await eventsOf(joined(...parts)));
+    const warnings = warningsIn(await readEvents(concat(...parts)));
     expect(warnings.length).toBe(11);
     expect(warnings.map(({ count }) => count)).toEqual([...new Array(10).fill(1), 15]);
     expect(warnings[10]).toMatchObject({ code: "corrupt", bytes: 15 * 20 });
   });
-  it("gives up looking where that becomes too dear", async () => {
+  it("stops searching when the scan limit is reached", async () => {
     const size = 40_000_000;
     const log = new Uint8Array(size + 1_000);
     const view = new DataView(log.buffer);
-    log[0] = 255; // no batch
+    log[0] = 255; // Not a batch.
     for (let i = 1; i < 700; i++) {
       const at = i;
       if (i % 70 !== 1) continue;
@@ -253,13 +253,13 @@ describe("capture 2.7: readSegment()", () => {
       log[at + 16] = 2;
     }
     const start = performance.now();
-    const [warning] = warningsIn(await eventsOf(log));
+    const [warning] = warningsIn(await readEvents(log));
     expect(warning).toMatchObject({ code: "scan-limit", fileOffset: 0, bytes: log.length });
     expect(performance.now() - start).toBeLessThan(20_000);
   });
-  it("refuses a batch that is longer than allowed", async () => {
+  it("treats a batch above limits.batchBytes as corrupt", async () => {
     const batchBytes = second.length - 1;
-    const log = joined(second, encodePlainBatch({ baseOffset: 99n, records: [] }));
+    const log = concat(second, encodePlainBatch({ baseOffset: 99n, records: [] }));
     expect(await outline(log, { limits: { batchBytes } })).toEqual([
       `corrupt 0+${second.length}`,
       "99",
@@ -268,17 +268,19 @@ describe("capture 2.7: readSegment()", () => {
   });
 });
 
-describe("damage costs no other batch:", () => {
+describe("readSegment() keeps the other batches despite", () => {
   const offsetsOf = async (log: Uint8Array) =>
-    batchesIn(await eventsOf(log)).filter(({ crcOk }) => crcOk).map(({ baseOffset }) => baseOffset);
-  it("a length that ends where a later batch begins", async () => {
-    const log = joined(first, second, third);
+    batchesIn(await readEvents(log)).filter(({ crcOk }) => crcOk).map(({ baseOffset }) =>
+      baseOffset
+    );
+  it("a corrupt length that ends exactly at a later batch", async () => {
+    const log = concat(first, second, third);
     new DataView(log.buffer).setInt32(8, first.length + second.length - 12);
     expect(await offsetsOf(log)).toEqual([10n, 20n]);
     new DataView(log.buffer).setInt32(8, log.length - 12);
     expect(await offsetsOf(log)).toEqual([10n, 20n]);
   });
-  it("a bit in a message of magic 0 or 1", async () => {
+  it("a flipped bit in a message of magic 0 or 1", async () => {
     for (const magic of [0, 1] as const) {
       const value = new Uint8Array(20);
       const sets = [0, 1, 2, 3].map((i) =>
@@ -288,7 +290,7 @@ describe("damage costs no other batch:", () => {
           records: [{ timestamp: magic === 0 ? -1n : 5n, value }],
         })
       );
-      const log = joined(...sets);
+      const log = concat(...sets);
       const { length } = sets[0]!;
       for (let bit = 64; bit < length * 8; bit++) {
         const flipped = log.slice();
@@ -298,7 +300,7 @@ describe("damage costs no other batch:", () => {
       }
     }
   });
-  it("a batch that seems to begin in a value, and be longer than the log", async () => {
+  it("a false header inside a value whose length exceeds the log", async () => {
     const value = new Uint8Array(100);
     const view = new DataView(value.buffer);
     view.setBigInt64(0, 1n);
@@ -306,31 +308,31 @@ describe("damage costs no other batch:", () => {
     view.setInt8(16, 2);
     const broken = encodePlainBatch({ records: [{ timestamp: 0n, value }] });
     broken[9]! ^= 16;
-    expect(await outline(joined(broken, second, third))).toEqual([
+    expect(await outline(concat(broken, second, third))).toEqual([
       `corrupt 0+${broken.length}`,
       "10",
       "20",
     ]);
   });
-  it("an offset, which no checksum covers, or a count, and then a length", async () => {
+  it("a corrupt offset or count followed by a corrupt length", async () => {
     for (const [at, bit] of [[3, 1], [0, 128], [23, 64]] as const) {
       const [other, broken] = [first.slice(), second.slice()];
       other[at]! ^= bit;
       broken[9]! ^= 1;
-      const events = await eventsOf(joined(other, broken, third, batchAt(3)));
+      const events = await readEvents(concat(other, broken, third, batchAt(3)));
       const offsets = batchesIn(events).map(({ baseOffset }) => baseOffset);
       expect(offsets.slice(-2), `byte ${at}`).toEqual([20n, 30n]);
     }
   });
-  it("a batch before a gap of more than 2^32 offsets", async () => {
+  it("an offset gap of more than 2^32", async () => {
     const far = encodePlainBatch({ baseOffset: 1n << 33n, records: [{ timestamp: 0n }] });
     const broken = second.slice();
     broken[9]! ^= 1;
-    expect(await offsetsOf(joined(first, broken, far))).toEqual([0n, 1n << 33n]);
+    expect(await offsetsOf(concat(first, broken, far))).toEqual([0n, 1n << 33n]);
   });
-  it("zeros, wherever the chunks end", async () => {
+  it("a run of zeros at any chunk boundary", async () => {
     for (const zeros of [12, 20, 30, 61, 100]) {
-      const log = joined(new Uint8Array(zeros), batchAt(0), second);
+      const log = concat(new Uint8Array(zeros), batchAt(0), second);
       const whole = await outline(log);
       expect(whole).toEqual([`corrupt 0+${zeros}`, "0", "10"]);
       for (let size = 1; size < 140; size++) {
@@ -338,7 +340,7 @@ describe("damage costs no other batch:", () => {
       }
     }
   });
-  it("time stays linear where checksums are in vain", async () => {
+  it("many false headers, which it scans in linear time", async () => {
     const forged = (length: number, baseOffset: bigint) => {
       const header = new Uint8Array(61);
       const view = new DataView(header.buffer);
@@ -356,39 +358,39 @@ describe("damage costs no other batch:", () => {
       log.set(forged(size - i * 122 - 61 - 12 - 5, BigInt(2 * i + 1)), i * 122 + 61);
     }
     const start = performance.now();
-    const events = await eventsOf(log);
+    const events = await readEvents(log);
     expect(performance.now() - start).toBeLessThan(10_000);
     expect(warningsIn(events).map(({ code }) => code)).toContain("scan-limit");
   });
 });
 
-describe("the topic", () => {
+describe("readSegment() with the topic option", () => {
   for (const topic of ["constructor", "__proto__", "toString", "orders"]) {
-    it(`"${topic}" is an ordinary one`, async () => {
-      const events = await eventsOf(first, { registry, topic });
+    it(`treats "${topic}" as an application topic`, async () => {
+      const events = await readEvents(first, { registry, topic });
       expect(recordsIn(events).map(({ issues }) => issues)).toEqual([[], []]);
     });
   }
 });
 
-describe("reliability R-12: readSegment() gives the same events however the bytes come", () => {
-  it("in chunks of 1 to 200 bytes, empty ones among them", async () => {
-    const log = joined(first, second, new Uint8Array(30).fill(9), third, third.subarray(0, 40));
-    const whole = await eventsOf(log);
+describe("readSegment() sources", () => {
+  it("yield the same events in chunks of 0 to 200 bytes", async () => {
+    const log = concat(first, second, new Uint8Array(30).fill(9), third, third.subarray(0, 40));
+    const whole = await readEvents(log);
     for (let size = 1; size <= 200; size++) {
-      expect(await eventsOf(chunked(log, size)), `${size} bytes`).toEqual(whole);
+      expect(await readEvents(chunked(log, size)), `${size} bytes`).toEqual(whole);
     }
   });
-  it("as bytes, blob, stream and iterable", async () => {
+  it("yield the same events as bytes, a Blob, a stream or an iterable", async () => {
     const log = await logFile("orders-none-0/00000000000000000000.log");
-    const whole = await eventsOf(log);
+    const whole = await readEvents(log);
     const blob = new Blob([log]);
     expect(batchesIn(whole).length).toBe(3);
-    expect(await eventsOf(blob)).toEqual(whole);
-    expect(await eventsOf(blob.stream())).toEqual(whole);
-    expect(await eventsOf(chunked(log, 1000))).toEqual(whole);
+    expect(await readEvents(blob)).toEqual(whole);
+    expect(await readEvents(blob.stream())).toEqual(whole);
+    expect(await readEvents(chunked(log, 1000))).toEqual(whole);
   });
-  it("lets go of the source when it is left", async () => {
+  it("are released when the iteration ends early", async () => {
     let isCancelled = false;
     const stream = new ReadableStream<Uint8Array>({
       pull: (controller) => controller.enqueue(first),
@@ -399,11 +401,11 @@ describe("reliability R-12: readSegment() gives the same events however the byte
     for await (const event of readSegment(stream)) if (event.id === 3) break;
     expect(isCancelled).toBe(true);
   });
-  it("throws what the source throws", async () => {
+  it("pass their errors on to the caller", async () => {
     const stream = new ReadableStream<Uint8Array>({
       start: (controller) => controller.error(new Error("the disk is gone")),
     });
-    await expect(eventsOf(stream)).rejects.toThrow("the disk is gone");
+    await expect(readEvents(stream)).rejects.toThrow("the disk is gone");
   });
 });
 
@@ -414,52 +416,24 @@ async function* chunked(log: Uint8Array, size: number): AsyncGenerator<Uint8Arra
   }
 }
 
-describe("reliability R-06: readSegment()", () => {
-  it("never throws for a flipped bit, and loses at most the batch it is in", async () => {
-    const log = joined(first, second, third);
+describe("readSegment()", () => {
+  it("never throws for a flipped bit and loses at most the affected batch", async () => {
+    const log = concat(first, second, third);
     for (let bit = 0; bit < log.length * 8; bit++) {
       const flipped = log.slice();
       flipped[bit >> 3]! ^= 1 << (bit & 7);
-      const events = await eventsOf(flipped, { registry });
+      const events = await readEvents(flipped, { registry });
       const whole = batchesIn(events).filter(({ crcOk }) => crcOk).length;
       expect(whole, `bit ${bit}`).toBeGreaterThanOrEqual(2);
       expect(recordsIn(events).length).toBe(2 * whole);
     }
   });
-  it("reads the rest though a registry knows nothing", async () => {
+  it("reads all batches and records with an empty registry", async () => {
     const log = await logFile(
       "single/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint",
     );
-    const records = recordsIn(await eventsOf(log, { registry: createRegistry([]) }));
+    const records = recordsIn(await readEvents(log, { registry: createRegistry([]) }));
     expect(records.length).toBe(12);
     expect(records.filter(({ issues }) => issues.length > 0).length).toBe(12);
   });
-});
-
-describe("reliability R-06: real segments", () => {
-  const names = [
-    "payments-0",
-    "payments-1",
-    "orders-gzip-0",
-    "orders-snappy-0",
-    "orders-lz4-0",
-    "orders-zstd-0",
-  ];
-  for (const name of names) {
-    it(`${name}: no flipped bit makes readSegment() throw, hang or lose other batches`, async () => {
-      const log = await logFile(`${name}/00000000000000000000.log`);
-      const whole = batchesIn(await eventsOf(log)).length;
-      const random = new Random(6);
-      for (let i = 0; i < 400; i++) {
-        const flipped = log.slice();
-        const bit = random.below(8 * log.length);
-        flipped[bit >> 3]! ^= 1 << (bit & 7);
-        const start = performance.now();
-        const batches = batchesIn(await eventsOf(flipped, { registry, decompress }));
-        expect(performance.now() - start, `bit ${bit}`).toBeLessThan(1_000);
-        const sound = batches.filter(({ crcOk }) => crcOk).length;
-        expect(sound, `bit ${bit}`).toBeGreaterThanOrEqual(whole - 1);
-      }
-    });
-  }
 });

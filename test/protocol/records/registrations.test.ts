@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { AbortTransactionRecordCodec } from "../../../codec/protocol/messages/abort-transaction-record.ts";
 import { BeginTransactionRecordCodec } from "../../../codec/protocol/messages/begin-transaction-record.ts";
 import { BrokerRegistrationChangeRecordCodec } from "../../../codec/protocol/messages/broker-registration-change-record.ts";
@@ -9,24 +10,23 @@ import {
   type RegisterBrokerRecord,
   RegisterBrokerRecordCodec,
 } from "../../../codec/protocol/messages/register-broker-record.ts";
-import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { UnfenceBrokerRecordCodec } from "../../../codec/protocol/messages/unfence-broker-record.ts";
 import { UnregisterBrokerRecordCodec } from "../../../codec/protocol/messages/unregister-broker-record.ts";
 import {
   type BrokerHistory,
   encodeMetadataRecord,
+  encodePlainBatch,
   readRegistrations,
 } from "../../../codec/protocol/records/mod.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { createRegistry, type MessageCodec } from "../../../codec/protocol/wire/mod.ts";
 import { fromHex } from "../../support/hex.ts";
 import { REC } from "../messages/focus_values.ts";
 import { POD } from "../messages/focus_vectors.ts";
 import { logFile } from "./files.ts";
-import { specified } from "./specimens.ts";
+import { referenceBatches } from "./specimens.ts";
 
-/** A log with one batch a value; offsets and timestamps count from 0. */
-function logOf(...values: Uint8Array[]): Uint8Array<ArrayBuffer> {
+/** Builds a log with one batch per value. Offsets and timestamps start at 0. */
+function createLog(...values: Uint8Array[]): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(
     values.flatMap((value, i) => [
       ...encodePlainBatch({
@@ -37,30 +37,34 @@ function logOf(...values: Uint8Array[]): Uint8Array<ArrayBuffer> {
   );
 }
 
-function valueOf<T extends object>(codec: MessageCodec<T>, message: object, version = 0) {
+function encodeValue<T extends object>(codec: MessageCodec<T>, message: object, version = 0) {
   return encodeMetadataRecord(codec, message as T, version);
 }
 
 function registered(brokerId: number, brokerEpoch: bigint, more: object = {}) {
-  return valueOf(RegisterBrokerRecordCodec, { ...REC, brokerId, brokerEpoch, ...more }, 4);
+  return encodeValue(RegisterBrokerRecordCodec, { ...REC, brokerId, brokerEpoch, ...more }, 4);
 }
 
 function changed(brokerId: number, brokerEpoch: bigint, more: object, version = 3) {
-  return valueOf(BrokerRegistrationChangeRecordCodec, { brokerId, brokerEpoch, ...more }, version);
+  return encodeValue(
+    BrokerRegistrationChangeRecordCodec,
+    { brokerId, brokerEpoch, ...more },
+    version,
+  );
 }
 
-const begin = valueOf(BeginTransactionRecordCodec, {});
-const end = valueOf(EndTransactionRecordCodec, {});
-const abort = valueOf(AbortTransactionRecordCodec, {});
-const noOp = valueOf(NoOpRecordCodec, {});
+const begin = encodeValue(BeginTransactionRecordCodec, {});
+const end = encodeValue(EndTransactionRecordCodec, {});
+const abort = encodeValue(AbortTransactionRecordCodec, {});
+const noOp = encodeValue(NoOpRecordCodec, {});
 
-async function historyOf(...values: Uint8Array[]): Promise<readonly BrokerHistory[]> {
-  return await readRegistrations(logOf(...values), registry);
+async function readHistory(...values: Uint8Array[]): Promise<readonly BrokerHistory[]> {
+  return await readRegistrations(createLog(...values), registry);
 }
 
-/** Brokers and the epochs they had, those that have ended in brackets. */
+/** Lists each broker's epochs, with the ended ones in brackets. */
 async function outline(...values: Uint8Array[]): Promise<string> {
-  const texts = (await historyOf(...values)).map(({ brokerId, registrations }) => {
+  const texts = (await readHistory(...values)).map(({ brokerId, registrations }) => {
     const epochs = registrations.map(({ brokerEpoch, end }) =>
       end ? `(${brokerEpoch})` : `${brokerEpoch}`
     );
@@ -69,8 +73,8 @@ async function outline(...values: Uint8Array[]): Promise<string> {
   return texts.join(", ");
 }
 
-describe("protocol 5.5: readRegistrations() of a real log", () => {
-  it("finds the broker and the three probes, and what became of them", async () => {
+describe("readRegistrations() with a recorded log", () => {
+  it("returns the histories of the broker and the three test registrations", async () => {
     const log = await logFile("single/__cluster_metadata-0/00000000000000000000.log");
     const brokers = await readRegistrations(log, registry);
     expect(brokers.map(({ brokerId }) => brokerId)).toEqual([1, 50, 51, 52]);
@@ -78,7 +82,7 @@ describe("protocol 5.5: readRegistrations() of a real log", () => {
     expect(first).toMatchObject({
       brokerEpoch: 16n,
       registered: { offset: 16n, time: 1_795_995_213_615n },
-      fenced: true, // again, when it stopped
+      fenced: true, // It was fenced again at shutdown.
       inControlledShutdown: true,
       end: null,
     });
@@ -103,50 +107,56 @@ describe("protocol 5.5: readRegistrations() of a real log", () => {
   });
 });
 
-describe("protocol 8.7 and 9.2: readRegistrations()", () => {
+describe("readRegistrations() with pods", () => {
   const body = (id: keyof typeof POD) => fromHex(POD[id]);
   const framed = (version: number, bytes: Uint8Array) => Uint8Array.of(1, 0, version, ...bytes);
-  it("shows the pod of every version", async () => {
+  it("returns the pod for every record version", async () => {
     for (const [id, version] of [["X4", 0], ["X5", 1], ["X6", 2], ["X7", 3], ["X8", 4]] as const) {
-      const [broker] = await historyOf(framed(version, body(id)));
+      const [broker] = await readHistory(framed(version, body(id)));
       const { record } = broker!.registrations[0]!;
       expect(record).toMatchObject({ pod: "canary-broker", rack: "r1", brokerId: 1 });
     }
   });
-  it("shows it in the minimal segment and the minimal snapshot", async () => {
-    for (const ids of [["L5", "L6"], ["L7", "L8", "L9"]] as const) {
-      const log = Uint8Array.from(ids.flatMap((id) => [...specified[id]]));
+  it("returns the pod from the reference segment and snapshot", async () => {
+    for (
+      const ids of [["leaderChange", "twoRecords"], [
+        "snapshotHeader",
+        "snapshotData",
+        "snapshotFooter",
+      ]] as const
+    ) {
+      const log = Uint8Array.from(ids.flatMap((id) => [...referenceBatches[id]]));
       const [broker] = await readRegistrations(log, registry);
       expect(broker!.registrations[0]!.record!.pod).toBe("canary-broker");
     }
   });
-  it("has none where the broker has none", async () => {
-    const [broker] = await historyOf(registered(1, 7n));
+  it("returns no pod for a broker without one", async () => {
+    const [broker] = await readHistory(registered(1, 7n));
     expect(broker!.registrations[0]!.record!.pod).toBe(null);
   });
 });
 
 describe("readRegistrations()", () => {
-  it("replaces a registration by the next", async () => {
+  it("ends a registration when the broker registers again", async () => {
     expect(await outline(registered(1, 5n), registered(2, 6n), registered(1, 7n)))
       .toBe("1: (5) 7, 2: 6");
-    const [broker] = await historyOf(registered(1, 5n), registered(1, 7n));
+    const [broker] = await readHistory(registered(1, 5n), registered(1, 7n));
     expect(broker!.registrations[0]!.end).toEqual({
       offset: 1n,
       time: 1_001n,
       by: "RegisterBrokerRecord",
     });
   });
-  it("ends it by an unregistration of its epoch", async () => {
+  it("ends a registration when its epoch is unregistered", async () => {
     const gone = (brokerEpoch: bigint) =>
-      valueOf(UnregisterBrokerRecordCodec, { brokerId: 1, brokerEpoch });
+      encodeValue(UnregisterBrokerRecordCodec, { brokerId: 1, brokerEpoch });
     expect(await outline(registered(1, 5n), gone(5n))).toBe("1: (5)");
     expect(await outline(registered(1, 5n), gone(4n))).toBe("1: 5 (4)");
     expect(await outline(registered(1, 5n), gone(5n), registered(1, 9n))).toBe("1: (5) 9");
   });
-  it("applies changes in order and keeps them", async () => {
+  it("applies changes in order and lists them", async () => {
     const dirs = ["AAAAAAAAAAAAAAAAAAAAAQ"];
-    const [broker] = await historyOf(
+    const [broker] = await readHistory(
       registered(1, 5n, { fenced: true, logDirs: [], cordonedLogDirs: null }),
       changed(1, 5n, { fenced: -1 }),
       changed(1, 5n, { logDirs: dirs }),
@@ -163,27 +173,27 @@ describe("readRegistrations()", () => {
     );
     expect(record!.fenced).toBe(true);
   });
-  it("fences and unfences by the records of older controllers", async () => {
-    const fence = valueOf(FenceBrokerRecordCodec, { id: 1, epoch: 5n });
-    const unfence = valueOf(UnfenceBrokerRecordCodec, { id: 1, epoch: 5n });
+  it("applies the older FenceBrokerRecord and UnfenceBrokerRecord", async () => {
+    const fence = encodeValue(FenceBrokerRecordCodec, { id: 1, epoch: 5n });
+    const unfence = encodeValue(UnfenceBrokerRecordCodec, { id: 1, epoch: 5n });
     const fencedAfter = async (...values: Uint8Array[]) =>
-      (await historyOf(registered(1, 5n), ...values))[0]!.registrations[0]!.fenced;
+      (await readHistory(registered(1, 5n), ...values))[0]!.registrations[0]!.fenced;
     expect(await fencedAfter()).toBe(REC.fenced);
     expect(await fencedAfter(unfence)).toBe(false);
     expect(await fencedAfter(unfence, fence)).toBe(true);
   });
-  it("keeps changes of a registration from before the log", async () => {
-    const [broker] = await historyOf(noOp, changed(3, 9n, { fenced: -1 }));
+  it("keeps changes to a registration that predates the log", async () => {
+    const [broker] = await readHistory(noOp, changed(3, 9n, { fenced: -1 }));
     expect(broker!.registrations).toMatchObject([
       { brokerEpoch: 9n, registered: null, record: null, fenced: false, logDirs: null, end: null },
     ]);
   });
 });
 
-it("readRegistrations() takes time in proportion to the log", async () => {
+it("readRegistrations() runs in linear time", async () => {
   const fences = Array.from({ length: 40_000 }, (_, i) => ({
     timestamp: 0n,
-    value: valueOf(FenceBrokerRecordCodec, { id: 1, epoch: BigInt(i) }),
+    value: encodeValue(FenceBrokerRecordCodec, { id: 1, epoch: BigInt(i) }),
   }));
   const log = encodePlainBatch({ records: fences });
   const start = performance.now();
@@ -192,67 +202,65 @@ it("readRegistrations() takes time in proportion to the log", async () => {
   expect(performance.now() - start).toBeLessThan(5_000);
 });
 
-describe("metadata transactions: readRegistrations()", () => {
+describe("readRegistrations() with metadata transactions", () => {
   const one = registered(1, 5n);
   const two = registered(2, 6n);
-  it("counts what is inside once it has ended", async () => {
+  it("applies a transaction only once it has ended", async () => {
     expect(await outline(one, begin, two, end)).toBe("1: 5, 2: 6");
     expect(await outline(one, begin, two, abort)).toBe("1: 5");
     expect(await outline(one, begin, two)).toBe("1: 5");
     expect(await outline(begin, one, abort, begin, two, end)).toBe("2: 6");
   });
-  it("undoes changes and unregistrations of an aborted one", async () => {
-    const gone = valueOf(UnregisterBrokerRecordCodec, { brokerId: 1, brokerEpoch: 5n });
-    const [broker] = await historyOf(one, begin, gone, changed(1, 5n, { fenced: -1 }), abort);
+  it("ignores the changes and unregistrations of an aborted transaction", async () => {
+    const gone = encodeValue(UnregisterBrokerRecordCodec, { brokerId: 1, brokerEpoch: 5n });
+    const [broker] = await readHistory(one, begin, gone, changed(1, 5n, { fenced: -1 }), abort);
     expect(broker!.registrations[0]).toMatchObject({ end: null, fenced: true, changes: [] });
   });
-  it("knows that a log may begin inside of one", async () => {
+  it("accepts a log that starts inside a transaction", async () => {
     expect(await outline(one, end, two)).toBe("1: 5, 2: 6");
     expect(await outline(one, abort, two)).toBe("2: 6");
   });
-  it("refuses one inside another, and an end without a begin", async () => {
-    const misplaced = (expected: string, found: string) =>
-      `Cannot decode MetadataRecord.type at byte 1: expected ${expected}, found ${found}`;
-    await expect(historyOf(begin, one, begin)).rejects.toThrow(
-      misplaced("the end of a transaction", "BeginTransactionRecord at offset 2"),
+  it("rejects a nested transaction and an end without a begin", async () => {
+    await expect(readHistory(begin, one, begin)).rejects.toThrow(
+      "the BeginTransactionRecord at offset 2 is inside another transaction",
     );
-    await expect(historyOf(begin, end, two, abort)).rejects.toThrow(
-      misplaced("the begin of a transaction", "AbortTransactionRecord at offset 3"),
+    await expect(readHistory(begin, end, two, abort)).rejects.toThrow(
+      "the AbortTransactionRecord at offset 3 is outside a transaction",
     );
   });
 });
 
-describe("readRegistrations() refuses", () => {
-  it("a broken batch", async () => {
-    const log = logOf(registered(1, 5n), registered(2, 6n));
+describe("readRegistrations() with invalid input", () => {
+  it("rejects a corrupt batch", async () => {
+    const log = createLog(registered(1, 5n), registered(2, 6n));
     log[80]! ^= 1;
     await expect(readRegistrations(log, registry)).rejects.toMatchObject({ reason: "corrupt" });
   });
-  it("a broken record that matters, but not another one", async () => {
+  it("rejects a corrupt broker record but ignores other corrupt records", async () => {
     const broken = Uint8Array.of(1, 0, 4, 0);
     const unknown = Uint8Array.of(1, 99, 0, 0);
-    await expect(historyOf(broken)).rejects.toMatchObject({ reason: "truncated" });
+    await expect(readHistory(broken)).rejects.toMatchObject({ reason: "truncated" });
     expect(await outline(unknown, registered(1, 5n))).toBe("1: 5");
   });
-  it("a version of a record that it does not know", async () => {
-    await expect(historyOf(Uint8Array.of(1, 0, 9, 0))).rejects.toThrow(
+  it("rejects an unknown record version", async () => {
+    await expect(readHistory(Uint8Array.of(1, 0, 9, 0))).rejects.toThrow(
       "Cannot decode RegisterBrokerRecord at byte 3: expected version 0 to 4, found version 9",
     );
   });
-  it("a registry that lacks a record", async () => {
+  it("rejects a registry that lacks a required record", async () => {
     const small = createRegistry([RegisterBrokerRecordCodec]);
     await expect(readRegistrations(new Uint8Array(0), small)).rejects.toThrow(
-      "Cannot read registrations: expected UnregisterBrokerRecord in the registry",
+      "Cannot read registrations: the registry has no codec for UnregisterBrokerRecord",
     );
   });
-  it("nothing of a log that ends inside a batch", async () => {
-    const log = logOf(registered(1, 5n), registered(2, 6n));
+  it("ignores a truncated last batch", async () => {
+    const log = createLog(registered(1, 5n), registered(2, 6n));
     const brokers = await readRegistrations(log.subarray(0, log.length - 1), registry);
     expect(brokers.map(({ brokerId }) => brokerId)).toEqual([1]);
   });
 });
 
-it("readRegistrations() is the same with only the records that matter", async () => {
+it("readRegistrations() works with a registry of only the required records", async () => {
   const codecs = [0, 1, 7, 8, 17, 23, 24, 25].map((type) => registry.record(type)!);
   const log = await logFile("single/__cluster_metadata-0/00000000000000000000.log");
   const all = await readRegistrations(log, registry);

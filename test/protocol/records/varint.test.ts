@@ -33,31 +33,31 @@ const zigzag64: readonly [bigint, string][] = [
   [-9_223_372_036_854_775_808n, "ffffffffffffffffff01"],
 ];
 
-describe("protocol 8.1 zig-zag varint (32)", () => {
+describe("Zigzag varints", () => {
   for (const [value, hex] of zigzag32) {
-    it(`${value} is ${hex}`, () => {
+    it(`encode ${value} as ${hex}`, () => {
       expect(readWhole(hex, readVarint)).toBe(value);
       expect(written((w) => writeVarint(w, value))).toBe(hex);
     });
   }
 });
 
-describe("protocol 8.1 zig-zag varlong (64)", () => {
+describe("Zigzag varlongs", () => {
   for (const [value, hex] of zigzag64) {
-    it(`${value} is ${hex}`, () => {
+    it(`encode ${value} as ${hex}`, () => {
       expect(readWhole(hex, readVarlong)).toBe(value);
       expect(written((w) => writeVarlong(w, value))).toBe(hex);
     });
   }
   for (const [value, hex] of zigzag32) {
-    it(`${value} is ${hex} in 32 and in 64 bits`, () => {
+    it(`encode ${value} as ${hex}, the same as a varint`, () => {
       expect(readWhole(hex, readVarlong)).toBe(BigInt(value));
       expect(written((w) => writeVarlong(w, BigInt(value)))).toBe(hex);
     });
   }
 });
 
-it("readVarint() and readVarlong() accept forms longer than needed", () => {
+it("readVarint() and readVarlong() accept non-minimal encodings", () => {
   for (const hex of ["8400", "848000", "84808000", "8480808000"]) {
     expect(readWhole(hex, readVarint)).toBe(2);
     expect(readWhole(hex, readVarlong)).toBe(2n);
@@ -67,7 +67,7 @@ it("readVarint() and readVarlong() accept forms longer than needed", () => {
   }
 });
 
-describe("readVarint() refuses", () => {
+describe("readVarint() rejects", () => {
   for (
     const [hex, reason] of [
       ["808080808000", "varint-range"],
@@ -79,11 +79,11 @@ describe("readVarint() refuses", () => {
       ["", "truncated"],
     ] as const
   ) {
-    it(hex || "nothing", () => expect(reasonOf(hex, readVarint)).toBe(`${reason} at byte 1`));
+    it(hex || "nothing", () => expect(getReason(hex, readVarint)).toBe(`${reason} at byte 1`));
   }
 });
 
-describe("readVarlong() refuses", () => {
+describe("readVarlong() rejects", () => {
   for (
     const [hex, reason] of [
       ["8080808080808080808000", "varint-range"],
@@ -96,11 +96,11 @@ describe("readVarlong() refuses", () => {
       ["", "truncated"],
     ] as const
   ) {
-    it(hex || "nothing", () => expect(reasonOf(hex, readVarlong)).toBe(`${reason} at byte 1`));
+    it(hex || "nothing", () => expect(getReason(hex, readVarlong)).toBe(`${reason} at byte 1`));
   }
 });
 
-it("writeVarint() and writeVarlong() write what is read again, at every bit", () => {
+it("writeVarint() and writeVarlong() round-trip values at every bit position", () => {
   const random = new Random(1);
   const lost: bigint[] = [];
   for (let bits = 1n; bits <= 64n; bits++) {
@@ -117,7 +117,7 @@ it("writeVarint() and writeVarlong() write what is read again, at every bit", ()
   expect(lost).toEqual([]);
 });
 
-/** Reads behind one byte and before another, all of it. */
+/** Reads a value that is surrounded by other bytes and checks that it is fully consumed. */
 function readWhole<T>(hex: string, read: (r: Reader) => T): T {
   const r = new Reader(fromHex(`ff${hex}01`));
   r.position = 1;
@@ -126,7 +126,7 @@ function readWhole<T>(hex: string, read: (r: Reader) => T): T {
   return value;
 }
 
-function reasonOf(hex: string, read: (r: Reader) => unknown): string {
+function getReason(hex: string, read: (r: Reader) => unknown): string {
   const r = new Reader(fromHex(`00${hex}`));
   r.position = 1;
   const error = outcome(() => read(r));

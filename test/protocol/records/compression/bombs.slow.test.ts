@@ -1,14 +1,24 @@
 import { Decompress as FzstdStream } from "fzstd";
 import { describe, expect, it } from "vitest";
-import { crc32 } from "../../../../codec/protocol/records/crc32.ts";
-import { decompressGzip, inflateGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
+import {
+  decompressGzip,
+  inflateGzip,
+} from "../../../../codec/protocol/records/compression/gzip.ts";
 import { compressLz4, decompressLz4 } from "../../../../codec/protocol/records/compression/lz4.ts";
-import { Output } from "../../../../codec/protocol/records/compression/output.ts";
-import { compressSnappy, decompressSnappy } from "../../../../codec/protocol/records/compression/snappy.ts";
-import { createZstdDecompressor, validateZstdBlock } from "../../../../codec/protocol/records/compression/zstd.ts";
+import { OutputBuffer } from "../../../../codec/protocol/records/compression/output.ts";
+import {
+  compressSnappy,
+  decompressSnappy,
+} from "../../../../codec/protocol/records/compression/snappy.ts";
+import {
+  createZstdDecompressor,
+  validateZstdBlock,
+} from "../../../../codec/protocol/records/compression/zstd.ts";
+import { crc32 } from "../../../../codec/protocol/records/crc32.ts";
+import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
 import { GIB, gzipZeros, lz4Zeros, snappyZeros, zstdPairs, zstdZeros } from "./bombs.ts";
-import { joined, type Open, outcome, repeated } from "./hostile.ts";
+import { type Open, outcome, repeated } from "./hostile.ts";
 
 const MIB = 1_048_576;
 const request = (maxBytes: number) => ({ codec: "zstd", framing: "frame", maxBytes }) as const;
@@ -16,29 +26,29 @@ const gzip: Open = (block) => decompressGzip(block);
 const snappy: Open = (block) => decompressSnappy(block);
 const lz4: Open = (block) => decompressLz4(block);
 
-describe("reliability R-16: 1 GiB is refused at 64 MiB", () => {
-  it("from gzip, by the stream of the platform and by this library", async () => {
+describe("Decompressing a 1 GiB bomb stops at the 64 MiB limit", () => {
+  it("for gzip, with the native stream and with the built-in inflater", async () => {
     const { block } = gzipZeros(GIB);
     expect(block.length).toBeLessThan(1.1 * MIB);
     expect(await outcome(gzip, block)).toBe("<limit>");
     expect(await outcome((b) => inflateGzip(b), block)).toBe("<limit>");
   });
-  it("from gzip, in members of 1 MiB with one limit over all", async () => {
+  it("for gzip, when the data is spread over members of 1 MiB", async () => {
     const size = gzipZeros(MIB).size;
     const { block } = gzipZeros(MIB, crc32(new Uint8Array(size)));
     expect(await outcome(gzip, repeated(block, 1_024))).toBe("<limit>");
-    expect(await lengthOf(gzip, repeated(block, 63))).toBe(63 * size);
+    expect(await getLength(gzip, repeated(block, 63))).toBe(63 * size);
   });
-  it("from snappy", async () => {
+  it("for snappy", async () => {
     expect(await outcome(snappy, snappyZeros())).toBe("<limit>");
   });
-  it("from lz4", async () => {
+  it("for lz4", async () => {
     expect(await outcome(lz4, lz4Zeros())).toBe("<limit>");
   });
-  it("from zstd, before it is decompressed if its blocks say what they become", () => {
-    expect(() => validateZstdBlock(zstdZeros())).toThrow("at most 67108864 bytes");
+  it("for zstd, before decompression if the blocks declare their sizes", () => {
+    expect(() => validateZstdBlock(zstdZeros())).toThrow("larger than 67108864 bytes");
   });
-  it("from zstd, while it is decompressed if they do not", async () => {
+  it("for zstd, during decompression if the blocks do not declare their sizes", async () => {
     let given = 0;
     const zstd = createZstdDecompressor((ondata) =>
       new FzstdStream((chunk) => {
@@ -49,44 +59,44 @@ describe("reliability R-16: 1 GiB is refused at 64 MiB", () => {
     const block = zstdPairs();
     expect(() => validateZstdBlock(block)).not.toThrow();
     expect(await outcome((b) => zstd(b, request(4 * MIB)), block)).toBe("<limit>");
-    expect(given).toBe(4 * MIB + 131_072); // a block, which nobody keeps
+    expect(given).toBe(4 * MIB + 131_072); // The block that exceeds the limit is discarded.
     expect(await outcome((b) => zstd(b, request(64 * MIB)), block)).toBe("<limit>");
   });
 });
 
-describe("reliability 6.1, 23: 1,000:1 is read below the limit", () => {
-  it("from gzip, by this library and by the stream of the platform", async () => {
+describe("Highly compressed data within the limit is decompressed", () => {
+  it("for gzip at a ratio of 1,000, with the native stream and with the built-in inflater", async () => {
     for (const n of [20 * MIB, 70 * MIB]) {
       const size = gzipZeros(n).size;
       const { block } = gzipZeros(n, crc32(new Uint8Array(size)));
       expect(size / block.length).toBeGreaterThan(1_000);
-      expect(await lengthOf((b) => decompressGzip(b, { maxBytes: 128 * MIB }), block)).toBe(size);
+      expect(await getLength((b) => decompressGzip(b, { maxBytes: 128 * MIB }), block)).toBe(size);
       expect(await outcome((b) => decompressGzip(b, { maxBytes: size - 1 }), block)).toBe(
         "<limit>",
       );
     }
   });
-  it("from snappy and lz4, at their own ratios, up to the last byte", async () => {
+  it("for snappy and lz4, up to exactly 64 MiB", async () => {
     const zeros = new Uint8Array(64 * MIB);
-    expect(await lengthOf(snappy, compressSnappy(zeros))).toBe(64 * MIB);
-    expect(await lengthOf(lz4, compressLz4(zeros))).toBe(64 * MIB);
+    expect(await getLength(snappy, compressSnappy(zeros))).toBe(64 * MIB);
+    expect(await getLength(lz4, compressLz4(zeros))).toBe(64 * MIB);
   });
-  it("from zstd", async () => {
+  it("for zstd", async () => {
     const zstd = createZstdDecompressor((ondata) => new FzstdStream(ondata));
-    const n = await lengthOf(
+    const n = await getLength(
       (b) => zstd(b, request(GIB)),
       zstdPairs().subarray(0, 6 + 13 + 12 * 99 + 0),
     );
-    expect(n).toBe("<corrupt>"); // no last block
-    const whole = joined(
+    expect(n).toBe("<corrupt>"); // The final block is missing.
+    const whole = concat(
       zstdPairs().subarray(0, 6 + 13 + 12 * 99),
       fromHex("4d000008610100fcff391002"),
     );
-    expect(await lengthOf((b) => zstd(b, request(GIB)), whole)).toBe(101 * 131_072);
+    expect(await getLength((b) => zstd(b, request(GIB)), whole)).toBe(101 * 131_072);
   });
 });
 
-describe("reliability R-16: a declared size is checked before anything is set aside", () => {
+describe("Decompressors reject a false declared size before allocating", () => {
   const lies: Record<string, [Open, string, string]> = {
     "snappy: 2^32 - 1": [snappy, "ffffffff0f 00", "<limit>"],
     "snappy: 64 MiB and a byte": [snappy, "8180802000", "<limit>"],
@@ -110,10 +120,10 @@ describe("reliability R-16: a declared size is checked before anything is set as
   }
 });
 
-describe("Output", () => {
-  it("never holds room for more than the limit", () => {
-    expect(new Output("x", 1_000, 1_000_000_000).bytes.length).toBe(1_000);
-    const out = new Output("x", 1_000, 10);
+describe("OutputBuffer", () => {
+  it("never allocates more than its limit", () => {
+    expect(new OutputBuffer("x", 1_000, 1_000_000_000).bytes.length).toBe(1_000);
+    const out = new OutputBuffer("x", 1_000, 10);
     const sizes: number[] = [];
     for (let n = 0; n < 1_000; n += 10) {
       out.append(new Uint8Array(10), 0);
@@ -121,13 +131,13 @@ describe("Output", () => {
     }
     expect([...new Set(sizes)]).toEqual([10, 20, 40, 80, 160, 320, 640, 1_000]);
     expect(() => out.append(Uint8Array.of(1), 7)).toThrow(
-      "x at byte 7: expected at most 1000 bytes",
+      "x at byte 7: the decompressed data is larger than 1000 bytes",
     );
     expect(out.finish().length).toBe(1_000);
   });
-  it("allows 64 MiB unless told otherwise, 1 GiB at most and nothing if that is no number", () => {
+  it("defaults to 64 MiB, caps the limit at 1 GiB and treats an invalid limit as 0", () => {
     const limits = [undefined, 5, GIB + 1, Infinity, NaN, -1];
-    const allowed = limits.map((limit) => new Output("x", limit).maxBytes);
+    const allowed = limits.map((limit) => new OutputBuffer("x", limit).maxBytes);
     expect(allowed).toEqual([67_108_864, 5, GIB, GIB, 0, 0]);
   });
 });
@@ -137,8 +147,8 @@ function guarded(block: Uint8Array): Uint8Array {
   return block;
 }
 
-/** How many zeros, or other bytes for zstd, come out; the text of that many would be too long. */
-async function lengthOf(open: Open, block: Uint8Array): Promise<number | string> {
+/** Returns the decompressed size or the error reason, without converting the output to text. */
+async function getLength(open: Open, block: Uint8Array): Promise<number | string> {
   let length = 0;
   const result = await outcome(async (b) => {
     length = (await open(b)).length;

@@ -1,44 +1,44 @@
-// Writes deflated data bit by bit, also such as no library would write.
+// Builds DEFLATE streams bit by bit, including ones that no encoder would produce.
 
 import { crc32 } from "../../../../codec/protocol/records/crc32.ts";
-import { joined } from "./hostile.ts";
+import { concat } from "../../../support/capture_writer.ts";
 
-/** Bits from the last of each byte on. */
+/** A bit writer that fills each byte from its least significant bit. */
 export class Bits {
   readonly #bytes: number[] = [];
   #n = 0;
 
-  /** How many there are. */
+  /** The number of bits written. */
   get length(): number {
     return this.#n;
   }
 
-  /** A number of `n` bits, last bit first. */
+  /** Writes an `n`-bit integer, least significant bit first. */
   number(value: number, n: number): this {
     for (let i = 0; i < n; i++) this.#bit(value >>> i & 1);
     return this;
   }
 
-  /** A Huffman code of `n` bits, first bit first. */
+  /** Writes an `n`-bit Huffman code, most significant bit first. */
   code(value: number, n: number): this {
     for (let i = n; i-- > 0;) this.#bit(value >>> i & 1);
     return this;
   }
 
-  /** Zeros up to the end of the byte. */
+  /** Pads with zeros to a byte boundary. */
   align(): this {
     while (this.#n % 8 !== 0) this.#bit(0);
     return this;
   }
 
-  /** Whole bytes. */
+  /** Aligns and writes whole bytes. */
   raw(bytes: Uint8Array): this {
     this.align();
     for (const byte of bytes) this.number(byte, 8);
     return this;
   }
 
-  /** A literal or length symbol of the fixed code. */
+  /** Writes a literal or length symbol in the fixed code. */
   fixed(symbol: number): this {
     if (symbol < 144) return this.code(0x30 + symbol, 8);
     if (symbol < 256) return this.code(0x190 + symbol - 144, 9);
@@ -46,7 +46,7 @@ export class Bits {
     return this.code(0xc0 + symbol - 280, 8);
   }
 
-  /** A dynamic block's description of its codes, every length written with a code of 4 bits. */
+  /** Writes the code lengths of a dynamic block, using a 4-bit code for each. */
   codes(literals: readonly number[], distances: readonly number[]): this {
     this.number(literals.length - 257, 5).number(distances.length - 1, 5).number(15, 4);
     for (const symbol of ORDER) this.number(symbol < 16 ? 4 : 0, 3);
@@ -67,14 +67,14 @@ export class Bits {
 
 const ORDER = [16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15];
 
-/** Lengths for an alphabet: those given, otherwise none. */
+/** Returns the code lengths of `n` symbols, which are 0 unless specified. */
 export function lengths(n: number, given: Readonly<Record<number, number>>): number[] {
   return Array.from({ length: n }, (_, symbol) => given[symbol] ?? 0);
 }
 
-/** A gzip member of deflated data that becomes `plain`. */
+/** Wraps DEFLATE data in a gzip member whose trailer matches `plain`. */
 export function member(deflated: Uint8Array, plain: Uint8Array): Uint8Array {
-  return joined(HEADER, deflated, trailer(crc32(plain), plain.length));
+  return concat(HEADER, deflated, trailer(crc32(plain), plain.length));
 }
 
 export const HEADER = [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 255];
@@ -84,7 +84,7 @@ export function trailer(crc: number, size: number): number[] {
     .map((x) => x & 255);
 }
 
-/** The start of a last block in the fixed code. */
+/** Starts a final block that uses the fixed codes. */
 export function fixed(): Bits {
   return new Bits().number(1, 1).number(1, 2);
 }

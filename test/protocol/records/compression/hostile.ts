@@ -1,13 +1,13 @@
-// What became of a block, and the ways to damage one.
+// Helpers that corrupt compressed blocks and classify the result of decompressing them.
 
 import { DecodeError } from "../../../../codec/protocol/wire/mod.ts";
 
 export type Open = (block: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
-// What may take 2 seconds by the specification, on machines that are five times as slow.
+// No input should take more than 2 seconds. This allows for a machine five times slower.
 const PATIENCE_MS = 10_000;
 
-/** The text of the bytes, or why there are none. Only a `DecodeError` may be the reason, and soon. */
+/** Returns the output as text, or `<reason>` for a `DecodeError`. Slow runs are marked. */
 export async function outcome(open: Open, block: Uint8Array): Promise<string> {
   const start = Date.now();
   const result = await textOrReason(open, block);
@@ -23,7 +23,7 @@ async function textOrReason(open: Open, block: Uint8Array): Promise<string> {
   }
 }
 
-/** One character a byte. */
+/** Decodes one character per byte. */
 export function latin1(bytes: Uint8Array): string {
   let text = "";
   for (let i = 0; i < bytes.length; i += 8_192) {
@@ -32,7 +32,7 @@ export function latin1(bytes: Uint8Array): string {
   return text;
 }
 
-/** Prefixes that are neither refused as corrupt nor allowed by `may`. */
+/** Returns the truncations that are neither rejected as corrupt nor allowed by `may`. */
 export async function badPrefixes(
   open: Open,
   block: Uint8Array,
@@ -46,7 +46,7 @@ export async function badPrefixes(
   return bad;
 }
 
-/** Flips of one bit that end in anything but bytes, `corrupt` or `limit`, or hang. */
+/** Returns the single-bit errors that cause an untyped error or take too long. */
 export async function badFlips(open: Open, block: Uint8Array): Promise<string[]> {
   const bad: string[] = [];
   for (let bit = 0; bit < 8 * block.length; bit++) {
@@ -62,18 +62,7 @@ export async function badFlips(open: Open, block: Uint8Array): Promise<string[]>
   return bad;
 }
 
-/** One array after the other. */
-export function joined(...parts: readonly (Uint8Array | readonly number[])[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((n, part) => n + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
-}
-
-/** `n` times the same bytes. */
+/** Repeats `part` `n` times. */
 export function repeated(part: Uint8Array, n: number): Uint8Array {
   const bytes = new Uint8Array(n * part.length);
   bytes.set(part);
@@ -81,7 +70,7 @@ export function repeated(part: Uint8Array, n: number): Uint8Array {
   return bytes;
 }
 
-/** Texts of different kinds and lengths, around the sizes of chunks and blocks too. */
+/** Returns inputs of varying compressibility, with sizes around the chunk and block boundaries. */
 export function samples(bytes: (n: number) => Uint8Array): Uint8Array[] {
   const lengths = [0, 1, 3, 4, 11, 12, 13, 60, 61, 64, 65, 255, 256, 257, 1_000];
   const long = [32_767, 32_768, 32_769, 65_535, 65_536, 65_537, 200_000];
@@ -94,7 +83,7 @@ export function samples(bytes: (n: number) => Uint8Array): Uint8Array[] {
   }
 }
 
-/** Rows that repeat in part, as records do. */
+/** Returns `n` bytes of JSON that compresses like typical records. */
 export function rows(n: number): Uint8Array {
   let text = "";
   for (let i = 0; text.length < n; i++) text += `{"id":${i},"key":"user-${(i * 7_919) % 1_009}"}`;

@@ -1,9 +1,9 @@
-// Blocks as Kafka's own classes write them (kafka-clients 4.4.0, its codecs at their default levels).
+// Blocks compressed by kafka-clients 4.4.0 at its default levels.
 
-import { fromHex } from "../../../support/hex.ts";
 import type { Codec } from "../../../../codec/protocol/records/batch.ts";
+import { fromHex } from "../../../support/hex.ts";
 
-/** A block and the text it holds. */
+/** A compressed block and its content. */
 export interface KafkaBlock {
   readonly name: string;
   readonly codec: Codec;
@@ -12,7 +12,7 @@ export interface KafkaBlock {
 }
 
 const SHORT = "abc".repeat(6);
-const LONG = '{"id":17,"name":"kafka"}'.repeat(1_667).slice(0, 40_000); // more than a chunk of snappy
+const LONG = '{"id":17,"name":"kafka"}'.repeat(1_667).slice(0, 40_000); // Longer than one snappy chunk.
 
 export const kafkaBlocks: readonly KafkaBlock[] = [
   row("gzip of nothing", "gzip", "", "1f8b08000000000000ff03000000000000000000"),

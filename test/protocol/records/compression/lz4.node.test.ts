@@ -7,8 +7,8 @@ import { samples } from "./hostile.ts";
 
 const random = new Random(12);
 
-describe("lz4-napi and this library", () => {
-  it("read what the other writes, with every checksum there is", () => {
+describe("The lz4 codec, compared with lz4-napi,", () => {
+  it("interoperates in both directions, with every kind of checksum", () => {
     const bad: string[] = [];
     for (const plain of samples((n) => random.bytes(n))) {
       for (const contentChecksum of [false, true]) {

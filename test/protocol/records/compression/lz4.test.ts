@@ -1,17 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { compressLz4, decompressLz4 } from "../../../../codec/protocol/records/compression/lz4.ts";
+import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { badFlips, badPrefixes, joined, outcome, repeated, rows, samples } from "./hostile.ts";
+import { badFlips, badPrefixes, outcome, repeated, rows, samples } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 import { frame, INDEPENDENT, lz4Verdicts, sizeOf } from "./lz4_frames.ts";
 
 const random = new Random(4);
 const open = (block: Uint8Array) => decompressLz4(block);
 
-// What lz4 1.9.4 makes of 96,000 bytes, in blocks of 64 KiB: -BD, so that the second block begins with a copy
-// from the first, and -BD -BX, with a checksum for each block.
+// 96,000 bytes compressed by lz4 1.9.4 in 64 KiB blocks: with -BD, so that the second block refers
+// to the first, and with -BD -BX, which adds block checksums.
 const TEXT = '{"id":17,"name":"kafka"}';
 const FIRST = `097b226964223a31372c226e616d65223a226b61666b61227d1800${"ff".repeat(256)}`;
 const SECOND = `0f1800${"ff".repeat(119)}5f50666b61227d`;
@@ -23,22 +24,22 @@ const CHECKED = fromHex(
 );
 
 describe("decompressLz4()", () => {
-  it("reads what Kafka writes, for magic 0 with its broken checksum of the header", async () => {
+  it("reads blocks written by Kafka, including the incorrect header checksum of magic 0", async () => {
     const blocks = kafkaBlocks.filter(({ codec }) => codec === "lz4");
     for (const { text, block } of blocks) expect(await outcome(open, block) === text).toBe(true);
     expect(blocks.length).toBe(6);
   });
-  it("reads blocks that refer to earlier ones, and checksums of blocks", async () => {
+  it("reads dependent blocks and block checksums", async () => {
     const text = TEXT.repeat(4_000);
     expect(await outcome(open, DEPENDENT) === text).toBe(true);
     expect(await outcome(open, CHECKED) === text).toBe(true);
   });
-  it("refuses copies from earlier blocks if the frame says there are none", async () => {
+  it("rejects a match into an earlier block if the frame declares independent blocks", async () => {
     const block = DEPENDENT.slice();
     block.set(frame({ flags: 0x64 }).subarray(4, 7), 4);
     expect(await outcome(open, block)).toBe("<corrupt>");
   });
-  it("reliability R-16: reads and refuses what Kafka does, and what the table adds", async () => {
+  it("accepts and rejects the same frames as Kafka, apart from the listed differences", async () => {
     const bad: string[] = [];
     for (const { name, block, ours } of lz4Verdicts) {
       const result = await outcome(open, block);
@@ -46,27 +47,27 @@ describe("decompressLz4()", () => {
     }
     expect(bad).toEqual([]);
   });
-  it("reliability 6.4, 56: reads 1, 2 and n frames", async () => {
+  it("reads any number of consecutive frames", async () => {
     const one = compressLz4(rows(70_000));
     for (const n of [1, 2, 5]) {
       const text = await outcome(open, repeated(one, n));
       expect(text.length).toBe(n * 70_000);
     }
   });
-  it("reliability 6.4, 57: refuses every prefix", async () => {
+  it("rejects a frame truncated at any byte", async () => {
     expect(await badPrefixes(open, compressLz4(rows(150)))).toEqual([]);
     expect(await badPrefixes(open, CHECKED)).toEqual([]);
   });
-  it("reliability R-16: refuses every prefix of a second frame behind its magic number", async () => {
+  it("rejects a second frame truncated after its magic number", async () => {
     const first = compressLz4(rows(50));
     const may = (n: number) => n >= first.length && n < first.length + 4;
-    expect(await badPrefixes(open, joined(first, first), may)).toEqual([]);
+    expect(await badPrefixes(open, concat(first, first), may)).toEqual([]);
   });
-  it("reliability R-16: ends on every flip of a bit", async () => {
+  it("returns bytes or a DecodeError for every single-bit error", async () => {
     expect(await badFlips(open, compressLz4(rows(300)))).toEqual([]);
     expect(await badFlips(open, CHECKED)).toEqual([]);
   });
-  it("reliability 2: checks the distance of every copy", async () => {
+  it("validates the offset of every match", async () => {
     const bad: string[] = [];
     for (let distance = 0; distance < 65_536; distance += distance < 16 ? 1 : 97) {
       const hex = `0c000000 32616263 ${hex16(distance)} 507878787878`;
@@ -76,11 +77,11 @@ describe("decompressLz4()", () => {
     }
     expect(bad).toEqual([]);
   });
-  it("reliability 4.4: allows exactly maxBytes, in all blocks and frames together", async () => {
+  it("allows exactly maxBytes across all blocks and frames", async () => {
     const bad: string[] = [];
     for (const n of [0, 1, 1_000, 65_536, 100_000]) {
       for (
-        const block of [compressLz4(rows(n)), joined(compressLz4(rows(n)), compressLz4(rows(0)))]
+        const block of [compressLz4(rows(n)), concat(compressLz4(rows(n)), compressLz4(rows(0)))]
       ) {
         for (const maxBytes of [Math.max(n - 1, 0), n, n + 1]) {
           const result = await outcome((b) => decompressLz4(b, { maxBytes }), block);
@@ -91,16 +92,16 @@ describe("decompressLz4()", () => {
     }
     expect(bad).toEqual([]);
   });
-  it("reliability 4.4: compares the declared size with maxBytes before it reads a block", async () => {
+  it("checks the declared size against maxBytes before reading a block", async () => {
     const flags = INDEPENDENT | 8;
     const lie = frame({ flags, size: sizeOf(101n), blocks: "ffffff7f" });
     expect(await outcome((b) => decompressLz4(b, { maxBytes: 100 }), lie)).toBe("<limit>");
     expect(await outcome((b) => decompressLz4(b, { maxBytes: 101 }), lie)).toBe("<corrupt>");
   });
-  it("reliability 4.4: reads 65,536 frames and blocks, and refuses one more", async () => {
+  it("reads 65,536 frames and blocks and rejects one more", async () => {
     const nothing = Uint8Array.of(1, 0, 0, 0, 0);
     const blocks = (n: number) =>
-      joined(frame({ blocks: "", end: "" }), repeated(nothing, n), new Uint8Array(4));
+      concat(frame({ blocks: "", end: "" }), repeated(nothing, n), new Uint8Array(4));
     expect(await outcome(open, blocks(65_535))).toBe("");
     expect(await outcome(open, blocks(65_536))).toBe("<limit>");
     expect(await outcome(open, repeated(frame({ blocks: "" }), 65_537))).toBe("<limit>");
@@ -108,7 +109,7 @@ describe("decompressLz4()", () => {
 });
 
 describe("compressLz4()", () => {
-  it("writes what is read back, and less if it can", () => {
+  it("round-trips and shrinks compressible data", () => {
     const bad: number[] = [];
     for (const plain of samples((n) => random.bytes(n))) {
       const block = compressLz4(plain);
@@ -118,10 +119,10 @@ describe("compressLz4()", () => {
     expect(compressLz4(rows(100_000)).length).toBeLessThan(50_000);
     expect(compressLz4(new Uint8Array(100_000)).length).toBeLessThan(500);
   });
-  it("leaves bytes that do not shrink as they are, at 4 bytes a block", () => {
+  it("stores incompressible data with 4 bytes of overhead per block", () => {
     expect(compressLz4(random.bytes(200_000)).length).toBe(7 + 4 * 4 + 200_000 + 4);
   });
-  it("writes the frame of Kafka's producer", () => {
+  it("writes the same frame header as the Java producer", () => {
     const { block } = kafkaBlocks.find(({ codec }) => codec === "lz4")!;
     expect(sameBytes(compressLz4(new Uint8Array(0)), block)).toBe(true);
   });

@@ -1,10 +1,10 @@
-// LZ4 frames put together by hand, and what Kafka's reader makes of them (kafka-clients 4.4.0).
+// Hand-built LZ4 frames and how kafka-clients 4.4.0 reads them.
 
 import { xxhash32 } from "../../../../codec/protocol/records/compression/lz4.ts";
+import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
-import { joined } from "./hostile.ts";
 
-/** The frame, Kafka's answer and, if it is another, ours; null if refused. */
+/** A frame, Kafka's result and, if it differs, this library's. `null` means rejected. */
 export interface Verdict {
   readonly name: string;
   readonly block: Uint8Array;
@@ -25,15 +25,15 @@ const ABC = "03000080 616263"; // not compressed
 const LAST = "50 7878787878"; // five literals
 const MARK = "00000000";
 
-/** A frame with the right checksum of its header. */
+/** Builds a frame with a valid header checksum. */
 export function frame(parts: Parts): Uint8Array {
   const { flags = INDEPENDENT, descriptor = 0x40, size = [], blocks = ABC, end = MARK } = parts;
   const header = Uint8Array.of(4, 0x22, 0x4d, 0x18, flags, descriptor, ...size);
   const checksum = xxhash32(header, 4) >>> 8 & 255;
-  return joined(header, [checksum], fromHex(blocks), fromHex(end));
+  return concat(header, [checksum], fromHex(blocks), fromHex(end));
 }
 
-/** The eight bytes of a size, last first. */
+/** Encodes a size as eight little-endian bytes. */
 export function sizeOf(size: bigint): number[] {
   return Array.from({ length: 8 }, (_, i) => Number(BigInt.asUintN(8, size >> BigInt(8 * i))));
 }
@@ -54,11 +54,11 @@ export const lz4Verdicts: readonly Verdict[] = [
   row("a compressed block of literals", { blocks: "04000000 30616263" }, "abc"),
   row("no blocks", { blocks: "" }, ""),
   row("no byte at all", new Uint8Array(0), null),
-  row("a frame behind", joined(abc, abc), "abc", "abcabc"),
-  row("half a frame behind", joined(abc, abc.subarray(0, 9)), "abc", null),
-  row("other bytes behind", joined(abc, [1, 2, 3, 4, 5, 6, 7, 8]), "abc"),
-  row("a skippable frame behind", joined(abc, SKIPPABLE, abc), "abc"),
-  row("a skippable frame before", joined(SKIPPABLE, abc), null),
+  row("a frame at the end", concat(abc, abc), "abc", "abcabc"),
+  row("half a frame at the end", concat(abc, abc.subarray(0, 9)), "abc", null),
+  row("other bytes at the end", concat(abc, [1, 2, 3, 4, 5, 6, 7, 8]), "abc"),
+  row("a skippable frame at the end", concat(abc, SKIPPABLE, abc), "abc"),
+  row("a skippable frame before", concat(SKIPPABLE, abc), null),
   row("no end mark", { end: "" }, null),
   row("half an end mark", { end: "0000" }, null),
   row("an empty block for an end mark", { blocks: "00000080", end: ABC }, ""),
@@ -71,7 +71,7 @@ export const lz4Verdicts: readonly Verdict[] = [
   row("blocks of 32 KiB", { descriptor: 0x30 }, null),
   row("blocks of 4 MiB", { descriptor: 0x70 }, "abc"),
   row("dependent blocks", { flags: 0x40 }, null, "abc"),
-  row("another checksum of the header", changed(abc, 6), null),
+  row("a wrong checksum of the header", changed(abc, 6), null),
   row("a size of the content", { flags: 0x68, size: sizeOf(3n) }, "abc"),
   row("size 0", { flags: 0x68, size: sizeOf(0n) }, "abc", null),
   row("size 2", { flags: 0x68, size: sizeOf(2n) }, "abc", null),
@@ -79,10 +79,10 @@ export const lz4Verdicts: readonly Verdict[] = [
   row("size -1", { flags: 0x68, size: sizeOf(-1n) }, "abc", "<limit>"),
   row("size 2^32 - 1", { flags: 0x68, size: sizeOf(0xffffffffn) }, "abc", "<limit>"),
   row("a checksum of a block", { flags: 0x70, blocks: `${ABC} ff53d132` }, "abc"),
-  row("another checksum of a block", { flags: 0x70, blocks: `${ABC} fe53d132` }, null),
+  row("a wrong checksum of a block", { flags: 0x70, blocks: `${ABC} fe53d132` }, null),
   row("half a checksum of a block", { flags: 0x70, blocks: `${ABC} ff53`, end: "" }, null),
   row("a checksum of the content", { flags: 0x64, end: `${MARK} ff53d132` }, "abc"),
-  row("another checksum of the content", { flags: 0x64, end: `${MARK} fe53d132` }, "abc", null),
+  row("a wrong checksum of the content", { flags: 0x64, end: `${MARK} fe53d132` }, "abc", null),
   row("half a checksum of the content", { flags: 0x64, end: `${MARK} ff53` }, null),
   row("a block beyond the frame", { blocks: "10000080 616263" }, null),
   row("a block above its largest size", { blocks: `01000180 ${"61".repeat(65_537)}` }, null),

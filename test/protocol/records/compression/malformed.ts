@@ -1,8 +1,8 @@
-// Deflated data that no reader may take.
+// Invalid DEFLATE streams.
 
 import { Bits, fixed, lengths, stored } from "./deflated.ts";
 
-/** By what is wrong with it; each ends as it would if nothing were. */
+/** Returns the streams by their defect. Each is otherwise well-formed. */
 export function malformed(): Record<string, Bits> {
   const dynamic = () => new Bits().number(1, 1).number(2, 2);
   const end = { 256: 1, 97: 1 };
@@ -33,17 +33,17 @@ export function malformed(): Record<string, Bits> {
   };
 }
 
-/** A dynamic block whose lengths begin with these symbols, 16 or 18, and their extra bits. */
+/** Builds a dynamic block whose code lengths start with these symbols (16 or 18) and extra bits. */
 function lengthsCoded(symbols: readonly number[]): Bits {
   const bits = new Bits().number(1, 1).number(2, 2).number(0, 14);
-  bits.number(1, 3).number(0, 3).number(1, 3).number(0, 3); // 16 is 0 and 18 is 1
+  bits.number(1, 3).number(0, 3).number(1, 3).number(0, 3); // Symbol 16 has code 0 and symbol 18 has code 1.
   for (let i = 0; i < symbols.length; i += 2) {
     bits.code(symbols[i] === 18 ? 1 : 0, 1).number(symbols[i + 1]!, symbols[i] === 18 ? 7 : 2);
   }
   return bits;
 }
 
-/** A copy at one of the two distances that mean nothing, with enough bytes before it. */
+/** Builds a match with an invalid distance symbol, after more history than it would need. */
 function far(symbol: number): Bits {
   const bits = new Bits();
   for (let i = 0; i < 4; i++) stored(bits, 0, new Uint8Array(20_000));

@@ -1,14 +1,18 @@
 import SnappyJS from "snappyjs";
 import { describe, expect, it } from "vitest";
-import { compressSnappy, decompressSnappy } from "../../../../codec/protocol/records/compression/snappy.ts";
+import {
+  compressSnappy,
+  decompressSnappy,
+} from "../../../../codec/protocol/records/compression/snappy.ts";
+import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { joined, samples } from "./hostile.ts";
+import { samples } from "./hostile.ts";
 
 const random = new Random(11);
 
-describe("snappyjs and this library", () => {
-  it("read what the other writes", () => {
+describe("The snappy codec, compared with snappyjs,", () => {
+  it("interoperates in both directions", () => {
     const bad: string[] = [];
     for (const plain of samples((n) => random.bytes(n))) {
       if (!sameBytes(decompressSnappy(SnappyJS.compress(plain) as Uint8Array), plain)) {
@@ -20,7 +24,7 @@ describe("snappyjs and this library", () => {
   });
 });
 
-/** What snappyjs makes of the chunks, whose framing it does not know. */
+/** Decompresses each xerial chunk with snappyjs, which only knows raw blocks. */
 function readChunks(block: Uint8Array): Uint8Array {
   const parts: Uint8Array[] = [];
   const view = new DataView(block.buffer, block.byteOffset);
@@ -28,5 +32,5 @@ function readChunks(block: Uint8Array): Uint8Array {
     const n = view.getInt32(at);
     parts.push(SnappyJS.uncompress(block.slice(at += 4, at += n)) as Uint8Array);
   }
-  return joined(...parts);
+  return concat(...parts);
 }

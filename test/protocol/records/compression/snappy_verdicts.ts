@@ -1,9 +1,9 @@
-// Snappy blocks, what Kafka's reader makes of them and what this one does (kafka-clients 4.4.0); null if refused.
+// Unusual snappy blocks and how kafka-clients 4.4.0 and this library read them.
 
+import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
-import { joined } from "./hostile.ts";
 
-/** The block, Kafka's answer and, if it is another, ours. */
+/** A block, Kafka's result and, if it differs, this library's. `null` means rejected. */
 export interface Verdict {
   readonly name: string;
   readonly block: Uint8Array;
@@ -29,14 +29,14 @@ export const snappyVerdicts: readonly Verdict[] = [
   row("a header between chunks", HEADER + CHUNK + HEADER + CHUNK, "abcabc"),
   row("half a header between chunks", HEADER + CHUNK + MAGIC, null),
   row("other versions", `${MAGIC} 00000000 00000007 ${CHUNK}`, "abc"),
-  row("three bytes behind the chunks", `${HEADER} ${CHUNK} 000000`, "abc", null),
-  row("a length and nothing behind it", `${HEADER} ${CHUNK} 00000005`, null),
+  row("three bytes after the chunks", `${HEADER} ${CHUNK} 000000`, "abc", null),
+  row("a length and nothing after it", `${HEADER} ${CHUNK} 00000005`, null),
   row("a chunk of length -1", `${HEADER} ffffffff ${ABC}`, null),
   row("a chunk of length 2^31 - 1", `${HEADER} 7fffffff ${ABC}`, null),
   row("an empty chunk", `${HEADER} 00000000 ${CHUNK}`, null),
   row("a chunk of nothing", `${HEADER} 00000001 00 ${CHUNK}`, "abc"),
-  row("a byte behind what a chunk declares", `${HEADER} 00000006 ${ABC} 00`, null),
-  row("a byte behind what is declared", `${ABC} 00`, null),
+  row("a byte after what a chunk declares", `${HEADER} 00000006 ${ABC} 00`, null),
+  row("a byte after what is declared", `${ABC} 00`, null),
   row("size too small by one", "02 08 616263", null),
   row("size too large by one", "04 08 616263", null),
   row("size 0", "00 08 616263", null),
@@ -60,5 +60,5 @@ export const snappyVerdicts: readonly Verdict[] = [
 ];
 
 function row(name: string, hex: string, kafka: string | null, ours = kafka): Verdict {
-  return { name, block: joined(fromHex(hex)), kafka, ours };
+  return { name, block: concat(fromHex(hex)), kafka, ours };
 }

@@ -1,35 +1,35 @@
-// Zstd frames put together by hand.
+// Builds zstd frames by hand.
 
-import { joined } from "./hostile.ts";
+import { concat } from "../../../support/capture_writer.ts";
 
-/** Flags of the frame: the window is the content; a checksum follows. */
+/** Frame header flags. */
 export const SINGLE = 0x20;
 export const CHECKSUM = 4;
 
-/** Types of blocks. */
+/** Block types. */
 export const RAW = 0;
 export const RLE = 1;
 
 interface Parts {
   readonly flags?: number;
-  /** The byte of the window, 2 MiB unless given. */
+  /** The window descriptor. Defaults to 2 MiB. */
   readonly window?: number;
   readonly dictionary?: readonly number[];
   readonly size?: readonly number[];
-  /** "abc" as it is unless given. */
+  /** Defaults to a raw block with "abc". */
   readonly blocks?: Uint8Array | readonly number[];
 }
 
-/** A frame as its parts are. */
+/** Builds a frame. */
 export function frame(parts: Parts): Uint8Array {
   const { flags = 0, window = 0x58, dictionary = [], size = [] } = parts;
   const { blocks = block(RAW, [97, 98, 99]) } = parts;
   const header = [0x28, 0xb5, 0x2f, 0xfd, flags, ...(flags & SINGLE ? [] : [window])];
   const checksum = flags & CHECKSUM ? [0, 0, 0, 0] : [];
-  return joined(header, dictionary, size, blocks, checksum);
+  return concat(header, dictionary, size, blocks, checksum);
 }
 
-/** A block; the last one unless told otherwise. */
+/** Builds a block, by default the last of its frame. */
 export function block(
   type: number,
   bytes: readonly number[],
@@ -42,5 +42,5 @@ export function block(
 
 /** A skippable frame of `n` bytes. */
 export function skippable(n: number): Uint8Array {
-  return joined([0x5a, 0x2a, 0x4d, 0x18, n, 0, 0, 0], new Uint8Array(n));
+  return concat([0x5a, 0x2a, 0x4d, 0x18, n, 0, 0, 0], new Uint8Array(n));
 }

@@ -5,16 +5,18 @@ import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
 import { Random } from "../../support/random.ts";
 import { type SegmentInit, Segments } from "../../support/segments.ts";
 
-/** What stands at a position of a stream: a byte, or that it is in no packet, or was cut off. */
+/** The content of a stream position: a byte, a lost byte, or one cut by the snap length. */
 type Cell = number | "lost" | "cut";
 const PATIENT = { pendingBytes: Infinity, pendingSegments: Infinity, pendingMs: Infinity };
 
-/** A stream as a table: what came first at a position stands there. It knows nothing of sequence numbers. */
-class Table {
+/**
+ * A model of a stream in which the first value at each position wins. It has no sequence numbers.
+ */
+class StreamModel {
   readonly #cells = new Map<number, Cell>();
   #end = 0;
 
-  /** Takes what a segment has; true if something was there of it. */
+  /** Adds a segment. Returns `true` if it overlaps earlier data. */
   take(from: number, bytes: Uint8Array, hole: number): boolean {
     let isCopy = false;
     for (let i = 0; i < bytes.length + hole; i++) {
@@ -29,7 +31,7 @@ class Table {
     return Array.from({ length: this.#end }, (_, i) => this.#cells.get(i) ?? "lost");
   }
 
-  /** Bytes that were captured from a position on. */
+  /** Returns the number of captured bytes from a position on. */
   bytesFrom(position: number): number {
     let n = 0;
     for (const [at, cell] of this.#cells) if (at >= position && typeof cell === "number") n++;
@@ -37,8 +39,8 @@ class Table {
   }
 }
 
-/** The chunks of one side as cells. */
-function cellsOf(chunks: readonly TcpChunk[], side: Side): Cell[] {
+/** Converts the chunks of one side to cells. */
+function toCells(chunks: readonly TcpChunk[], side: Side): Cell[] {
   return chunks.flatMap((chunk): Cell[] => {
     if (chunk.kind === "bytes" && chunk.side === side) return [...chunk.bytes];
     if (chunk.kind !== "hole" || chunk.side !== side) return [];
@@ -46,15 +48,15 @@ function cellsOf(chunks: readonly TcpChunk[], side: Side): Cell[] {
   });
 }
 
-/** A part of a stream, from the position `at`. */
+/** A part of a stream that starts at `at`. */
 interface Part {
   at: number;
   length: number;
   hole: number;
 }
 
-/** Cuts `length` bytes into parts; then repeats, loses, overlaps, cuts short and disorders some of them. */
-function partsOf(random: Random, length: number): Part[] {
+/** Splits a stream into parts, then duplicates, drops, overlaps, truncates and reorders some. */
+function splitStream(random: Random, length: number): Part[] {
   const parts: Part[] = [];
   for (let at = 0; at < length;) {
     const size = Math.min(1 + random.below(12), length - at);
@@ -73,8 +75,8 @@ function partsOf(random: Random, length: number): Part[] {
   return parts;
 }
 
-/** A first number, often so that the stream wraps. */
-function initialOf(random: Random): number {
+/** Returns an initial sequence number that often makes the stream wrap. */
+function pickInitialSeq(random: Random): number {
   return random.chance(50) ? 2 ** 32 - random.below(300) : random.uint32();
 }
 
@@ -82,25 +84,25 @@ function inside(seq: number): number {
   return seq % 2 ** 32;
 }
 
-describe("TcpTracker, against a table of first bytes", () => {
-  it("C-01 C-02 C-03 C-18 C-21 tells exactly what came first, and every gap with its size", () => {
+describe("TcpTracker with random segments", () => {
+  it("emits the first version of each byte and the size of each gap", () => {
     for (let seed = 0; seed < 150; seed++) {
       const random = new Random(seed);
-      const initial = initialOf(random);
+      const initial = pickInitialSeq(random);
       const tracker = new TcpTracker({ limits: PATIENT });
       const segments = new Segments();
-      const table = new Table();
+      const table = new StreamModel();
       const copies = new Set<number>();
       const chunks = [...tracker.push(segments.of({ seq: initial, flags: "S" }))];
-      for (const { at, length, hole } of partsOf(random, 50 + random.below(250))) {
-        const data = random.bytes(length); // of its own, so that copies differ
+      for (const { at, length, hole } of splitStream(random, 50 + random.below(250))) {
+        const data = random.bytes(length); // Fresh content, so that retransmissions differ.
         const segment = segments.of({ seq: inside(initial + 1 + at), data, hole });
         if (table.take(at, data, hole)) copies.add(segment.packet);
         chunks.push(...tracker.push(segment));
       }
       chunks.push(...tracker.end());
       const cells = table.all();
-      expect(cellsOf(chunks, 0).join(), `seed ${seed}`).toBe(cells.join());
+      expect(toCells(chunks, 0).join(), `seed ${seed}`).toBe(cells.join());
       const flagged = chunks.filter((chunk) => chunk.kind === "bytes" && chunk.retransmitted);
       const wrong = chunks.filter((chunk) =>
         chunk.kind === "bytes" && copies.has(chunk.packet) !== flagged.includes(chunk)
@@ -109,7 +111,7 @@ describe("TcpTracker, against a table of first bytes", () => {
     }
   });
 
-  it("tells every byte at most once, and keeps its limits, however early it gives up", () => {
+  it("emits each byte at most once and respects any buffer limits", () => {
     const limits = { pendingBytes: 60, pendingSegments: 9, pendingMs: 3, totalPendingBytes: 80 };
     let lost = 0;
     for (let seed = 0; seed < 80; seed++) {
@@ -129,7 +131,7 @@ describe("TcpTracker, against a table of first bytes", () => {
   });
 });
 
-/** Both sides of a connection at a time, acknowledged at random. */
+/** Both directions of a connection, with random acknowledgments. */
 class TwoSided {
   readonly #random: Random;
   readonly #tracker: TcpTracker;
@@ -137,17 +139,17 @@ class TwoSided {
   readonly #initial: readonly [number, number];
   readonly #content: readonly [Uint8Array, Uint8Array];
   readonly #parts: readonly [Part[], Part[]];
-  readonly #tables: readonly [Table, Table] = [new Table(), new Table()];
+  readonly #tables: readonly [StreamModel, StreamModel] = [new StreamModel(), new StreamModel()];
   readonly #chunks: TcpChunk[] = [];
-  readonly #told: [number, number] = [0, 0];
+  readonly #emitted: [number, number] = [0, 0];
   #ms = 0;
 
   constructor(random: Random, limits: Partial<CaptureLimits>) {
     this.#random = random;
     this.#tracker = new TcpTracker({ limits });
-    this.#initial = [initialOf(random), initialOf(random)];
+    this.#initial = [pickInitialSeq(random), pickInitialSeq(random)];
     this.#content = [random.bytes(300), random.bytes(300)];
-    this.#parts = [partsOf(random, 300), partsOf(random, 300)];
+    this.#parts = [splitStream(random, 300), splitStream(random, 300)];
     this.#push({ seq: this.#initial[0], flags: "S" });
     this.#push({ side: 1, seq: this.#initial[1], ack: this.#initial[0] + 1, flags: "S" });
   }
@@ -156,7 +158,7 @@ class TwoSided {
     return this.#chunks.filter((chunk) => chunk.kind === "hole").length;
   }
 
-  /** Pushes a segment; false if there is none. */
+  /** Pushes the next segment. Returns `false` if none is left. */
   step(): boolean {
     const random = this.#random;
     const side = random.chance(50) ? 0 : 1;
@@ -167,7 +169,7 @@ class TwoSided {
     this.#tables[side].take(at, data, hole);
     this.#ms += random.below(10) / 10;
     const other = side === 0 ? 1 : 0;
-    const ack = inside(this.#initial[other] + 1 + random.below(this.#told[other] + 30));
+    const ack = inside(this.#initial[other] + 1 + random.below(this.#emitted[other] + 30));
     const seq = inside(this.#initial[side] + 1 + at);
     this.#push({ side, seq, ack, data, hole, ms: this.#ms });
     return true;
@@ -177,16 +179,18 @@ class TwoSided {
     this.#take(this.#tracker.end());
   }
 
-  /** Bytes that were captured and not told: of the side that has more, and of both. */
+  /** Returns the captured bytes that are not emitted yet: the larger side's, and the total. */
   waiting(): [number, number] {
-    const [first, second] = [0, 1].map((side) => this.#tables[side]!.bytesFrom(this.#told[side]!));
+    const [first, second] = [0, 1].map((side) =>
+      this.#tables[side]!.bytesFrom(this.#emitted[side]!)
+    );
     return [Math.max(first!, second!), first! + second!];
   }
 
-  /** What was told of each side is its content, with holes where nothing was captured in time. */
+  /** Checks that each side emitted its content, with holes where data was missing or late. */
   checkCells(where: string): void {
     for (const side of [0, 1] as const) {
-      const cells = cellsOf(this.#chunks, side);
+      const cells = toCells(this.#chunks, side);
       expect(cells.length, where).toBe(this.#tables[side].all().length);
       const wrong = cells.filter((cell, i) =>
         typeof cell === "number" && cell !== this.#content[side][i]
@@ -203,13 +207,13 @@ class TwoSided {
   #take(chunks: readonly TcpChunk[]): void {
     for (const chunk of chunks) {
       this.#chunks.push(chunk);
-      if (chunk.kind === "bytes") this.#told[chunk.side] += chunk.bytes.length;
-      if (chunk.kind === "hole") this.#told[chunk.side] += chunk.bytes;
+      if (chunk.kind === "bytes") this.#emitted[chunk.side] += chunk.bytes.length;
+      if (chunk.kind === "hole") this.#emitted[chunk.side] += chunk.bytes;
     }
   }
 }
 
-describe("TcpTracker, reliability R-09", () => {
+describe("TcpTracker with arbitrary segments", () => {
   const limits = {
     pendingBytes: 100,
     pendingSegments: 7,
@@ -219,12 +223,12 @@ describe("TcpTracker, reliability R-09", () => {
     idleMs: 500,
   };
 
-  it("takes any segments without a throw, and tells of each connection in order", () => {
+  it("never throws and emits a consistent sequence for each connection", () => {
     let chunks = 0;
     for (let seed = 0; seed < 40; seed++) {
       const random = new Random(seed);
       const tracker = new TcpTracker({ limits });
-      const story = new Story();
+      const story = new ChunkChecker();
       const all = Array.from({ length: 6 }, (_, i) => new Segments(`10.0.0.${i}:1`, "10.0.0.1:1"));
       let ms = 0;
       for (let i = 0; i < 400; i++) {
@@ -244,7 +248,7 @@ describe("TcpTracker, reliability R-09", () => {
   });
 });
 
-/** Numbers around a few places, so that segments meet each other. */
+/** Sequence numbers cluster around a few values, so that segments overlap. */
 function anySegment(random: Random, segments: Segments, ms: number): Segment {
   const place = random.one([0, 0, 0, 50, 2 ** 32 - 30, 2 ** 31, 2 ** 30, random.uint32()]);
   const seq = inside(place + random.below(60));
@@ -259,8 +263,8 @@ function anySegment(random: Random, segments: Segments, ms: number): Segment {
   });
 }
 
-/** Checks that what is told makes sense. */
-class Story {
+/** Checks that the emitted chunks are consistent. */
+class ChunkChecker {
   chunks = 0;
   readonly #open = new Set<number>();
   readonly #closed = new Set<number>();
@@ -272,7 +276,7 @@ class Story {
     if (!this.#isFine(chunk)) this.#wrong.push(chunk);
   }
 
-  /** What made no sense, and how many were never closed. */
+  /** Returns the inconsistencies and the number of connections that were never closed. */
   end(): unknown[] {
     return [...this.#wrong, ...this.#open];
   }

@@ -1,16 +1,17 @@
 import { constants, deflateRawSync, gunzipSync, gzipSync, inflateRawSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
+import { ChunkQueue } from "../../../../codec/protocol/records/chunk_queue.ts";
 import {
   compressGzip,
   decompressGzip,
   inflateGzip,
   storeGzip,
 } from "../../../../codec/protocol/records/compression/gzip.ts";
-import { inflate } from "../../../../codec/protocol/records/compression/inflate.ts";
-import { Output } from "../../../../codec/protocol/records/compression/output.ts";
+import { Inflater } from "../../../../codec/protocol/records/compression/inflate.ts";
+import { OutputBuffer } from "../../../../codec/protocol/records/compression/output.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { joined, rows, samples } from "./hostile.ts";
+import { rows, samples } from "./hostile.ts";
 import { malformed } from "./malformed.ts";
 
 const random = new Random(1_951);
@@ -22,8 +23,8 @@ const strategies = [
   constants.Z_FIXED,
 ];
 
-describe("zlib and this library", () => {
-  it("read the same: every level and strategy", async () => {
+describe("The gzip codec, compared with zlib,", () => {
+  it("reads zlib's output at every level and strategy", async () => {
     const bad: string[] = [];
     for (const plain of samples((n) => random.bytes(n))) {
       for (const [level, strategy] of settings()) {
@@ -35,7 +36,7 @@ describe("zlib and this library", () => {
     }
     expect(bad).toEqual([]);
   });
-  it("read what this library writes", async () => {
+  it("writes blocks that zlib reads", async () => {
     const bad: number[] = [];
     for (const plain of samples((n) => random.bytes(n))) {
       for (const block of [await compressGzip(plain), storeGzip(plain)]) {
@@ -44,28 +45,28 @@ describe("zlib and this library", () => {
     }
     expect(bad).toEqual([]);
   });
-  it("refuse the same malformed blocks", () => {
+  it("is tested with malformed blocks that zlib rejects too", () => {
     const read: string[] = [];
     for (const [name, bits] of Object.entries(malformed())) {
       if (zlib(bits.bytes()) !== undefined) read.push(name);
     }
     expect(read).toEqual([]);
   });
-  it("agree on damaged blocks, byte for byte", () => {
+  it("produces the same output or also fails on corrupted blocks", () => {
     const bad: string[] = [];
-    let refused = 0;
+    let rejected = 0;
     for (let i = 0; i < 20_000; i++) {
       const deflated = damaged();
       const [theirs, ours] = [zlib(deflated), own(deflated)];
-      if (theirs === undefined) refused++;
+      if (theirs === undefined) rejected++;
       const same = theirs === undefined || ours === undefined
         ? theirs === ours
         : sameBytes(theirs, ours);
       if (!same) bad.push(Buffer.from(deflated).toString("hex"));
     }
     expect(bad).toEqual([]);
-    expect(refused).toBeGreaterThan(5_000);
-    expect(refused).toBeLessThan(19_000);
+    expect(rejected).toBeGreaterThan(5_000);
+    expect(rejected).toBeLessThan(19_000);
   });
 });
 
@@ -73,7 +74,7 @@ function settings(): [level: number, strategy: number][] {
   return [0, 1, 6, 9].flatMap((level) => strategies.map((s): [number, number] => [level, s]));
 }
 
-/** A deflated text with up to three wrong bits, most of them near the start, where the codes are. */
+/** Returns DEFLATE data with up to three flipped bits, mostly in the code tables at the start. */
 function damaged(): Uint8Array {
   const level = random.one([1, 6, 9]);
   const plain = random.chance(50) ? rows(random.below(400)) : random.bytes(random.below(60));
@@ -94,11 +95,10 @@ function zlib(deflated: Uint8Array): Uint8Array | undefined {
 }
 
 function own(deflated: Uint8Array): Uint8Array | undefined {
-  const out = new Output("block", 100_000);
-  try {
-    const end = inflate(joined(deflated, new Uint8Array(8)), 0, out);
-    return end <= deflated.length ? out.finish() : undefined;
-  } catch {
-    return undefined;
-  }
+  const out = new OutputBuffer("block", 100_000);
+  const input = new ChunkQueue();
+  const inflater = new Inflater(input, out);
+  input.push(deflated);
+  inflater.endInput();
+  return inflater.run() === "end" ? out.finish() : undefined;
 }

@@ -1,0 +1,82 @@
+// Exhaustive tests of the decompressors.
+
+import { Decompress as FzstdStream } from "fzstd";
+import { describe, expect, it } from "vitest";
+import { inflateGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
+import { decompressSnappy } from "../../../../codec/protocol/records/compression/snappy.ts";
+import { createZstdDecompressor } from "../../../../codec/protocol/records/compression/zstd.ts";
+import { concat } from "../../../support/capture_writer.ts";
+import { Bits, lengths, member, stored } from "./deflated.ts";
+import { badFlips, outcome, repeated } from "./hostile.ts";
+import { kafkaBlocks } from "./kafka_blocks.ts";
+import { block } from "./zstd_frames.ts";
+
+describe("createZstdDecompressor()", () => {
+  const zstd = createZstdDecompressor((ondata) => new FzstdStream(ondata));
+  const open = (block: Uint8Array) =>
+    zstd(block, { codec: "zstd", framing: "frame", maxBytes: 67_108_864 });
+
+  it("returns bytes or a DecodeError for every single-bit error", async () => {
+    expect(await badFlips(open, kafkaBlocks[9]!.block)).toEqual([]);
+    expect(await badFlips(open, kafkaBlocks[14]!.block)).toEqual([]);
+  });
+});
+
+describe("decompressSnappy()", () => {
+  it("validates every two-byte copy element at every position", async () => {
+    expect(await badCopies()).toEqual([]);
+  });
+});
+
+describe("inflateGzip()", () => {
+  const eight = new Bits();
+  for (let i = 0; i < 8; i++) {
+    eight.number(0, 1).number(2, 2).codes(lengths(257, { 256: 1 }), [0]).code(0, 1);
+  }
+  const end = new Bits().number(1, 1).number(1, 2).fixed(256).bytes();
+  const codes = repeated(eight.bytes(), 8_192);
+  it("limits dynamic blocks and members to 65,536 in total", async () => {
+    expect(eight.length % 8).toBe(0);
+    expect(
+      await outcome(
+        inflateGzip,
+        member(concat(codes.subarray(eight.length / 8), end), new Uint8Array(0)),
+      ),
+    )
+      .toBe("");
+    expect(await outcome(inflateGzip, member(concat(codes, end), new Uint8Array(0)))).toBe(
+      "<limit>",
+    );
+  });
+  it("does not limit the number of stored blocks", async () => {
+    const stored = repeated(Uint8Array.of(0, 0, 0, 255, 255), 100_000);
+    expect(await outcome(inflateGzip, member(concat(stored, end), new Uint8Array(0)))).toBe("");
+  });
+});
+
+/** Inserts a copy at each position among three literals. It is valid only within earlier output. */
+async function badCopies(): Promise<string[]> {
+  const bad: string[] = [];
+  for (let position = 0; position < 4; position++) {
+    for (let tag = 1; tag < 256; tag += 4) {
+      for (let low = 0; low < 256; low++) {
+        const n = 4 + (tag >> 2 & 7);
+        const distance = (tag >> 5) * 256 + low;
+        const elements = [[0, 97], [0, 98], [0, 99]];
+        elements.splice(position, 0, [tag, low]);
+        const block = [3 + n, ...elements.flat()];
+        const result = await outcome(decompressSnappy, Uint8Array.from(block));
+        const expected = copied("abc", position, distance, n);
+        if (result !== expected) bad.push(`${tag} ${low} at ${position}: ${result}`);
+      }
+    }
+  }
+  return bad;
+}
+
+function copied(text: string, position: number, distance: number, n: number): string {
+  if (distance === 0 || distance > position) return "<corrupt>";
+  let start = text.slice(0, position);
+  for (let i = 0; i < n; i++) start += start[start.length - distance];
+  return start + text.slice(position);
+}
