@@ -89,7 +89,7 @@ describe("PacketReader with pcap", () => {
     const nano = concat(pcapFile([], { nanoseconds: true }), late(1, 1_000_000_000));
     expect(selectPackets(readItems(nano))[0]!.t).toEqual({ seconds: 2, nanoseconds: 0 });
     expect(formatProblems(readItems(nano))).toEqual([
-      "bad-time@24 ×1: 1 packet with a time of a second or more behind the point, which is carried over",
+      "bad-time@24 ×1: Invalid timestamp in 1 packet: the fraction exceeds one second and was carried over",
     ]);
   });
 
@@ -167,7 +167,7 @@ describe("PacketReader with pcap", () => {
     reader.push(pcapRecord({ t: timeAt(0), data: counting(1) }).subarray(0, 0));
     reader.end();
     expect(() => reader.push(counting(1))).toThrow(
-      "Cannot read a capture: expected no chunk after end()",
+      "Cannot push a chunk after end()",
     );
   });
 });

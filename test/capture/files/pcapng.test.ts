@@ -267,7 +267,7 @@ describe("PacketReader with pcapng", () => {
       const items = readItems(bad);
       expect(selectPackets(items).map(({ number }) => number)).toEqual([1, 2]);
       expect(formatProblems(items)).toEqual([
-        `capture-corrupt@88 ×1: Cannot read the block at byte 88: expected ${fault}`,
+        `capture-corrupt@88 ×1: Cannot read the block at byte 88: ${fault}`,
       ]);
     }
   });

@@ -294,7 +294,7 @@ describe("SegmentReader with IP fragments", () => {
       expect(reported(items).filter((text) => text.startsWith("Cannot"))).toEqual(
         whole ? [] : [
           `Cannot read packet ${parts.length}: ` +
-          `expected a datagram of at most ${n - 1} bytes, found a longer one`,
+          `the datagram is larger than ${n - 1} bytes (limits.fragmentBytes)`,
         ],
       );
     }

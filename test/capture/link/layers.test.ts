@@ -203,7 +203,7 @@ describe("SegmentReader with link layers", () => {
       linkType: 105,
     });
     expect(formatProblems(readSegmentItems(many))).toEqual([
-      "link-type ×3412: 3,41Skipped 2 packets of unsupported link type 105 (IEEE 802.11)",
+      "link-type ×3412: Skipped 3,412 packets of unsupported link type 105 (IEEE 802.11)",
     ]);
   });
 
@@ -248,9 +248,7 @@ describe("SegmentReader with link layers", () => {
         item.kind === "problem" ? formatProblem(item) : item.kind
       )
     );
-    const bad = (
-      expected: string,
-    ) => [`bad-packet@40 ×1: Cannot read packet 1: expected ${expected}`];
+    const bad = (reason: string) => [`bad-packet@40 ×1: Cannot read packet 1: ${reason}`];
     const cut = bad("the link-layer header is truncated");
     const noIp = bad("the IP header is truncated");
     const other = bad("the IP version is not 4 or 6");

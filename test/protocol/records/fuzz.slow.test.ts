@@ -9,7 +9,9 @@ import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { decompressors } from "./decompressors.ts";
 import { logFile } from "./files.ts";
-import { outcome, readSingleBatch, withBlock } from "./specimens.ts";
+import { outcome, readSingleBatch, referenceBatches, withBlock } from "./specimens.ts";
+
+const { twoRecords } = referenceBatches;
 
 it("readRecords() allows 1,000,000 elements by default", () => {
   const full = readSingleBatch(

@@ -253,8 +253,8 @@ describe("openBatch() with a compressed message set", () => {
   });
   it("rejects inner offsets above the wrapper's offset", async () => {
     expect(await toText(1n, createSet([0n, 1n, 2n]))).toBe(
-      "corrupt: Cannot decode Batch.records at byte 0: expected offsets up to that of the wrapper, " +
-        "found a higher one (batch at byte 0, offsets 1 to 1)",
+      "corrupt: Cannot decode Batch.records at byte 0: an inner offset exceeds the wrapper's offset " +
+        "(batch at byte 0, offsets 1 to 1)",
     );
   });
   it("rejects an empty message set", async () => {
@@ -283,8 +283,8 @@ describe("openBatch() with a compressed message set", () => {
   it("rejects nested compression", async () => {
     const set = concat(createSet([0n]), wrapper(1n, createSet([0n, 1n])));
     expect(await toText(1n, set)).toBe(
-      "limit: Cannot decode Batch.records[1] at byte 35: expected a wrapper and a set, " +
-        "found a deeper nesting (batch at byte 0, offsets 1 to 1)",
+      "limit: Cannot decode Batch.records[1] at byte 35: nested compression is not supported " +
+        "(batch at byte 0, offsets 1 to 1)",
     );
   });
   it("stops at the second of 10,000 nested wrappers", async () => {
@@ -321,7 +321,7 @@ describe("openBatch() with a compressed message set", () => {
     const set = createSet([0n, 1n, 2n]);
     set[69]! ^= 1;
     expect(await toText(2n, set)).toMatch(
-      /^corrupt: Cannot decode Batch.crc at byte 35: expected that of/,
+      /^corrupt: Cannot decode Batch.crc at byte 35: the checksum/,
     );
     const records = await openBatch(readSingleBatch(wrapper(2n, set)), {
       ...inside,

@@ -133,7 +133,7 @@ describe("openBatch()", () => {
     const batch = compressed("gzip", twoRecords);
     expect((await openBatch(batch, { ...inside, limits: { elements: 2 } })).length).toBe(2);
     expect(await toText(batch, { limits: { elements: 1 } })).toMatch(
-      /^limit: Cannot decode Batch.records at byte 0: .* (batch at byte 0, offsets 1 to 2$)/,
+      /^limit: Cannot decode Batch.records at byte 0: .* \(batch at byte 0, offsets 1 to 2\)$/,
     );
     expect(await toText(batch, { limits: { budget: 100 } })).toMatch(/^limit-memory: /);
   });

@@ -147,7 +147,7 @@ describe("readRecords() rejects as corrupt", () => {
         "a length of more than 32 bits",
         1,
         "feffffff1f00000001",
-        "Batch.records[0] at byte 61: expected uvarint of 32 bits, found more bits",
+        "Batch.records[0] at byte 61: the varint has more than 32 bits",
       ],
       [
         "a record longer than its fields",
@@ -177,7 +177,7 @@ describe("readRecords() rejects as corrupt", () => {
         "an offset varint that does not end",
         1,
         "0e0000ffffffffff",
-        "Batch.records[0] at byte 64: expected uvarint of 32 bits, found more bits",
+        "Batch.records[0] at byte 64: the varint has more than 32 bits",
       ],
       [
         "a key length below -1",
@@ -299,8 +299,8 @@ describe("readRecords() with a header key that is not UTF-8", () => {
   const block = "160000000101" + "02" + "06ff6180" + "01";
   it("throws by default", () => {
     expect(toText(1, block)).toBe(
-      "invalid-utf8: Cannot decode Batch.records[0].headers[0].key at byte 69: expected UTF-8, " +
-        "found something else (batch at byte 0, offsets 1 to 2)",
+      "invalid-utf8: Cannot decode Batch.records[0].headers[0].key at byte 69: the key is not UTF-8. " +
+        "Set replaceInvalidUtf8 to read it (batch at byte 0, offsets 1 to 2)",
     );
   });
   it("replaces it and keeps the raw bytes with replaceInvalidUtf8", () => {

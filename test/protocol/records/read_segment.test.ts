@@ -14,7 +14,6 @@ import {
 import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
-import { decompressors } from "./decompressors.ts";
 import { logFile } from "./files.ts";
 
 /** Returns a batch with two records, at offsets 10i and 10i + 1. */
@@ -208,8 +207,8 @@ describe("readSegment() with a damaged log", () => {
     expect(batchesIn(events).map(({ crcOk }) => crcOk)).toEqual([true, false, true]);
     expect(recordsIn(events).map(({ offset }) => offset)).toEqual([0n, 1n, 20n, 21n]);
     expect(batchesIn(events)[1]!.issues[0]!.what).toBe(
-      "Cannot decode Batch.crc at byte 107: expected that of its bytes, " +
-        "found another (batch at byte 107, offsets 10 to 11)",
+      "Cannot decode Batch.crc at byte 107: the checksum does not match the data " +
+        "(batch at byte 107, offsets 10 to 11)",
     );
   });
   it("reports a corrupt record and continues", async () => {

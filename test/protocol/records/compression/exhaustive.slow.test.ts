@@ -6,10 +6,9 @@ import { inflateGzip } from "../../../../codec/protocol/records/compression/gzip
 import { decompressSnappy } from "../../../../codec/protocol/records/compression/snappy.ts";
 import { createZstdDecompressor } from "../../../../codec/protocol/records/compression/zstd.ts";
 import { concat } from "../../../support/capture_writer.ts";
-import { Bits, lengths, member, stored } from "./deflated.ts";
+import { Bits, lengths, member } from "./deflated.ts";
 import { badFlips, outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
-import { block } from "./zstd_frames.ts";
 
 describe("createZstdDecompressor()", () => {
   const zstd = createZstdDecompressor((ondata) => new FzstdStream(ondata));

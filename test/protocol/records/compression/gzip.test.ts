@@ -60,6 +60,13 @@ describe("decompressGzip()", () => {
       expect(bytes.every((byte) => byte === 7)).toBe(true);
     }
   });
+  it("uses the output of DecompressionStream if it matches the trailer", async () => {
+    const plain = random.bytes(100_000);
+    const block = storeGzip(plain);
+    block[10] = 7; // An invalid block type, which the built-in inflater would reject.
+    const stream = () => new TransformStream({ transform() {}, flush: (c) => c.enqueue(plain) });
+    expect(sameBytes(await withStream("DecompressionStream", stream, block), plain)).toBe(true);
+  });
   it("reads a block in the middle of a larger buffer", async () => {
     const plain = random.bytes(80_000);
     for (let offset = 0; offset < 8; offset++) {
