@@ -212,7 +212,7 @@ export interface DecodeFailure {
   readonly expected: string;
   /** What the decoder found, or `""` if there is nothing to compare. */
   readonly found: string;
-  /** A description of the error. Present only if `expected` and `found` are empty. */
+  /** A description to show instead of "expected …, found …", if the error has one. */
   readonly problem?: string;
 }
 

@@ -1,12 +1,3 @@
-import {
-  createCapture,
-  decodeAll,
-  describeCapture,
-  describeEvent,
-  selectFrames,
-  selectMessages,
-} from "./support/events.ts";
-import { fromHex, toHex } from "../support/hex.ts";
 import { describe, expect, it } from "vitest";
 import { Summary } from "../../codec/analysis/summary/summary.ts";
 import {
@@ -27,7 +18,16 @@ import {
   pcapFile,
   timeAt,
 } from "../support/capture_writer.ts";
+import { fromHex, toHex } from "../support/hex.ts";
 import { recordingBytes } from "./recordings.ts";
+import {
+  createCapture,
+  decodeAll,
+  describeCapture,
+  describeEvent,
+  selectFrames,
+  selectMessages,
+} from "./support/events.ts";
 import {
   apiVersionsRequest,
   apiVersionsResponse,
@@ -37,20 +37,7 @@ import {
   topicId,
 } from "./support/frames.ts";
 import { decodePackets, readPackets } from "./support/invariants.ts";
-
-const TWO_EXCHANGES: ConversationOptions = {
-  requests: [metadataRequest(1), metadataRequest(2)],
-  responses: [metadataResponse(1), metadataResponse(2)],
-};
-
-const TWO_EXCHANGES_EVENTS = [
-  "1 0 open",
-  "2 0 > Metadata 12 #1",
-  "3 0 < Metadata 12 #1 of 2",
-  "4 0 > Metadata 12 #2",
-  "5 0 < Metadata 12 #2 of 4",
-  "6 0 closed fin by client",
-];
+import { ManualSource, times, TWO_EXCHANGES, TWO_EXCHANGES_EVENTS } from "./support/scenarios.ts";
 
 /** Returns a capture whose data packets are in the order that `order` returns. */
 function reorderDataPackets(
@@ -77,24 +64,6 @@ function controlBatch(baseOffset: bigint, type: number, value: Uint8Array): Uint
     isControl: true,
     records: [{ timestamp: 1n, key, value }],
   });
-}
-
-function times<T>(n: number, make: (i: number) => T): T[] {
-  return Array.from({ length: n }, (_, i) => make(i));
-}
-
-/** A stream that the test feeds by hand. */
-class ManualSource {
-  readonly stream: ReadableStream<Uint8Array>;
-  controller!: ReadableStreamDefaultController<Uint8Array>;
-  isCancelled = false;
-
-  constructor() {
-    this.stream = new ReadableStream<Uint8Array>({
-      start: (controller) => void (this.controller = controller),
-      cancel: () => void (this.isCancelled = true),
-    });
-  }
 }
 
 describe("decodeCapture with imperfect packet captures", () => {

@@ -3,34 +3,12 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, KafkaTracker } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import {
-  ascii,
-  concat,
-  type ConversationOptions,
-  pack,
-  timeAt,
-} from "../support/capture_writer.ts";
+import { concat, timeAt } from "../support/capture_writer.ts";
 import { Random, seedOf } from "../support/random.ts";
 import { recordingBytes } from "./recordings.ts";
 import { degradeCapture, mutateBytes } from "./support/corruption.ts";
 import { createCapture, decodeAll } from "./support/events.ts";
-import {
-  apiVersionsRequest,
-  apiVersionsResponse,
-  createBatch,
-  fetchRequest,
-  fetchResponse,
-  framed,
-  handshakeRequest,
-  handshakeResponse,
-  heartbeatRequest,
-  metadataRequest,
-  metadataResponse,
-  produceRecordsRequest,
-  produceRecordsResponse,
-  request,
-  response,
-} from "./support/frames.ts";
+import { metadataRequest, metadataResponse } from "./support/frames.ts";
 import { fuzzTargets } from "./support/fuzz_targets.ts";
 import {
   countEventBytes,
@@ -39,64 +17,9 @@ import {
   findUnaccountedBytes,
   readPackets,
 } from "./support/invariants.ts";
+import { MIXED_TRAFFIC, pushStreams, type Side, stripOrigin } from "./support/scenarios.ts";
 
 const SMALL_RECORDINGS = ["sasl-v0.pcap", "pod-registration.pcap", "client-librdkafka-old.pcapng"];
-
-/** A mix of valid, malformed and unpaired frames. */
-const MIXED_TRAFFIC: ConversationOptions = {
-  requests: [
-    apiVersionsRequest(1, 4),
-    handshakeRequest(2, "PLAIN"),
-    framed(ascii("\0user\0word")),
-    metadataRequest(3),
-    request(3, 8, 4, pack([[4, 5]])),
-    produceRecordsRequest(5, 9, createBatch("a")),
-    pack([[4, -1], ascii("noise")]),
-    metadataRequest(6),
-    fetchRequest(7, 12, { topic: "t" }),
-    heartbeatRequest(8),
-  ],
-  responses: [
-    apiVersionsResponse(1, 0, 35),
-    handshakeResponse(2),
-    framed(),
-    metadataResponse(3),
-    metadataResponse(4, 8),
-    produceRecordsResponse(5, 9),
-    concat(),
-    metadataResponse(6),
-    fetchResponse(7, 12, { topic: "t" }, createBatch("b", "c")),
-    response(99, pack([[4, 1]])),
-  ],
-};
-
-/** Removes the fields that depend on how the bytes were delivered. */
-function stripOrigin(events: readonly CaptureEvent[]): unknown[] {
-  return events.map((event) => {
-    const rest: Record<string, unknown> = { ...event };
-    for (const key of ["time", "latencyMs", "packets", "client", "server"]) delete rest[key];
-    if (event.kind === "connection" && event.state === "closed") {
-      delete rest["detail"], delete rest["id"];
-    }
-    if ("range" in event && event.range) rest["range"] = { ...event.range, file: [] };
-    return rest;
-  });
-}
-
-type Side = readonly Uint8Array[];
-
-function pushStreams(
-  requests: Side,
-  responses: Side,
-  names: readonly ["request", "response"] | readonly [0, 1] = ["request", "response"],
-): CaptureEvent[] {
-  const tracker = new KafkaTracker(registry);
-  return [
-    ...requests.flatMap((bytes) => tracker.push(0, names[0], undefined, bytes)),
-    ...responses.flatMap((bytes) => tracker.push(0, names[1], undefined, bytes)),
-    ...tracker.end(),
-  ];
-}
 
 function byteByByte(bytes: Uint8Array): Uint8Array[] {
   return Array.from(bytes, (_, i) => bytes.subarray(i, i + 1))

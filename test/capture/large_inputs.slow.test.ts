@@ -1,18 +1,7 @@
 import { describe, expect, it } from "vitest";
-import {
-  type CaptureEvent,
-  decodeStreams,
-  KafkaTracker,
-  type MessageEvent,
-} from "../../codec/capture/mod.ts";
+import { KafkaTracker, type MessageEvent } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import {
-  concat,
-  conversation,
-  type ConversationOptions,
-  pcapFile,
-} from "../support/capture_writer.ts";
+import { concat, conversation, pcapFile } from "../support/capture_writer.ts";
 import { Random } from "../support/random.ts";
 import { createCapture, decodeAll, describeCapture, describeEvent } from "./support/events.ts";
 import {
@@ -24,32 +13,12 @@ import {
   metadataResponse,
   produceRequest,
 } from "./support/frames.ts";
-
-const OTHER_PORT = { address: "10.0.0.2", port: 36_333 };
-
-function createCaptureOnOtherPort(options: ConversationOptions, handshake = true): Uint8Array {
-  return createCapture({ server: OTHER_PORT, handshake, ...options });
-}
-
-const random = new Random(7);
-
-function createLargeBatch(bytes: number): Uint8Array {
-  return encodePlainBatch({ records: [{ timestamp: 1n, value: random.bytes(bytes) }] });
-}
-
-type Message = CaptureEvent & { readonly kind: "message" };
-
-async function decodeMessages(streams: Parameters<typeof decodeStreams>[0]): Promise<Message[]> {
-  const events: Message[] = [];
-  for await (const event of decodeStreams(streams, registry)) {
-    if (event.kind === "message") events.push(event);
-  }
-  return events;
-}
-
-function times<T>(n: number, make: (i: number) => T): T[] {
-  return Array.from({ length: n }, (_, i) => make(i));
-}
+import {
+  createCaptureOnOtherPort,
+  createLargeBatch,
+  decodeMessages,
+  times,
+} from "./support/scenarios.ts";
 
 describe("decodeCapture with large inputs", () => {
   const topic = { topic: "t" };

@@ -1,110 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { type CaptureEvent, decodeStreams, KafkaTracker } from "../../codec/capture/mod.ts";
+import { type CaptureEvent, decodeStreams } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { ascii, concat, type ConversationOptions, pack } from "../support/capture_writer.ts";
+import { concat } from "../support/capture_writer.ts";
 import { createCapture, decodeAll } from "./support/events.ts";
+import { heartbeatRequest, heartbeatResponse, request, response } from "./support/frames.ts";
 import {
-  apiVersionsRequest,
-  apiVersionsResponse,
-  createBatch,
-  fetchRequest,
-  fetchResponse,
-  framed,
-  handshakeRequest,
-  handshakeResponse,
-  heartbeatRequest,
-  heartbeatResponse,
-  metadataRequest,
-  metadataResponse,
-  produceRecordsRequest,
-  produceRecordsResponse,
-  request,
-  response,
-} from "./support/frames.ts";
-
-type Message = CaptureEvent & { readonly kind: "message" };
-
-async function decodeMessages(streams: Parameters<typeof decodeStreams>[0]): Promise<Message[]> {
-  const events: Message[] = [];
-  for await (const event of decodeStreams(streams, registry)) {
-    if (event.kind === "message") events.push(event);
-  }
-  return events;
-}
-
-function times<T>(n: number, make: (i: number) => T): T[] {
-  return Array.from({ length: n }, (_, i) => make(i));
-}
-
-/** A stream that the test feeds by hand. */
-class ManualSource {
-  readonly stream: ReadableStream<Uint8Array>;
-  controller!: ReadableStreamDefaultController<Uint8Array>;
-  isCancelled = false;
-
-  constructor() {
-    this.stream = new ReadableStream<Uint8Array>({
-      start: (controller) => void (this.controller = controller),
-      cancel: () => void (this.isCancelled = true),
-    });
-  }
-}
-
-/** A mix of valid, malformed and unpaired frames. */
-const MIXED_TRAFFIC: ConversationOptions = {
-  requests: [
-    apiVersionsRequest(1, 4),
-    handshakeRequest(2, "PLAIN"),
-    framed(ascii("\0user\0word")),
-    metadataRequest(3),
-    request(3, 8, 4, pack([[4, 5]])),
-    produceRecordsRequest(5, 9, createBatch("a")),
-    pack([[4, -1], ascii("noise")]),
-    metadataRequest(6),
-    fetchRequest(7, 12, { topic: "t" }),
-    heartbeatRequest(8),
-  ],
-  responses: [
-    apiVersionsResponse(1, 0, 35),
-    handshakeResponse(2),
-    framed(),
-    metadataResponse(3),
-    metadataResponse(4, 8),
-    produceRecordsResponse(5, 9),
-    concat(),
-    metadataResponse(6),
-    fetchResponse(7, 12, { topic: "t" }, createBatch("b", "c")),
-    response(99, pack([[4, 1]])),
-  ],
-};
-
-/** Removes the fields that depend on how the bytes were delivered. */
-function stripOrigin(events: readonly CaptureEvent[]): unknown[] {
-  return events.map((event) => {
-    const rest: Record<string, unknown> = { ...event };
-    for (const key of ["time", "latencyMs", "packets", "client", "server"]) delete rest[key];
-    if (event.kind === "connection" && event.state === "closed") {
-      delete rest["detail"], delete rest["id"];
-    }
-    if ("range" in event && event.range) rest["range"] = { ...event.range, file: [] };
-    return rest;
-  });
-}
-
-type Side = readonly Uint8Array[];
-
-function pushStreams(
-  requests: Side,
-  responses: Side,
-  names: readonly ["request", "response"] | readonly [0, 1] = ["request", "response"],
-): CaptureEvent[] {
-  const tracker = new KafkaTracker(registry);
-  return [
-    ...requests.flatMap((bytes) => tracker.push(0, names[0], undefined, bytes)),
-    ...responses.flatMap((bytes) => tracker.push(0, names[1], undefined, bytes)),
-    ...tracker.end(),
-  ];
-}
+  decodeMessages,
+  ManualSource,
+  MIXED_TRAFFIC,
+  pushStreams,
+  stripOrigin,
+  times,
+} from "./support/scenarios.ts";
 
 describe("decodeStreams", () => {
   async function* inChunks(bytes: Uint8Array, size: number) {

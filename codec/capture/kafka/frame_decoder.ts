@@ -152,7 +152,8 @@ export class FrameDecoder {
       event.partial = this.#redact ? redactMessage(codec.name, partial, missing > 0) : partial;
     }
     const { reason, path, offset, expected, found, problem } = decoded;
-    event.failedAt = { reason, path, offset, expected, found, ...(!expected && { problem }) };
+    const hasOwnWording = problem !== `expected ${expected}, found ${found}`;
+    event.failedAt = { reason, path, offset, expected, found, ...(hasOwnWording && { problem }) };
     return { event };
   }
 

@@ -6,7 +6,6 @@ import {
   ascii,
   concat,
   conversation,
-  type ConversationOptions,
   type ConversationPacket,
   later,
   pack,
@@ -33,17 +32,7 @@ import {
   produceRequest,
   request,
 } from "../support/frames.ts";
-
-const TWO_EXCHANGES: ConversationOptions = {
-  requests: [metadataRequest(1), metadataRequest(2)],
-  responses: [metadataResponse(1), metadataResponse(2)],
-};
-
-const OTHER_PORT = { address: "10.0.0.2", port: 36_333 };
-
-function createCaptureOnOtherPort(options: ConversationOptions, handshake = true): Uint8Array {
-  return createCapture({ server: OTHER_PORT, handshake, ...options });
-}
+import { createCaptureOnOtherPort, TWO_EXCHANGES } from "../support/scenarios.ts";
 
 describe("Pairing requests with responses", () => {
   it("pairs in order when all correlation IDs are the same", async () => {

@@ -1,13 +1,11 @@
-import { fromHex } from "../../support/hex.ts";
 import { describe, expect, it } from "vitest";
-import { type CaptureEvent, KafkaTracker } from "../../../codec/capture/mod.ts";
+import { KafkaTracker } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import {
   ascii,
   type Captured,
   concat,
   conversation,
-  type ConversationOptions,
   enhancedPacket,
   interfaceBlock,
   LINK,
@@ -18,6 +16,7 @@ import {
   section,
   timeAt,
 } from "../../support/capture_writer.ts";
+import { fromHex } from "../../support/hex.ts";
 import { recordingBytes } from "../recordings.ts";
 import {
   createCapture,
@@ -41,16 +40,7 @@ import {
   request,
   response,
 } from "../support/frames.ts";
-
-const OTHER_PORT = { address: "10.0.0.2", port: 36_333 };
-
-function createCaptureOnOtherPort(options: ConversationOptions, handshake = true): Uint8Array {
-  return createCapture({ server: OTHER_PORT, handshake, ...options });
-}
-
-function countKind(events: readonly CaptureEvent[], kind: CaptureEvent["kind"]): number {
-  return events.filter((event) => event.kind === kind).length;
-}
+import { countKind, createCaptureOnOtherPort, OTHER_PORT } from "../support/scenarios.ts";
 
 /** Yields the packets of a little-endian pcap file with microsecond timestamps. */
 function* pcapPackets(bytes: Uint8Array): Generator<Captured> {

@@ -32,7 +32,6 @@ import {
   ascii,
   concat,
   conversation,
-  type ConversationOptions,
   pack,
   pcapFile,
   timeAt,
@@ -64,16 +63,7 @@ import {
   response,
   topicId,
 } from "../support/frames.ts";
-
-const OTHER_PORT = { address: "10.0.0.2", port: 36_333 };
-
-function createCaptureOnOtherPort(options: ConversationOptions, handshake = true): Uint8Array {
-  return createCapture({ server: OTHER_PORT, handshake, ...options });
-}
-
-function countKind(events: readonly CaptureEvent[], kind: CaptureEvent["kind"]): number {
-  return events.filter((event) => event.kind === kind).length;
-}
+import { countKind, createCaptureOnOtherPort } from "../support/scenarios.ts";
 
 /** Encodes raw snappy, without xerial framing, as a single literal. */
 function rawSnappy(bytes: Uint8Array): Uint8Array {
@@ -296,7 +286,7 @@ describe("An undecodable frame", () => {
     const text = new EventFormatter();
     const lines = events.flatMap((event) => text.format(event)).join("\n");
     expect(lines).toMatch(
-      /✗ topics: expected .*\n.*byte \d+ of the body.*; sent by the \w+ 10\.0\.0\.2:9092/,
+      /✗ topics: expected .*\n.*body offset \d+.* sent by the server 10\.0\.0\.2:9092/,
     );
   });
 

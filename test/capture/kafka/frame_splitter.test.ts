@@ -1,12 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, KafkaTracker } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import {
   ascii,
   concat,
   conversation,
-  type ConversationOptions,
   pack,
   pcapFile,
   timeAt,
@@ -31,34 +29,16 @@ import {
   request,
 } from "../support/frames.ts";
 import { decodePackets, findUnaccountedBytes, readPackets } from "../support/invariants.ts";
-
-const TWO_EXCHANGES: ConversationOptions = {
-  requests: [metadataRequest(1), metadataRequest(2)],
-  responses: [metadataResponse(1), metadataResponse(2)],
-};
-
-const TWO_EXCHANGES_EVENTS = [
-  "1 0 open",
-  "2 0 > Metadata 12 #1",
-  "3 0 < Metadata 12 #1 of 2",
-  "4 0 > Metadata 12 #2",
-  "5 0 < Metadata 12 #2 of 4",
-  "6 0 closed fin by client",
-];
-
-function countKind(events: readonly CaptureEvent[], kind: CaptureEvent["kind"]): number {
-  return events.filter((event) => event.kind === kind).length;
-}
-
-const random = new Random(7);
+import {
+  countKind,
+  createLargeBatch,
+  TWO_EXCHANGES,
+  TWO_EXCHANGES_EVENTS,
+} from "../support/scenarios.ts";
 
 const commonPort = { address: "10.0.0.2", port: 9092 };
 
 const otherPort = { address: "10.0.0.2", port: 36_333 };
-
-function createLargeBatch(bytes: number): Uint8Array {
-  return encodePlainBatch({ records: [{ timestamp: 1n, value: random.bytes(bytes) }] });
-}
 
 describe("Frame splitting", () => {
   const topic = { topic: "orders" };

@@ -2,20 +2,15 @@ import { describe, expect, it } from "vitest";
 import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
 import { leaks } from "../../fuzz/hostile/secrets.ts";
 import { Random, seedOf } from "../../support/random.ts";
-import {
-  heartbeatRequest,
-  heartbeatResponse,
-  metadataRequest,
-  metadataResponse,
-} from "../support/frames.ts";
+import { heartbeatRequest, heartbeatResponse } from "../support/frames.ts";
 import {
   canCorruptByte,
   createSecretSamples,
-  type DecodedSample,
   decodeSample,
   type DirectedFrame,
-  type PushOptions,
-  renderAllOutputs,
+  findLeaks,
+  KEEP_RAW,
+  METADATA_EXCHANGE,
   renderMainOutputs,
   replaceLastFrame,
   type Sample,
@@ -26,28 +21,10 @@ const samples = await createSecretSamples();
 
 const newest = selectNewestVersions(samples);
 
-const METADATA_EXCHANGE: readonly DirectedFrame[] = [["request", metadataRequest(50)], [
-  "response",
-  metadataResponse(50),
-]];
-
 const HEARTBEAT_EXCHANGE: readonly DirectedFrame[] = [["request", heartbeatRequest(51)], [
   "response",
   heartbeatResponse(51),
 ]];
-
-const KEEP_RAW: PushOptions = { keepRaw: "always" };
-
-/** Returns the names of the samples whose output contains the secret. */
-async function findLeaks(
-  selected: readonly Sample[],
-  read: (sample: Sample) => Promise<DecodedSample>,
-  render: (reading: DecodedSample) => string = renderAllOutputs,
-): Promise<string[]> {
-  const names: string[] = [];
-  for (const sample of selected) if (leaks(render(await read(sample)))) names.push(sample.name);
-  return names;
-}
 
 describe("Redaction of corrupt or unrecognised frames", () => {
   /** Corrupts one byte at a time, and returns the cases that leak. */

@@ -3,13 +3,14 @@ import { Summary } from "../../../codec/analysis/summary/summary.ts";
 import { type CaptureEvent, decodeCapture } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { leaks } from "../../fuzz/hostile/secrets.ts";
-import { framed, metadataRequest, metadataResponse } from "../support/frames.ts";
+import { framed } from "../support/frames.ts";
 import {
   createSecretLogs,
   createSecretSamples,
-  type DecodedSample,
   decodeSample,
-  type DirectedFrame,
+  findLeaks,
+  KEEP_RAW,
+  METADATA_EXCHANGE,
   type PushOptions,
   renderAllOutputs,
   renderMainOutputs,
@@ -21,24 +22,6 @@ import {
 const samples = await createSecretSamples();
 
 const newest = selectNewestVersions(samples);
-
-const METADATA_EXCHANGE: readonly DirectedFrame[] = [["request", metadataRequest(50)], [
-  "response",
-  metadataResponse(50),
-]];
-
-const KEEP_RAW: PushOptions = { keepRaw: "always" };
-
-/** Returns the names of the samples whose output contains the secret. */
-async function findLeaks(
-  selected: readonly Sample[],
-  read: (sample: Sample) => Promise<DecodedSample>,
-  render: (reading: DecodedSample) => string = renderAllOutputs,
-): Promise<string[]> {
-  const names: string[] = [];
-  for (const sample of selected) if (leaks(render(await read(sample)))) names.push(sample.name);
-  return names;
-}
 
 describe("Redaction", () => {
   const options: readonly PushOptions[] = [

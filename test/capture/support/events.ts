@@ -42,23 +42,20 @@ export function describeEvent(event: CaptureEvent): string {
 function describeContent(event: CaptureEvent): string {
   switch (event.kind) {
     case "message":
-      return `${formatDirection(event)} ${event.apiName} ${formatVersion(event)} ${
-        formatPairing(event)
-      }${formatFlags(event)}`;
-    case "undecodable":
-      return `${formatDirection(event)} ${event.apiName ?? event.apiKey ?? "?"} ${
-        formatVersion(event)
-      } ` +
-        `${formatPairing(event)}${formatFlags(event)} ${event.reason}`;
+    case "undecodable": {
+      const api = `${event.apiName ?? event.apiKey ?? "?"} ${formatVersion(event)}`;
+      const reason = event.kind === "undecodable" ? ` ${event.reason}` : "";
+      return `${formatDirection(event)} ${api} ${formatPairing(event)}${
+        formatFlags(event)
+      }${reason}`;
+    }
     case "sasl":
       return `${formatDirection(event)} ${event.mechanism} token ${event.step} ${event.bytes}`;
     case "connection":
       return `${event.connection} ${event.state}${event.detail ? ` ${event.detail}` : ""}`;
     case "gap":
-      return `${
-        formatDirection(event)
-      } gap ${event.cause} ${event.bytes} (${event.range.missing} missing), ` +
-        `found after ${event.resyncedAfter}`;
+      return `${formatDirection(event)} gap ${event.cause} ${event.bytes} ` +
+        `(${event.range.missing} missing), found after ${event.resyncedAfter}`;
     case "warning":
       return `warning ${event.code} ${event.count}`;
     case "batch":

@@ -30,7 +30,7 @@ import {
   type RecordInit,
 } from "../../../codec/protocol/records/mod.ts";
 import type { Registry } from "../../../codec/protocol/wire/mod.ts";
-import { SECRET } from "../../fuzz/hostile/secrets.ts";
+import { leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
 import { ascii, concat } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
 import { getMessageVersion } from "../../support/plan.ts";
@@ -42,6 +42,8 @@ import {
   framed,
   handshakeRequest,
   handshakeResponse,
+  metadataRequest,
+  metadataResponse,
   produceRecordsRequest,
 } from "./frames.ts";
 
@@ -422,4 +424,22 @@ function collectStrings(value: unknown): string[] {
       key,
     ) => [String(key), ...collectStrings(Reflect.get(value, key))]),
   ];
+}
+
+export const METADATA_EXCHANGE: readonly DirectedFrame[] = [["request", metadataRequest(50)], [
+  "response",
+  metadataResponse(50),
+]];
+
+export const KEEP_RAW: PushOptions = { keepRaw: "always" };
+
+/** Returns the names of the samples whose output contains the secret. */
+export async function findLeaks(
+  selected: readonly Sample[],
+  read: (sample: Sample) => Promise<DecodedSample>,
+  render: (reading: DecodedSample) => string = renderAllOutputs,
+): Promise<string[]> {
+  const names: string[] = [];
+  for (const sample of selected) if (leaks(render(await read(sample)))) names.push(sample.name);
+  return names;
 }

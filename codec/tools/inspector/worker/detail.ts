@@ -357,11 +357,12 @@ function failureNote(index: EventIndex, row: number, event: UndecodableEvent): N
   const { failedAt, bodyStart } = event;
   if (!failedAt) return { severity: "bad", text: rowOf(index, row).notes };
   const { path, offset, expected, found } = failedAt;
+  const { problem = `expected ${expected}, found ${found}` } = failedAt;
   const at = bodyStart + offset;
   const place = formatPath(path) || "the body";
   return {
     severity: "bad",
-    text: `Cannot decode ${place} at byte ${at}: expected ${expected}, found ${found}`,
+    text: `Cannot decode ${place} at byte ${at}: ${problem}`,
     offset: at,
   };
 }
