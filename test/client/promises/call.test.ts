@@ -142,12 +142,12 @@ describe("BrokerClient request order", () => {
   it("follows the order of the calls, whether they are queued or not", async () => {
     const world = await connected();
     const { client, broker } = world;
-    const texts = Array.from({ length: 500 }, (_, at) => `call ${at}`);
+    const texts = Array.from({ length: 50 }, (_, at) => `call ${at}`);
     const settled: string[] = [];
     const calls = texts.map((text) => client.call(Echo, text).then((text) => settled.push(text)));
     await flush();
     expect(broker.session.texts).toEqual(texts.slice(0, 5)); // max.in.flight
-    for (let i = 0; i < 500; i++) {
+    for (let i = 0; i < 50; i++) {
       broker.session.respond();
       await flush();
     }

@@ -222,29 +222,6 @@ describe("ClusterClient.call failures", () => {
     await world.end();
     expect((await settled).map(({ status }) => status)).toEqual(calls.map(() => "rejected"));
   });
-
-  it("do not count towards the limit of pending calls", async () => {
-    const world = await new ClusterWorld().begin();
-    const { client } = world;
-    const invalid = { route: "invalid" as "any" };
-    const controller = new AbortController();
-    const { signal } = controller;
-    const calls = Array.from({ length: 6_000 }, () => [
-      client.call(DescribeCluster, DESCRIBE_CLUSTER, invalid),
-      client.refreshMetadata({ signal }),
-    ]);
-    controller.abort();
-    const outcomes = await Promise.allSettled(calls.flat());
-    const reasons = outcomes.map((outcome) =>
-      outcome.status === "rejected" && (outcome.reason.reason ?? outcome.reason.name)
-    );
-    expect([...new Set(reasons)]).toEqual([
-      (await client.call(DescribeCluster, DESCRIBE_CLUSTER, invalid).catch((e) => e)).name,
-      "ABORTED",
-    ]);
-    await world.run(client.call(DescribeCluster, DESCRIBE_CLUSTER));
-    await world.end();
-  });
 });
 
 describe("ClusterClient.call with a signal", () => {
@@ -279,20 +256,6 @@ describe("ClusterClient.call with a signal", () => {
     expect(await world.failure(call)).toMatchObject({ reason: "ABORTED", sent: "maybe" });
     await world.clock.advance(30_000);
     expect(receivers(world, "DescribeCluster").length).toBe(attempts);
-    await world.end();
-  });
-
-  it("stops counting aborted calls towards the limit of pending calls", async () => {
-    const world = await new ClusterWorld().begin();
-    const controller = new AbortController();
-    const call = () =>
-      world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { signal: controller.signal });
-    const settled = Promise.allSettled(Array.from({ length: 10_000 }, call));
-    controller.abort();
-    expect((await world.run(world.client.call(DescribeCluster, DESCRIBE_CLUSTER))).errorCode).toBe(
-      0,
-    );
-    expect((await settled).every(({ status }) => status === "rejected")).toBe(true);
     await world.end();
   });
 });

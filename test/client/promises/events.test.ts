@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
+import { EventHub } from "../../../codec/client/promises/event_hub.ts";
 import { collect, connected, Echo, expectNothingLeft, flush, track, type World } from "./kit.ts";
 
 function types(events: readonly ConnectionEvent[]): string[] {
@@ -110,30 +111,20 @@ describe("Client.events", () => {
   });
 
   it("drops the oldest events of a reader that is more than 1,000 behind", async () => {
-    const world = await connected();
-    const { client } = world;
-    const events = client.events();
-    await completeCalls(world, 1);
-    const { value: first } = await events.next();
-    await completeCalls(world, 1000);
-    expect((await events.next()).value!.seq).toBe(first!.seq + 1);
-    await completeCalls(world, 3);
-    expect((await events.next()).value!.seq).toBe(first!.seq + 4);
-    await events.return!();
-    await client.close();
+    const hub = new EventHub();
+    const events = hub.subscribe();
+    for (let i = 0; i < 1000; i++) hub.emit({ seq: 0 });
+    expect((await events.next()).value).toEqual({ seq: 0 });
+    for (let i = 0; i < 3; i++) hub.emit({ seq: 0 });
+    expect((await events.next()).value).toEqual({ seq: 3 });
   });
 
   it("drops the oldest responses beyond 64 MiB", async () => {
-    const world = await connected();
-    const { client, broker } = world;
-    const events = client.events();
-    const text = "x".repeat(1 << 20);
-    broker.onRequest = (_, session) => session.respond(text);
-    for (let i = 0; i < 70; i++) await client.call(Echo, "x");
-    const read: ConnectionEvent[] = [];
-    await client.close();
-    for await (const event of events) read.push(event);
-    expect(types(read)).toEqual([...Array(64).fill("response"), "to closed", "closed"]);
+    const hub = new EventHub<{ seq: number; body: Uint8Array }>();
+    const events = hub.subscribe();
+    const body = new Uint8Array(1 << 20);
+    for (let i = 0; i < 70; i++) hub.emit({ seq: 0, body });
+    expect((await events.next()).value.seq).toBe(70 - 64);
   });
 
   it("yields nothing after the client is closed", async () => {

@@ -14,9 +14,10 @@ const RECORDINGS: [file: string, client: string, successfulExchanges: number][] 
 ];
 
 for (const [file, client, count] of RECORDINGS) {
+  const recorded = await readExchanges(file);
   describe(`SCRAM against the recording ${file}`, () => {
     it(`sends the same tokens as ${client} and accepts the broker's signature`, async () => {
-      const exchanges = (await readExchanges(file)).filter((tokens) => tokens.length === 4);
+      const exchanges = recorded.filter((tokens) => tokens.length === 4);
       expect(exchanges.length).toBe(count);
       for (const [clientFirst, serverFirst, clientFinal, serverFinal] of exchanges) {
         const exchange = start(clientFirst!, "alice-secret");
@@ -28,7 +29,7 @@ for (const [file, client, count] of RECORDINGS) {
     });
 
     it("rejects the broker's signature when the password differs", async () => {
-      const [clientFirst, serverFirst, , serverFinal] = (await readExchanges(file))[0]!;
+      const [clientFirst, serverFirst, , serverFinal] = recorded[0]!;
       const exchange = start(clientFirst!, "wrong");
       await respond(exchange, null);
       await respond(exchange, serverFirst!);

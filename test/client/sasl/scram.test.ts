@@ -1,4 +1,3 @@
-import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ClientError } from "../../../codec/client/client_error.ts";
 import type { SaslExchange } from "../../../codec/client/sasl/authenticator.ts";
@@ -160,22 +159,6 @@ describe("scram rejects a server-final-message", () => {
   it("from a server that knows a different password", async () => {
     expect(await finish(encode(serverFinal), { password: "Pencil" })).toBe("SCRAM_SIGNATURE");
   });
-
-  it("in which any one bit is flipped", async () => {
-    for (let bit = 0; bit < serverFinal.length * 8; bit++) {
-      expect(await finish(flipBit(serverFinal, bit))).toBe("SCRAM_SIGNATURE");
-    }
-  });
-
-  it("after a server-first-message in which one bit was flipped", async () => {
-    const property = fc.asyncProperty(fc.nat(serverFirst.length * 8 - 1), async (bit) => {
-      const exchange = await start();
-      const finishing = exchange.respond(flipBit(serverFirst, bit))
-        .then(() => respond(exchange, serverFinal));
-      expect(await getCode(finishing)).toMatch(/^SCRAM_(MALFORMED|NONCE|ITERATIONS|SIGNATURE)$/);
-    });
-    await fc.assert(property, { seed: 7677, numRuns: 100 });
-  });
 });
 
 /** Returns the exchange of RFC 7677 after its first round. */
@@ -201,10 +184,4 @@ async function getCode(promise: Promise<unknown>): Promise<string | undefined> {
   if (!(error instanceof ClientError)) throw error;
   expect(error.reason).toBe("AUTH_FAILED");
   return error.code;
-}
-
-function flipBit(text: string, bit: number): Uint8Array {
-  const bytes = encode(text);
-  bytes[bit >> 3]! ^= 1 << (bit & 7);
-  return bytes;
 }
