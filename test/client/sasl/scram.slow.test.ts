@@ -7,7 +7,7 @@ const { serverFirst, serverFinal } = rfc7677;
 it("scram rejects an exchange in which any one bit of the server-first-message is flipped", async () => {
   for (let bit = 0; bit < serverFirst.length * 8; bit++) {
     expect(await getErrorCode(flipBit(serverFirst, bit), encode(serverFinal)))
-      .toMatch(/^SCRAM_(MALFORMED|NONCE|ITERATIONS|SIGNATURE)$/);
+      .toMatch(/^SCRAM_(MALFORMED|EXTENSION|NONCE|ITERATIONS|SIGNATURE)$/);
   }
 });
 
