@@ -10,7 +10,7 @@ import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import {
   auditPlacement,
   canaryRules,
-  metadataCluster,
+  clusterFromMetadata,
   planReassignment,
   type PodCluster,
   type Reassignment,
@@ -28,7 +28,7 @@ const MISPLACED = ["LEAK", "SPILL", "LEADER_OUTSIDE"];
 async function seen(): Promise<PodCluster> {
   const dialer = nodeDialer();
   const client = await connectBroker(dialer, { host: "127.0.0.1", port: cluster.ports[0]! });
-  const { brokers, topics } = metadataCluster(await client.call(Metadata, { topics: null }));
+  const { brokers, topics } = clusterFromMetadata(await client.call(Metadata, { topics: null }));
   await client.close();
   const own = topics.filter(({ name }) => !name.startsWith("__"));
   own.sort((a, b) => a.name < b.name ? -1 : 1);

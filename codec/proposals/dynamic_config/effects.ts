@@ -1,4 +1,4 @@
-/** Ask any node. {@linkcode describeRequestOf} makes the request; one `described` or `describeFailed` must follow. */
+/** Ask any node. {@linkcode createDescribeRequest} makes the request; one `described` or `describeFailed` must follow. */
 export interface DescribeAction {
   /** Counts the effects of the machine from 0. */
   readonly seq: number;

@@ -1,13 +1,13 @@
 import {
+  createDescribeRequest,
   type DescribeAction,
-  describedOf,
-  describeRequestOf,
   DynamicConfig,
   type DynamicConfigEvent,
   type DynamicConfigInput,
   type DynamicConfigOptions,
   type DynamicConfigReport,
   type StaticConfig,
+  toDescribedReport,
 } from "./mod.ts";
 import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
 import { EncodeError } from "../../protocol/wire/mod.ts";
@@ -18,7 +18,7 @@ import type { ClusterClient, ClusterClientEvent } from "../../client/promises/cl
 import { EventHub } from "../../client/promises/event_hub.ts";
 import { randomSeed } from "../../client/promises/options.ts";
 
-/** What to follow, and from where: `dynamicConfigOptionsFrom` gives the machine's part from Kafka's property names. */
+/** What to follow, and from where: `parseDynamicConfigProperties` gives the machine's part from Kafka's property names. */
 export interface FollowOptions extends Omit<DynamicConfigOptions, "seed"> {
   /** Where the generator of backoffs begins: 32 bits. Default: another one for each follower. */
   readonly seed?: number;
@@ -189,8 +189,10 @@ class Follower implements ConfigFollower {
 
   async #answerTo(action: DescribeAction): Promise<DynamicConfigReport> {
     try {
-      return describedOf(
-        await this.#client.call(DescribeConfigs, describeRequestOf(action), { idempotent: true }),
+      return toDescribedReport(
+        await this.#client.call(DescribeConfigs, createDescribeRequest(action), {
+          idempotent: true,
+        }),
       );
     } catch (error) {
       if (!(error instanceof EncodeError)) return { type: "describeFailed", reason: `${error}` };

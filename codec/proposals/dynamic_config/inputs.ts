@@ -29,7 +29,7 @@ export type DynamicConfigReport =
   /** JoinGroup was answered with this error. */
   | { readonly type: "joinRejected"; readonly errorCode: number };
 
-/** A `describe` was answered. {@linkcode describedOf} makes one. */
+/** A `describe` was answered. {@linkcode toDescribedReport} makes one. */
 export interface DescribedReport {
   /** Which report this is. */
   readonly type: "described";

@@ -27,8 +27,8 @@ export type {
   DynamicConfigReport,
 } from "./inputs.ts";
 export type { DynamicConfigOptions, StaticConfig } from "./options.ts";
-export { dynamicConfigOptionsFrom } from "./settings.ts";
-export { describedOf, describeRequestOf } from "./translate.ts";
+export { parseDynamicConfigProperties } from "./settings.ts";
+export { createDescribeRequest, toDescribedReport } from "./translate.ts";
 export type { Json } from "./effects.ts";
 export type {
   CommandResult,

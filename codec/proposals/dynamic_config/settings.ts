@@ -65,12 +65,12 @@ export function settingsOf(options: DynamicConfigOptions): Settings {
  * @throws {OptionsError} If values cannot work; it lists every finding.
  * @example
  * ```ts
- * import { dynamicConfigOptionsFrom } from "kafka-wire/dynamic-config";
- * const options = dynamicConfigOptionsFrom({ "enable.dynamic.config": "false", "group.id": "g" });
+ * import { parseDynamicConfigProperties } from "kafka-wire/dynamic-config";
+ * const options = parseDynamicConfigProperties({ "enable.dynamic.config": "false", "group.id": "g" });
  * if (JSON.stringify(options) !== '{"enabled":false}') throw new Error("Cannot match the options");
  * ```
  */
-export function dynamicConfigOptionsFrom(
+export function parseDynamicConfigProperties(
   properties: { readonly [name: string]: string },
 ): Partial<DynamicConfigOptions> {
   const { options, issues } = parseProperties(SETTINGS, properties);

@@ -20,26 +20,26 @@ const MISSING = {
  *
  * @example
  * ```ts
- * import { describeRequestOf } from "kafka-wire/dynamic-config";
+ * import { createDescribeRequest } from "kafka-wire/dynamic-config";
  * import { encodeDescribeConfigsRequest } from "kafka-wire/messages/describe-configs";
  * const describe = { type: "describe", seq: 0, resourceType: 9, resourceName: "shop", keys: null } as const;
- * const body = encodeDescribeConfigsRequest(describeRequestOf(describe), 4);
+ * const body = encodeDescribeConfigsRequest(createDescribeRequest(describe), 4);
  * if (body.join() !== "2,9,5,115,104,111,112,0,0,0,0,0") throw new Error("Cannot match the request");
  * ```
  */
-export function describeRequestOf(
+export function createDescribeRequest(
   { resourceType, resourceName, keys }: DescribeAction,
 ): DescribeConfigsRequestInit {
   return { resources: [{ resourceType, resourceName, configurationKeys: keys }] };
 }
 
 /**
- * The report for the response to {@linkcode describeRequestOf}. Values of sensitive entries are left out.
+ * The report for the response to {@linkcode createDescribeRequest}. Values of sensitive entries are left out.
  *
  * A response without result counts as error −1. Report a request that was not answered as `describeFailed`, and one that
  * the node does not offer at all as `described` with error 35.
  */
-export function describedOf(
+export function toDescribedReport(
   { results }: Pick<DescribeConfigsResponse, "results">,
 ): DescribedReport {
   const [result = MISSING] = results;

@@ -28,7 +28,7 @@ export interface MetadataFacts {
  *
  * Pods are told from version 11 on. Brokers that are fenced are not in it.
  */
-export function metadataCluster({ brokers, topics }: MetadataFacts): PodCluster {
+export function clusterFromMetadata({ brokers, topics }: MetadataFacts): PodCluster {
   return {
     brokers: brokers.map(({ nodeId: id, rack, pod }) => ({ id, rack, pod })),
     topics: topics.flatMap(topicOf),
@@ -62,7 +62,7 @@ export interface DescribeClusterFacts {
 }
 
 /** The brokers in an answer to DescribeCluster; none if it lists controllers. */
-export function describedBrokers(
+export function brokersFromDescribeCluster(
   { endpointType, brokers }: DescribeClusterFacts,
 ): readonly PodBroker[] {
   if (endpointType !== BROKERS) return [];

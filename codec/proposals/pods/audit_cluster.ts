@@ -89,7 +89,7 @@ function namedRacks(brokers: readonly PodBroker[]): number {
 
 function skewed(description: PodDescription, limit: number): PodFinding[] {
   const { pod, brokers, leaderSpread, replicaSpread } = description;
-  const isSkewed = ({ least, most, mean }: Spread) => most - least > Math.max(FEW, limit * mean);
+  const isSkewed = ({ min, max, mean }: Spread) => max - min > Math.max(FEW, limit * mean);
   const isFound = pod !== null && [leaderSpread, replicaSpread].some(isSkewed);
   return isFound ? [finding("SKEW", brokers, [pod])] : [];
 }

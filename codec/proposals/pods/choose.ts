@@ -42,13 +42,16 @@ export interface ChosenPartition {
  * @throws {TypeError} If the key is neither bytes nor an integer.
  * @example
  * ```ts
- * import { partitionFor } from "kafka-wire/pods";
+ * import { choosePartition } from "kafka-wire/pods";
  * const key = new TextEncoder().encode("order-1");
- * const { partition, among } = partitionFor(key, { partitions: 12, interval: 5, canary: true });
+ * const { partition, among } = choosePartition(key, { partitions: 12, interval: 5, canary: true });
  * if (among !== "canary" || ![4, 9].includes(partition)) throw new Error("Cannot match a canary");
  * ```
  */
-export function partitionFor(key: Uint8Array | number, choice: PartitionChoice): ChosenPartition {
+export function choosePartition(
+  key: Uint8Array | number,
+  choice: PartitionChoice,
+): ChosenPartition {
   const { partitions, interval, canary } = choice;
   checkInteger("choose a partition", "partitions", partitions, 1, MOST_INT32);
   checkInterval("choose a partition", interval);

@@ -34,9 +34,9 @@ export function groupByPod<Node extends { readonly pod?: string | null }>(
 /** How much of something brokers in service have; zeros if there is none. */
 export interface Spread {
   /** The broker that has the fewest. */
-  readonly least: number;
+  readonly min: number;
   /** The broker that has the most. */
-  readonly most: number;
+  readonly max: number;
   /** All of them on average. */
   readonly mean: number;
 }
@@ -73,7 +73,7 @@ export interface PodDescription {
  *   brokers: [{ id: 1, pod: "main" }, { id: 2, pod: "main" }, { id: 3, pod: "canary-broker" }],
  *   topics: [{ name: "orders", partitions: [{ partition: 0, replicas: [1, 2], leader: 1 }] }],
  * });
- * if (main?.leaders !== 1 || main.replicaSpread.least !== 1) throw new Error("Cannot match");
+ * if (main?.leaders !== 1 || main.replicaSpread.min !== 1) throw new Error("Cannot match");
  * if (canary?.brokers.join() !== "3" || canary.replicas !== 0) throw new Error("Cannot match");
  * ```
  */
@@ -140,6 +140,6 @@ function sum(brokers: readonly PodBroker[], counts: Counts): number {
 
 function spreadOf(brokers: readonly PodBroker[], counts: Counts): Spread {
   const all = brokers.map(({ id }) => counts.get(id) ?? 0).sort((a, b) => a - b);
-  const [least = 0] = all;
-  return { least, most: all.at(-1) ?? 0, mean: sum(brokers, counts) / (all.length || 1) };
+  const [min = 0] = all;
+  return { min, max: all.at(-1) ?? 0, mean: sum(brokers, counts) / (all.length || 1) };
 }

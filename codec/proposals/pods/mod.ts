@@ -5,9 +5,9 @@
  * @module
  */
 export {
+  brokersFromDescribeCluster,
+  clusterFromMetadata,
   type DescribeClusterFacts,
-  describedBrokers,
-  metadataCluster,
   type MetadataFacts,
 } from "./answers.ts";
 export {
@@ -24,7 +24,7 @@ export {
   type CanarySettings,
   isCanary,
 } from "./canary.ts";
-export { type ChosenPartition, type PartitionChoice, partitionFor } from "./choose.ts";
+export { choosePartition, type ChosenPartition, type PartitionChoice } from "./choose.ts";
 export type { PodBroker, PodCluster, PodConfidence, PodPartition, PodTopic } from "./cluster.ts";
 export { describePods, groupByPod, type PodDescription, type Spread } from "./describe.ts";
 export type { PodFinding, PodFindingCode } from "./finding.ts";
@@ -41,7 +41,7 @@ export {
   type ReplicaPlacer,
 } from "./place.ts";
 export type { PlacementNote } from "./place_notes.ts";
-export { PlacementError, type PlacementFacts, type PlacementReason } from "./placement_error.ts";
+export { type PlacementDetails, PlacementError, type PlacementReason } from "./placement_error.ts";
 export {
   type ImpossibleMove,
   planReassignment,
@@ -50,6 +50,11 @@ export {
   type ReassignmentPlan,
 } from "./plan.ts";
 export type { ReassignedPartition, Reassignment } from "./reassignment.ts";
-export { type PodAnswer, type PodSighting, podSightings, withSightings } from "./sightings.ts";
-export { stripedPlacer } from "./striped_placer.ts";
+export {
+  applyPodObservations,
+  observePods,
+  type PodAnswer,
+  type PodObservation,
+} from "./sightings.ts";
+export { createStripedPlacer } from "./striped_placer.ts";
 export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

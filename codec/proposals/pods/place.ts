@@ -87,17 +87,17 @@ export type ReplicaPlacer = (run: PlacerRun) => NextReplicas;
  * Places partitions so that those of a rule lie in its pod, and no others do (KIP-1095). Brokers without a pod may hold
  * all of them. It is a function of the request and of what the placer draws.
  *
- * @param placer Places the partitions of a run, whatever the pods: {@linkcode stripedPlacer}, or one of yours.
+ * @param placer Places the partitions of a run, whatever the pods: {@linkcode createStripedPlacer}, or one of yours.
  * @throws {PlacementError} If two rules claim a partition, or a pod has not enough brokers.
  * @throws {RangeError} If a broker is there twice, a number is out of range, or there are more than 1,000,000 partitions,
  * or 20,000,000 pairs of a partition and a broker or a rule.
  * @example
  * ```ts
- * import { canaryRules, place, stripedPlacer } from "kafka-wire/pods";
+ * import { canaryRules, place, createStripedPlacer } from "kafka-wire/pods";
  * const brokers = [0, 1, 2, 3, 4].map((id) => ({ id, pod: id < 3 ? "main" : "canary-broker" }));
  * const rules = canaryRules({ interval: 5 });
  * const request = { brokers, rules, count: 10, replicationFactor: 2, carryState: true };
- * const { assignments } = place(request, stripedPlacer(1));
+ * const { assignments } = place(request, createStripedPlacer(1));
  * const canaries = assignments.filter(({ replicas }) => replicas.every((id) => id >= 3));
  * if (canaries.map(({ partition }) => partition).join() !== "4,9") throw new Error("Cannot match");
  * ```

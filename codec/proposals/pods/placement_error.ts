@@ -5,7 +5,7 @@
 export type PlacementReason = "PLACEMENT_OVERLAP" | "INVALID_REPLICATION_FACTOR";
 
 /** What is known of a placement that cannot be. */
-export interface PlacementFacts {
+export interface PlacementDetails {
   /** The first partition that cannot be placed. */
   readonly partition: number;
   /** The pods that claim it, or the one that it must be in, or those that it must stay out of. */
@@ -21,14 +21,14 @@ export interface PlacementFacts {
  *
  * @example
  * ```ts
- * import { canaryRules, place, PlacementError, stripedPlacer } from "kafka-wire/pods";
+ * import { canaryRules, place, PlacementError, createStripedPlacer } from "kafka-wire/pods";
  * const brokers = [{ id: 0, pod: "main" }, { id: 1, pod: "main" }, { id: 2, pod: "canary-broker" }];
  * const rules = canaryRules({ interval: 5 });
  * try {
- *   place({ brokers, rules, count: 6, replicationFactor: 2 }, stripedPlacer(1));
+ *   place({ brokers, rules, count: 6, replicationFactor: 2 }, createStripedPlacer(1));
  *   throw new Error("Cannot match: expected that partition 4 cannot be placed");
  * } catch (error) {
- *   if (!(error instanceof PlacementError) || error.facts.partition !== 4) throw error;
+ *   if (!(error instanceof PlacementError) || error.details.partition !== 4) throw error;
  * }
  * ```
  */
@@ -38,16 +38,16 @@ export class PlacementError extends RangeError {
   /** Why, for programs. */
   readonly reason: PlacementReason;
   /** What is known of it. */
-  readonly facts: PlacementFacts;
+  readonly details: PlacementDetails;
 
   /**
    * The error for what is known.
    *
    * @param text What was expected and found, and where.
    */
-  constructor(reason: PlacementReason, facts: PlacementFacts, text: string) {
-    super(`Cannot place partition ${facts.partition}${text}`);
+  constructor(reason: PlacementReason, details: PlacementDetails, text: string) {
+    super(`Cannot place partition ${details.partition}${text}`);
     this.reason = reason;
-    this.facts = facts;
+    this.details = details;
   }
 }

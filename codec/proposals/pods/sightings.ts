@@ -3,7 +3,7 @@
 import type { PodBroker, PodConfidence } from "./cluster.ts";
 
 /** What is known of the pod of a node. */
-export interface PodSighting {
+export interface PodObservation {
   /** The node. */
   readonly nodeId: number;
   /** Its pod, as it was last told; null: none. */
@@ -45,18 +45,18 @@ const MOST_UNLISTED = 1_000;
  * @returns By node id, plain data. Nodes that are no longer listed are kept for as long as stale ones, 1,000 of them.
  * @example
  * ```ts
- * import { podSightings } from "kafka-wire/pods";
+ * import { observePods } from "kafka-wire/pods";
  * const told = [{ id: 1, pod: "main" }, { id: 2, pod: "canary-broker" }];
- * const first = podSightings([], { responder: 1, nowMs: 0, brokers: told });
+ * const first = observePods([], { responder: 1, nowMs: 0, brokers: told });
  * const brokers = [{ id: 1 }, { id: 2 }]; // an old broker answers
- * const [, second] = podSightings(first, { responder: 2, nowMs: 1_000, brokers });
+ * const [, second] = observePods(first, { responder: 2, nowMs: 1_000, brokers });
  * if (second?.pod !== "canary-broker" || second.confidence !== "stale") throw new Error("Cannot match");
  * ```
  */
-export function podSightings(
-  before: readonly PodSighting[],
+export function observePods(
+  before: readonly PodObservation[],
   answer: PodAnswer,
-): readonly PodSighting[] {
+): readonly PodObservation[] {
   const { brokers, nowMs, maxAgeMs = MAX_AGE_MS } = answer;
   const fresh = before.filter(({ seenMs }) => seenMs !== null && nowMs - seenMs <= 2 * maxAgeMs);
   const known = new Map(fresh.map((sighting) => [sighting.nodeId, sighting]));
@@ -68,11 +68,11 @@ export function podSightings(
 }
 
 function sighted(
-  before: PodSighting | undefined,
+  before: PodObservation | undefined,
   { id: nodeId, pod = null }: PodBroker,
   { responder, nowMs }: PodAnswer,
   knows: boolean,
-): PodSighting {
+): PodObservation {
   const others = before?.seenBy.filter((one) => one !== responder) ?? [];
   if (pod !== null) {
     const seenBy = [responder, ...others.slice(0, 1)];
@@ -87,14 +87,14 @@ function sighted(
   return { nodeId, pod: null, confidence: "none", ...nothing };
 }
 
-function stale(before: PodSighting, change: Partial<PodSighting>): PodSighting {
+function stale(before: PodObservation, change: Partial<PodObservation>): PodObservation {
   return { ...before, confidence: "stale", ...change };
 }
 
 /** Brokers with the pods that are known of them, and how sure these are. */
-export function withSightings(
+export function applyPodObservations(
   brokers: readonly PodBroker[],
-  sightings: readonly PodSighting[],
+  sightings: readonly PodObservation[],
 ): readonly PodBroker[] {
   const known = new Map(sightings.map((sighting) => [sighting.nodeId, sighting]));
   return brokers.map((broker) => {

@@ -15,13 +15,13 @@ import { type Below, drawing, shuffle } from "./shuffle.ts";
  * @param seed An integer; its low 32 bits count. What is drawn goes on from run to run.
  * @example
  * ```ts
- * import { place, stripedPlacer } from "kafka-wire/pods";
+ * import { place, createStripedPlacer } from "kafka-wire/pods";
  * const brokers = [{ id: 0, rack: "a" }, { id: 1, rack: "a" }, { id: 2, rack: "b" }];
- * const { assignments } = place({ brokers, count: 3, replicationFactor: 2 }, stripedPlacer(1));
+ * const { assignments } = place({ brokers, count: 3, replicationFactor: 2 }, createStripedPlacer(1));
  * if (!assignments.every(({ replicas }) => replicas.includes(2))) throw new Error("Cannot match");
  * ```
  */
-export function stripedPlacer(seed: number): ReplicaPlacer {
+export function createStripedPlacer(seed: number): ReplicaPlacer {
   const below = drawing(seed);
   return (run) => {
     const next = stripe(run.brokers, run.replicationFactor, below);
@@ -39,8 +39,8 @@ function checkFactor(run: PlacerRun): void {
 
 function refused(run: PlacerRun, text: string): PlacementError {
   const { start, brokers, replicationFactor, pods, where } = run;
-  const facts = { partition: start, pods, replicationFactor, brokers: brokers.length };
-  return new PlacementError("INVALID_REPLICATION_FACTOR", facts, `${where}: expected ${text}`);
+  const details = { partition: start, pods, replicationFactor, brokers: brokers.length };
+  return new PlacementError("INVALID_REPLICATION_FACTOR", details, `${where}: expected ${text}`);
 }
 
 /** The replicas of one partition after the other. */

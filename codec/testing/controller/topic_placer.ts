@@ -2,7 +2,7 @@ import { canaryRules } from "../../proposals/pods/canary.ts";
 import type { PlacementRules } from "../../proposals/pods/isolation.ts";
 import { place, type ReplicaPlacer } from "../../proposals/pods/place.ts";
 import { PlacementError } from "../../proposals/pods/placement_error.ts";
-import { stripedPlacer } from "../../proposals/pods/striped_placer.ts";
+import { createStripedPlacer } from "../../proposals/pods/striped_placer.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
   type ApiError,
@@ -38,7 +38,7 @@ export class TopicPlacer {
     const { canaryInterval: interval = 0, canaryPod: pod, carryState = false, seed = 1 } = options;
     this.#rules = canaryRules({ interval, ...pod !== undefined && { pod } });
     this.#carryState = carryState;
-    this.#placer = options.placer ?? stripedPlacer(seed);
+    this.#placer = options.placer ?? createStripedPlacer(seed);
   }
 
   /** Computes the assignments of a topic, or validates its manual ones. */
@@ -64,7 +64,7 @@ export class TopicPlacer {
         : fail("All brokers are currently fenced or in controlled shutdown.");
     } catch (cause) {
       if (!(cause instanceof PlacementError)) throw cause;
-      const { pods, brokers = 0 } = cause.facts;
+      const { pods, brokers = 0 } = cause.details;
       if (pods.length > 0) return fail(cause.message);
       const error = validateReplicationFactor(replicationFactor, brokers);
       return error ? { assignments: [], error } : fail("All brokers are currently fenced.");

@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import {
   clientConfigPath,
   ClientConfigStore,
-  describedOf,
-  describeRequestOf,
+  createDescribeRequest,
   type DynamicConfigEffect,
+  toDescribedReport,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
 import {
   decodeDescribeConfigsRequest,
@@ -292,7 +292,7 @@ class Pair {
   /** Answers the read that was asked for. */
   answer(): object[] {
     const describe = this.follower.told("describe").at(-1)!;
-    return this.follower.do(describedOf(this.#response(describe)));
+    return this.follower.do(toDescribedReport(this.#response(describe)));
   }
 
   /** Reads when it is time. */
@@ -302,7 +302,7 @@ class Pair {
   }
 
   #response(describe: Extract<DynamicConfigEffect, { type: "describe" }>) {
-    const body = encodeDescribeConfigsRequest(describeRequestOf(describe), 4);
+    const body = encodeDescribeConfigsRequest(createDescribeRequest(describe), 4);
     const { resources, includeSynonyms } = decodeDescribeConfigsRequest(body, 4);
     const results = resources.map((resource) =>
       this.store.describe(resource, { includeSynonyms, authorized: this.authorized })

@@ -212,7 +212,7 @@ function startOf(config: object): object {
   return { type: "start", role: "producer", config: { ...STATIC, ...config } };
 }
 
-function describedOf(entry: object): object {
+function toDescribedReport(entry: object): object {
   return {
     type: "described",
     errorCode: 0,
@@ -248,18 +248,18 @@ describe("connection M8, faults of the caller", () => {
     ["start, another protocol", startOf({ groupProtocol: "share" })],
     ["enable without flag", { type: "enable" }],
     ["enable, a text", { type: "enable", enabled: "true" }],
-    ["described without entries", { ...describedOf({}), entries: undefined }],
-    ["described, entries an object", { ...describedOf({}), entries: {} }],
-    ["described, an entry null", { ...describedOf({}), entries: [null] }],
-    ["described, an entry a text", { ...describedOf({}), entries: ["acks"] }],
-    ["described, error a text", { ...describedOf({}), errorCode: "0" }],
-    ["described, type missing", { ...describedOf({}), resourceType: undefined }],
-    ["described, name null", { ...describedOf({}), resourceName: null }],
-    ["described, a name a number", describedOf({ name: 1 })],
-    ["described, a value a number", describedOf({ value: 1 })],
-    ["described, a value undefined", describedOf({ value: undefined })],
-    ["described, sensitive 0", describedOf({ isSensitive: 0 })],
-    ["described, a source 1.5", describedOf({ source: 1.5 })],
+    ["described without entries", { ...toDescribedReport({}), entries: undefined }],
+    ["described, entries an object", { ...toDescribedReport({}), entries: {} }],
+    ["described, an entry null", { ...toDescribedReport({}), entries: [null] }],
+    ["described, an entry a text", { ...toDescribedReport({}), entries: ["acks"] }],
+    ["described, error a text", { ...toDescribedReport({}), errorCode: "0" }],
+    ["described, type missing", { ...toDescribedReport({}), resourceType: undefined }],
+    ["described, name null", { ...toDescribedReport({}), resourceName: null }],
+    ["described, a name a number", toDescribedReport({ name: 1 })],
+    ["described, a value a number", toDescribedReport({ value: 1 })],
+    ["described, a value undefined", toDescribedReport({ value: undefined })],
+    ["described, sensitive 0", toDescribedReport({ isSensitive: 0 })],
+    ["described, a source 1.5", toDescribedReport({ source: 1.5 })],
     ["describeFailed without reason", { type: "describeFailed" }],
     ["joinRejected without error", { type: "joinRejected" }],
     ["joinRejected, error NaN", { type: "joinRejected", errorCode: NaN }],

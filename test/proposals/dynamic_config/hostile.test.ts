@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   type DescribedEntry,
-  describedOf,
   type DynamicConfigInput,
+  toDescribedReport,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
 import {
   decodeDescribeConfigsResponse,
@@ -131,7 +131,7 @@ describe("hostile answers", () => {
 
 function reportOf(body: Uint8Array): DynamicConfigInput | undefined {
   try {
-    return describedOf(decodeDescribeConfigsResponse(body, 4));
+    return toDescribedReport(decodeDescribeConfigsResponse(body, 4));
   } catch {
     return undefined;
   }

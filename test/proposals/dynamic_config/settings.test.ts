@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import {
   DynamicConfig,
   type DynamicConfigOptions,
-  dynamicConfigOptionsFrom,
   type OptionIssue,
   OptionsError,
+  parseDynamicConfigProperties,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
 import { settingsOf } from "../../../codec/proposals/dynamic_config/settings.ts";
 import { OPTIONS } from "./follower.ts";
@@ -103,9 +103,9 @@ describe("settings", () => {
   });
 });
 
-describe("dynamicConfigOptionsFrom()", () => {
+describe("parseDynamicConfigProperties()", () => {
   it("reads every property", () => {
-    expect(dynamicConfigOptionsFrom({
+    expect(parseDynamicConfigProperties({
       "client.id": "Shop 1",
       "enable.dynamic.config": "AUTO",
       "dynamic.config.resource.type": " 77 ",
@@ -129,19 +129,21 @@ describe("dynamicConfigOptionsFrom()", () => {
     });
   });
   it("leaves out what is not given, and an empty client.id", () => {
-    expect(dynamicConfigOptionsFrom({ "client.id": "", seed: "1", gateMs: "2" })).toEqual({});
-    expect(dynamicConfigOptionsFrom({ "enable.dynamic.config": "true" })).toEqual({
+    expect(parseDynamicConfigProperties({ "client.id": "", seed: "1", gateMs: "2" })).toEqual({});
+    expect(parseDynamicConfigProperties({ "enable.dynamic.config": "true" })).toEqual({
       enabled: true,
     });
-    expect(dynamicConfigOptionsFrom({ "enable.dynamic.config": "False" }))
+    expect(parseDynamicConfigProperties({ "enable.dynamic.config": "False" }))
       .toEqual({ enabled: false });
   });
   it("takes texts without the space around them, and a client.id of null as it stands", () => {
-    expect(dynamicConfigOptionsFrom({ "client.id": " null " })).toEqual({ clientId: "null" });
-    expect(dynamicConfigOptionsFrom({ "client.id": " " })).toEqual({});
+    expect(parseDynamicConfigProperties({ "client.id": " null " })).toEqual({ clientId: "null" });
+    expect(parseDynamicConfigProperties({ "client.id": " " })).toEqual({});
   });
   it("does not take what is inherited", () => {
-    expect(dynamicConfigOptionsFrom(Object.create({ "dynamic.config.gate.ms": "x" }))).toEqual({});
+    expect(parseDynamicConfigProperties(Object.create({ "dynamic.config.gate.ms": "x" }))).toEqual(
+      {},
+    );
   });
   it("throws with every finding", () => {
     const properties = {
@@ -151,7 +153,7 @@ describe("dynamicConfigOptionsFrom()", () => {
       "request.timeout.ms": "0",
       "retry.backoff.ms": "",
     };
-    const found = issues(() => dynamicConfigOptionsFrom(properties));
+    const found = issues(() => parseDynamicConfigProperties(properties));
     expect(found.map(({ setting, message }) => `${setting}: ${message}`)).toEqual([
       'enable.dynamic.config: expected one of "auto", true, false, found "yes"',
       'dynamic.config.resource.type: expected an integer from 1 to 127 other than 2, 4, 8, 16 and 32, found "32"',
@@ -162,7 +164,7 @@ describe("dynamicConfigOptionsFrom()", () => {
   });
   it("shows of a long text the beginning", () => {
     const [finding] = issues(() =>
-      dynamicConfigOptionsFrom({ "dynamic.acks.lock": "x".repeat(500) })
+      parseDynamicConfigProperties({ "dynamic.acks.lock": "x".repeat(500) })
     );
     expect(finding!.message).toBe(
       `expected one of "effective", "explicit", found "${"x".repeat(99)}"`,

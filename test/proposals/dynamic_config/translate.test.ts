@@ -1,5 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { describedOf, describeRequestOf } from "../../../codec/proposals/dynamic_config/mod.ts";
+import {
+  createDescribeRequest,
+  toDescribedReport,
+} from "../../../codec/proposals/dynamic_config/mod.ts";
 import {
   decodeDescribeConfigsRequest,
   decodeDescribeConfigsResponse,
@@ -17,15 +20,15 @@ const DESCRIBE = {
   keys: null,
 } as const;
 
-describe("describeRequestOf()", () => {
+describe("createDescribeRequest()", () => {
   it("connection D4: the resource is alone in its request", () => {
-    expect(describeRequestOf(DESCRIBE)).toEqual({
+    expect(createDescribeRequest(DESCRIBE)).toEqual({
       resources: [{ resourceType: 9, resourceName: "x", configurationKeys: null }],
     });
   });
   it("connection D1: every version can say it", () => {
     for (const version of [0, 1, 2, 3, 4]) {
-      const body = encodeDescribeConfigsRequest(describeRequestOf(DESCRIBE), version);
+      const body = encodeDescribeConfigsRequest(createDescribeRequest(DESCRIBE), version);
       expect(decodeDescribeConfigsRequest(body, version).resources[0]).toEqual({
         resourceType: 9,
         resourceName: "x",
@@ -35,16 +38,16 @@ describe("describeRequestOf()", () => {
   });
   it("connection D1: the bytes after the header are those that a 4.4 broker was sent, but for documentation", () => {
     // Broker facts 4: … 02 09 02 78 00 00 01 01 00, with synonyms and documentation.
-    expect(toHex(encodeDescribeConfigsRequest(describeRequestOf(DESCRIBE), 4)))
+    expect(toHex(encodeDescribeConfigsRequest(createDescribeRequest(DESCRIBE), 4)))
       .toBe("020902780000000000");
   });
 });
 
-describe("describedOf()", () => {
+describe("toDescribedReport()", () => {
   it("connection D.7: what a 4.4 broker answers, and the machine is quiet from then on", () => {
     // Broker facts 4, the body: error 42, type 9 and the name echoed, no configs.
     const body = fromHex("00000000 02 002a 05 54657874 09 05 73686f70 01 00 00");
-    const report = describedOf(decodeDescribeConfigsResponse(body, 4));
+    const report = toDescribedReport(decodeDescribeConfigsResponse(body, 4));
     expect(report).toEqual({
       type: "described",
       errorCode: 42,
@@ -70,7 +73,7 @@ describe("describedOf()", () => {
         ],
       }],
     }, 4);
-    expect(describedOf(decodeDescribeConfigsResponse(body, 4)).entries).toEqual([
+    expect(toDescribedReport(decodeDescribeConfigsResponse(body, 4)).entries).toEqual([
       { name: "b", value: "1", isSensitive: false, source: 8 },
       { name: "a", value: null, isSensitive: false, source: 7 },
     ]);
@@ -88,14 +91,14 @@ describe("describedOf()", () => {
       documentation: null,
     };
     const result = { errorCode: 0, errorMessage: null, resourceType: 9, resourceName: "shop" };
-    const report = describedOf({ results: [{ ...result, configs: [config] }] });
+    const report = toDescribedReport({ results: [{ ...result, configs: [config] }] });
     expect(report.entries).toEqual([{ name: "acks", value: null, isSensitive: true, source: 7 }]);
   });
   it("connection D.5: an answer without result is an error that changes nothing", () => {
     const follower = new Follower();
     follower.start("producer");
     follower.do({ type: "nodeReady" });
-    expect(follower.do(describedOf({ results: [] }))).toEqual([{
+    expect(follower.do(toDescribedReport({ results: [] }))).toEqual([{
       type: "warning",
       code: "DESCRIBE_ERROR",
       detail: "DescribeConfigs was answered with error -1",
@@ -110,7 +113,7 @@ describe("describedOf()", () => {
     ];
     const follower = active("producer");
     follower.wake();
-    expect(follower.do(describedOf({ results })))
+    expect(follower.do(toDescribedReport({ results })))
       .toEqual([{ type: "disabled", reason: "other-resource" }]);
   });
   it("connection D5: version 0 has no sources, so nothing of it is used", () => {
@@ -125,7 +128,7 @@ describe("describedOf()", () => {
       }],
     }, 0);
     const follower = reading("producer");
-    expect(follower.do(describedOf(decodeDescribeConfigsResponse(body, 0))))
+    expect(follower.do(toDescribedReport(decodeDescribeConfigsResponse(body, 0))))
       .toEqual([{ type: "ignored", key: "acks", why: "source" }]);
   });
 });

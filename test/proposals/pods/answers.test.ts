@@ -8,7 +8,10 @@ import {
   encodeMetadataResponse,
   type MetadataResponseInit,
 } from "../../../codec/protocol/messages/metadata.ts";
-import { describedBrokers, metadataCluster } from "../../../codec/proposals/pods/answers.ts";
+import {
+  brokersFromDescribeCluster,
+  clusterFromMetadata,
+} from "../../../codec/proposals/pods/answers.ts";
 
 const metadata: MetadataResponseInit = {
   brokers: [
@@ -40,7 +43,7 @@ const topics = [{
 describe("connection E.4: a cluster in an answer", () => {
   it("to Metadata 13 has pods", () => {
     const response = decodeMetadataResponse(encodeMetadataResponse(metadata, 13), 13);
-    expect(metadataCluster(response)).toEqual({
+    expect(clusterFromMetadata(response)).toEqual({
       brokers: [
         { id: 1, rack: "r1", pod: "main" },
         { id: 2, rack: null, pod: "" },
@@ -52,7 +55,7 @@ describe("connection E.4: a cluster in an answer", () => {
   it("to Metadata 8 has none", () => {
     const named = { ...metadata, topics: metadata.topics.slice(0, 2) };
     const response = decodeMetadataResponse(encodeMetadataResponse(named, 8), 8);
-    expect(metadataCluster(response)).toEqual({
+    expect(clusterFromMetadata(response)).toEqual({
       brokers: [
         { id: 1, rack: "r1", pod: null },
         { id: 2, rack: null, pod: null },
@@ -69,7 +72,7 @@ describe("connection E.4: a cluster in an answer", () => {
       ];
       const init = { throttleTimeMs: 0, errorCode: 0, clusterId: "c", endpointType, brokers };
       const bytes = encodeDescribeClusterResponse(init, 2);
-      const found = describedBrokers(decodeDescribeClusterResponse(bytes, 2));
+      const found = brokersFromDescribeCluster(decodeDescribeClusterResponse(bytes, 2));
       expect(found).toEqual([
         { id: 1, rack: "r", pod: "p", isFenced: true },
         { id: 2, rack: null, pod: null, isFenced: false },

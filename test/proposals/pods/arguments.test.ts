@@ -4,7 +4,7 @@ import {
   auditPlacement,
   canaryPartitions,
   canaryRules,
-  partitionFor,
+  choosePartition,
   planReassignment,
 } from "../../../codec/proposals/pods/mod.ts";
 
@@ -21,7 +21,9 @@ describe("connection E: what a caller without a compiler hands over", () => {
         new RangeError(
           `Cannot ${what}: expected interval -2147483648 to 2147483647, found ${found}`,
         );
-      expect(() => partitionFor(0, { ...choice, interval })).toThrow(error("choose a partition"));
+      expect(() => choosePartition(0, { ...choice, interval })).toThrow(
+        error("choose a partition"),
+      );
       expect(() => canaryPartitions(12, interval)).toThrow(error("list canaries"));
       expect(() => assignMembers({ members: [], topics: [], interval, isCanary: () => true }))
         .toThrow(error("assign"));
@@ -30,7 +32,7 @@ describe("connection E: what a caller without a compiler hands over", () => {
 
   it("a key that is neither bytes nor an integer is refused, and not told", () => {
     for (const key of ["secret", 0.7, NaN, undefined, new Uint16Array(2)]) {
-      expect(() => partitionFor(key as number, choice)).toThrow(
+      expect(() => choosePartition(key as number, choice)).toThrow(
         new TypeError(
           `Cannot choose a partition: expected a Uint8Array or an integer as key, found ${typeof key}`,
         ),
@@ -39,7 +41,7 @@ describe("connection E: what a caller without a compiler hands over", () => {
   });
 
   it('the text "false" makes no canary', () => {
-    expect(() => partitionFor(0, { ...choice, canary: "false" as never }))
+    expect(() => choosePartition(0, { ...choice, canary: "false" as never }))
       .toThrow(
         new RangeError('Cannot choose a partition: expected canary true or false, found "false"'),
       );

@@ -4,7 +4,7 @@ import { canaryRules } from "../../../codec/proposals/pods/canary.ts";
 import type { PodBroker } from "../../../codec/proposals/pods/cluster.ts";
 import { describePods } from "../../../codec/proposals/pods/describe.ts";
 import { place, type PlacedPartition } from "../../../codec/proposals/pods/place.ts";
-import { stripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
+import { createStripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
 import { Random } from "../../support/random.ts";
 
 const TRIALS = 400;
@@ -20,14 +20,14 @@ function spreads(assignments: readonly PlacedPartition[], pod: string): [number,
   const topics = [{ name: "t", partitions: assignments }];
   const { leaderSpread, replicaSpread } = describePods({ brokers, topics })
     .find((description) => description.pod === pod)!;
-  return [leaderSpread.most - leaderSpread.least, replicaSpread.most - replicaSpread.least];
+  return [leaderSpread.max - leaderSpread.min, replicaSpread.max - replicaSpread.min];
 }
 
 /** Over many seeds: leaders in main and in the canary, replicas in main and in the canary. */
 function means(carryState: boolean): number[] {
   const sums = [0, 0, 0, 0];
   for (let seed = 0; seed < TRIALS; seed++) {
-    const { assignments } = place({ ...all, carryState }, stripedPlacer(seed));
+    const { assignments } = place({ ...all, carryState }, createStripedPlacer(seed));
     const [main, canary] = ["main", CANARY].map((pod) => spreads(assignments, pod));
     const found = [main![0], canary![0], main![1], canary![1]];
     for (const [i, n] of found.entries()) sums[i]! += n;
@@ -40,14 +40,14 @@ describe("connection E.3: coalescing does not preserve global balance", () => {
     for (let seed = 0; seed < TRIALS; seed++) {
       const main = brokers.filter(({ pod }) => pod === "main");
       const request = { brokers: main, count: 96, replicationFactor: 3 };
-      const { assignments, ranges } = place(request, stripedPlacer(seed));
+      const { assignments, ranges } = place(request, createStripedPlacer(seed));
       expect(ranges.length).toBe(1);
       const [pod] = describePods({
         brokers: main,
         topics: [{ name: "t", partitions: assignments }],
       });
-      expect(pod!.leaderSpread).toEqual({ least: 8, most: 8, mean: 8 });
-      expect(pod!.replicaSpread).toEqual({ least: 24, most: 24, mean: 24 });
+      expect(pod!.leaderSpread).toEqual({ min: 8, max: 8, mean: 8 });
+      expect(pod!.replicaSpread).toEqual({ min: 24, max: 24, mean: 24 });
     }
   });
   it("without carryState the spread averages 7.7 leaders, in the canary pod 4.7", () => {
@@ -69,7 +69,7 @@ describe("connection E.3: coalescing does not preserve global balance", () => {
     const found = [false, true].map((carryState) => {
       let skewed = 0;
       for (let seed = 0; seed < 100; seed++) {
-        const { assignments } = place({ ...all, carryState }, stripedPlacer(seed));
+        const { assignments } = place({ ...all, carryState }, createStripedPlacer(seed));
         const topics = [{ name: "t", partitions: assignments }];
         const { findings } = auditPlacement({ brokers, topics, rules: all.rules });
         if (findings.some(({ code }) => code === "SKEW")) skewed++;
@@ -81,7 +81,7 @@ describe("connection E.3: coalescing does not preserve global balance", () => {
     expect(found[0]).toBeGreaterThan(90);
     expect(found[1]).toBe(0);
   });
-  it("with carryState the leaders of brokers in one rack differ by one at most, in any cluster", () => {
+  it("with carryState the leaders of brokers in one rack differ by one at max, in any cluster", () => {
     for (let n = 0; n < 500; n++) {
       const random = new Random(n);
       const many = 2 + random.below(12);
@@ -91,10 +91,10 @@ describe("connection E.3: coalescing does not preserve global balance", () => {
       }));
       const rules = canaryRules({ interval: 2 + random.below(5) });
       const request = { brokers, rules, count: random.below(200), replicationFactor: 1 };
-      const { assignments } = place({ ...request, carryState: true }, stripedPlacer(n));
+      const { assignments } = place({ ...request, carryState: true }, createStripedPlacer(n));
       const topics = [{ name: "t", partitions: assignments }];
-      for (const { leaderSpread: { least, most } } of describePods({ brokers, topics })) {
-        expect(most - least).toBeLessThanOrEqual(1);
+      for (const { leaderSpread: { min, max } } of describePods({ brokers, topics })) {
+        expect(max - min).toBeLessThanOrEqual(1);
       }
     }
   });

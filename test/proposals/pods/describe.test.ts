@@ -52,8 +52,8 @@ describe("connection E.4: a description of pods", () => {
         racks: ["r1"],
         leaders: 0,
         replicas: 1,
-        leaderSpread: { least: 0, most: 0, mean: 0 },
-        replicaSpread: { least: 1, most: 1, mean: 1 },
+        leaderSpread: { min: 0, max: 0, mean: 0 },
+        replicaSpread: { min: 1, max: 1, mean: 1 },
       },
       {
         pod: "m",
@@ -62,8 +62,8 @@ describe("connection E.4: a description of pods", () => {
         racks: ["r1", "r2", null],
         leaders: 3,
         replicas: 7,
-        leaderSpread: { least: 1, most: 1, mean: 1 },
-        replicaSpread: { least: 2, most: 3, mean: 2.5 },
+        leaderSpread: { min: 1, max: 1, mean: 1 },
+        replicaSpread: { min: 2, max: 3, mean: 2.5 },
       },
       {
         pod: null,
@@ -72,8 +72,8 @@ describe("connection E.4: a description of pods", () => {
         racks: [null],
         leaders: 0,
         replicas: 0,
-        leaderSpread: { least: 0, most: 0, mean: 0 },
-        replicaSpread: { least: 0, most: 0, mean: 0 },
+        leaderSpread: { min: 0, max: 0, mean: 0 },
+        replicaSpread: { min: 0, max: 0, mean: 0 },
       },
     ]);
   });
@@ -83,7 +83,7 @@ describe("connection E.4: a description of pods", () => {
   it("of a pod that is fenced has no spread", () => {
     const [pod] = describePods({ brokers: [{ id: 2, pod: "m", isFenced: true }], topics });
     expect([pod!.leaders, pod!.replicas, pod!.leaderSpread])
-      .toEqual([1, 2, { least: 0, most: 0, mean: 0 }]);
+      .toEqual([1, 2, { min: 0, max: 0, mean: 0 }]);
   });
   it("refuses a broker that is there twice", () => {
     expect(() => describePods({ brokers: [{ id: 1 }, { id: 1 }], topics })).toThrow(

@@ -3,7 +3,7 @@
 import { auditPlacement } from "../../../codec/proposals/pods/audit.ts";
 import { place, type PlaceRequest } from "../../../codec/proposals/pods/place.ts";
 import { PlacementError } from "../../../codec/proposals/pods/placement_error.ts";
-import { stripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
+import { createStripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
 import type { RandomCase } from "./clusters.ts";
 import { drawOf, liveRules, naivePlace, type NaiveResult } from "./naive.ts";
 
@@ -28,15 +28,15 @@ export function verdictOf(one: RandomCase): Verdict {
 /** As the naive reference tells it. */
 function placed(request: PlaceRequest, seed: number): NaiveResult {
   try {
-    const { assignments, ranges } = place(request, stripedPlacer(seed));
+    const { assignments, ranges } = place(request, createStripedPlacer(seed));
     return {
       assignments: assignments.map(({ replicas }) => [...replicas]),
       ranges: ranges.map(({ start, brokers }) => [start, [...brokers]]),
     };
   } catch (error) {
     if (!(error instanceof PlacementError)) throw error;
-    const { reason, facts } = error;
-    return { reason, partition: facts.partition, pods: [...facts.pods] };
+    const { reason, details } = error;
+    return { reason, partition: details.partition, pods: [...details.pods] };
   }
 }
 

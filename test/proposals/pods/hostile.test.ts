@@ -5,8 +5,8 @@ import { canaryRules } from "../../../codec/proposals/pods/canary.ts";
 import { describePods } from "../../../codec/proposals/pods/describe.ts";
 import { place } from "../../../codec/proposals/pods/place.ts";
 import { planReassignment } from "../../../codec/proposals/pods/plan.ts";
-import { podSightings, withSightings } from "../../../codec/proposals/pods/sightings.ts";
-import { stripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
+import { applyPodObservations, observePods } from "../../../codec/proposals/pods/sightings.ts";
+import { createStripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
 
 const LIMIT_MS = 10_000; // each takes less than a second
 const CANARY = "canary-broker";
@@ -63,13 +63,13 @@ describe("hostile sizes", () => {
   it("a placement at its limits", () => {
     const two = [{ id: 0, pod: "main" }, { id: 1, pod: CANARY }];
     const all = { brokers: two, rules, count: 100_000, replicationFactor: 1 };
-    expect(bounded(() => place(all, stripedPlacer(1))).ranges.length).toBe(100_000);
+    expect(bounded(() => place(all, createStripedPlacer(1))).ranges.length).toBe(100_000);
     const wide = { brokers, rules, count: 20, replicationFactor: MANY / 2 };
-    expect(bounded(() => place(wide, stripedPlacer(1))).assignments.length)
+    expect(bounded(() => place(wide, createStripedPlacer(1))).assignments.length)
       .toBe(20);
     const fenced = brokers.map((broker) => ({ ...broker, isFenced: broker.id > 1 }));
     const narrow = { brokers: fenced, rules, count: 300, replicationFactor: 2 };
-    expect(bounded(() => place(narrow, stripedPlacer(1))).assignments.length).toBe(300);
+    expect(bounded(() => place(narrow, createStripedPlacer(1))).assignments.length).toBe(300);
   });
   it("a group of 20,000 members, and of as many topics", () => {
     const members = ids.map((id) => ({ memberId: `${id}`, topics: ["t"] }));
@@ -83,11 +83,11 @@ describe("hostile sizes", () => {
       .toBe(2);
   });
   it("20,000 nodes that come and go", () => {
-    const first = bounded(() => podSightings([], { responder: 1, nowMs: 0, brokers }));
+    const first = bounded(() => observePods([], { responder: 1, nowMs: 0, brokers }));
     const gone = { responder: 2, nowMs: 1, brokers: ids.map((id) => ({ id: id + MANY })) };
-    const second = bounded(() => podSightings(first, gone));
+    const second = bounded(() => observePods(first, gone));
     expect(second.length).toBe(MANY + 1_000);
-    expect(bounded(() => withSightings(brokers, second)).length).toBe(MANY);
+    expect(bounded(() => applyPodObservations(brokers, second)).length).toBe(MANY);
   });
 });
 
@@ -111,11 +111,11 @@ describe("what is given", () => {
         }],
       }],
     });
-    const sightings = podSightings([], { responder: 1, nowMs: 0, brokers: cluster.brokers });
-    podSightings(frozen([...sightings]), { responder: 1, nowMs: 0, brokers: cluster.brokers });
+    const sightings = observePods([], { responder: 1, nowMs: 0, brokers: cluster.brokers });
+    observePods(frozen([...sightings]), { responder: 1, nowMs: 0, brokers: cluster.brokers });
     auditPlacement({ ...cluster, rules });
     planReassignment({ ...cluster, rules });
-    place({ ...cluster, rules, count: 4, replicationFactor: 1 }, stripedPlacer(1));
+    place({ ...cluster, rules, count: 4, replicationFactor: 1 }, createStripedPlacer(1));
     const members = frozen([{ memberId: "b", topics: ["t"] }, { memberId: "a", topics: ["t"] }]);
     const topics = frozen([{ name: "u", partitions: 2 }, { name: "t", partitions: 2 }]);
     assignMembers({ members, topics, interval: 2, isCanary: () => false });

@@ -4,10 +4,10 @@ import type { PodBroker } from "../../../codec/proposals/pods/cluster.ts";
 import type { PlacementRules, PodReadings } from "../../../codec/proposals/pods/isolation.ts";
 import { place, type Placement, type PlaceRequest } from "../../../codec/proposals/pods/place.ts";
 import {
+  type PlacementDetails,
   PlacementError,
-  type PlacementFacts,
 } from "../../../codec/proposals/pods/placement_error.ts";
-import { stripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
+import { createStripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
 
 const CANARY = "canary-broker";
 const main: readonly PodBroker[] = [0, 1, 2].map((id) => ({ id, rack: null, pod: "main" }));
@@ -18,7 +18,7 @@ const rules = canaryRules({ interval: 5 });
 
 function placed(request: Partial<PlaceRequest>): Placement {
   const all = { brokers: five, rules, replicationFactor: 1, count: 10, ...request };
-  return place(all, stripedPlacer(7));
+  return place(all, createStripedPlacer(7));
 }
 
 /** Ranges as "0-3 main 0,1,2". */
@@ -79,7 +79,7 @@ describe("connection E.3: the vectors", () => {
     title: string,
     request: Partial<PlaceRequest>,
     reason: string,
-    facts: PlacementFacts,
+    details: PlacementDetails,
     message: string,
   ][] = [
     [
@@ -125,11 +125,11 @@ describe("connection E.3: the vectors", () => {
       "Cannot place partition 0: expected a broker in service, found none",
     ],
   ];
-  for (const [title, request, reason, facts, message] of refused) {
+  for (const [title, request, reason, details, message] of refused) {
     it(`${title}: ${reason}`, () => {
       const error = thrown(() => placed(request));
       expect(error).toBeInstanceOf(PlacementError);
-      expect(error).toMatchObject({ name: "PlacementError", reason, facts, message });
+      expect(error).toMatchObject({ name: "PlacementError", reason, details, message });
     });
   }
   it("fenced brokers count for the factor", () => {
@@ -138,7 +138,7 @@ describe("connection E.3: the vectors", () => {
     expect(assignments[4]).toEqual({ partition: 4, replicas: [3, 4] });
   });
   it("no rules: identical to the delegate alone, whatever the pods", () => {
-    const alone = stripedPlacer(7);
+    const alone = createStripedPlacer(7);
     const next = alone({ start: 0, replicationFactor: 2, brokers: five, pods: [], where: "" });
     const expected = Array.from({ length: 10 }, () => next());
     const without = five.map(({ id }) => ({ id }));

@@ -3,9 +3,9 @@ import { auditPlacement } from "../../../codec/proposals/pods/audit.ts";
 import { canaryRules } from "../../../codec/proposals/pods/canary.ts";
 import type { PodBroker } from "../../../codec/proposals/pods/cluster.ts";
 import {
-  type PodSighting,
-  podSightings,
-  withSightings,
+  applyPodObservations,
+  observePods,
+  type PodObservation,
 } from "../../../codec/proposals/pods/sightings.ts";
 
 /** Brokers from "1=main 2=canary 3", a pod each or none. */
@@ -18,11 +18,11 @@ function brokersOf(text: string): PodBroker[] {
 
 /** What is known after answers of [responder, brokers], a second apart unless a time is given: "1=main stale". */
 function known(...answers: (readonly [number, string, number?])[]): string[] {
-  let sightings: readonly PodSighting[] = [];
+  let sightings: readonly PodObservation[] = [];
   let nowMs = 0;
   for (const [responder, brokers, atMs] of answers) {
     nowMs = atMs ?? nowMs + 1_000;
-    sightings = podSightings(sightings, { responder, nowMs, brokers: brokersOf(brokers) });
+    sightings = observePods(sightings, { responder, nowMs, brokers: brokersOf(brokers) });
     expect(JSON.parse(JSON.stringify(sightings))).toEqual(sightings); // plain data
   }
   return sightings.map(({ nodeId, pod, confidence, isListed }) =>
@@ -74,9 +74,9 @@ describe("connection B.10, E.4: views with confidence", () => {
   it("stale turns into none after twice the maximum age", () => {
     expect(known([1, TOLD, 0], [2, "1 2", 600_000])).toEqual(["1=main stale", "2=canary stale"]);
     expect(known([1, TOLD, 0], [2, "1 2", 600_001])).toEqual(["1=null none", "2=null none"]);
-    const first = podSightings([], { responder: 1, nowMs: 0, brokers: brokersOf(TOLD) });
+    const first = observePods([], { responder: 1, nowMs: 0, brokers: brokersOf(TOLD) });
     const answer = { responder: 2, nowMs: 21, brokers: brokersOf("1 2"), maxAgeMs: 10 };
-    expect(podSightings(first, answer).map(({ pod }) => pod)).toEqual([null, null]);
+    expect(observePods(first, answer).map(({ pod }) => pod)).toEqual([null, null]);
   });
   it("a node that is not listed is kept, and known when it comes back", () => {
     expect(known([1, TOLD], [2, "1"])).toEqual(["1=main stale", "2=canary stale unlisted"]);
@@ -85,23 +85,23 @@ describe("connection B.10, E.4: views with confidence", () => {
   });
   it("of a thousand nodes that are not listed at most a thousand are kept", () => {
     const many = Array.from({ length: 3_000 }, (_, id) => ({ id, pod: "p" }));
-    const first = podSightings([], { responder: 1, nowMs: 0, brokers: many });
-    expect(podSightings(first, { responder: 1, nowMs: 1, brokers: [] }).length).toBe(1_000);
+    const first = observePods([], { responder: 1, nowMs: 0, brokers: many });
+    expect(observePods(first, { responder: 1, nowMs: 1, brokers: [] }).length).toBe(1_000);
   });
   it("the empty name is a pod", () => {
     expect(known([1, "1="], [2, "1"])).toEqual(["1= stale"]);
   });
   it("goes with the brokers into an audit, which is then provisional", () => {
-    const first = podSightings([], { responder: 1, nowMs: 0, brokers: brokersOf(TOLD) });
+    const first = observePods([], { responder: 1, nowMs: 0, brokers: brokersOf(TOLD) });
     const listed = [{ id: 1, rack: "a" }, { id: 2, rack: "a" }, { id: 3 }];
-    const sightings = podSightings(first, { responder: 2, nowMs: 1, brokers: listed });
-    const brokers = withSightings(listed, sightings);
+    const sightings = observePods(first, { responder: 2, nowMs: 1, brokers: listed });
+    const brokers = applyPodObservations(listed, sightings);
     expect(brokers).toEqual([
       { id: 1, rack: "a", pod: "main", confidence: "stale" },
       { id: 2, rack: "a", pod: "canary", confidence: "stale" },
       { id: 3, pod: null, confidence: "none" },
     ]);
-    expect(withSightings([{ id: 9 }], sightings)).toEqual([{
+    expect(applyPodObservations([{ id: 9 }], sightings)).toEqual([{
       id: 9,
       pod: null,
       confidence: "none",

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { PlacementError } from "../../../codec/proposals/pods/placement_error.ts";
-import { stripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
+import { createStripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
 import { murmur2 } from "../../../codec/proposals/pods/murmur2.ts";
-import { partitionFor } from "../../../codec/proposals/pods/choose.ts";
+import { choosePartition } from "../../../codec/proposals/pods/choose.ts";
 import { fromHex } from "../../support/hex.ts";
 import { kafkaLines, type KafkaPlacement } from "./kafka.ts";
 import { drawOf, type NaiveBroker, Striped } from "./naive.ts";
@@ -34,7 +34,7 @@ function kafkas({ calls }: KafkaPlacement): unknown[] {
 }
 
 function ours({ seed, brokers, calls }: KafkaPlacement): unknown[] {
-  const placer = stripedPlacer(seed);
+  const placer = createStripedPlacer(seed);
   return calls.map(({ count, replicationFactor }) => {
     try {
       const next = placer({ start: 0, replicationFactor, brokers, pods: [], where: "" });
@@ -65,7 +65,7 @@ describe("what Kafka 4.4.0's own murmur2 gives", () => {
       const key = fromHex(hex);
       expect([hex, murmur2(key)]).toEqual([hex, hash]);
       const choice = { partitions: 12, interval: 0, canary: false };
-      expect(partitionFor(key, choice).partition).toBe(positive % 12);
+      expect(choosePartition(key, choice).partition).toBe(positive % 12);
     }
   });
   it("of a view is that of its bytes", () => {

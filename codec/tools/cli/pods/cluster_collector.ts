@@ -1,12 +1,12 @@
 import type { CaptureEvent } from "../../../capture/event.ts";
 import {
-  describedBrokers,
-  metadataCluster,
+  applyPodObservations,
+  brokersFromDescribeCluster,
+  clusterFromMetadata,
+  observePods,
   type PodBroker,
   type PodCluster,
-  podSightings,
   type PodTopic,
-  withSightings,
 } from "../../../proposals/pods/mod.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 
@@ -22,12 +22,12 @@ export interface ResponseOrigin {
 }
 
 /** The fields of a Metadata response that the collector reads. */
-export type MetadataInput = Parameters<typeof metadataCluster>[0] & {
+export type MetadataInput = Parameters<typeof clusterFromMetadata>[0] & {
   readonly clusterId: string | null;
 };
 
 /** The fields of a DescribeCluster response that the collector reads. */
-export type DescribeClusterInput = Parameters<typeof describedBrokers>[0] & {
+export type DescribeClusterInput = Parameters<typeof brokersFromDescribeCluster>[0] & {
   readonly clusterId: string | null;
   readonly errorCode: number;
 };
@@ -35,7 +35,7 @@ export type DescribeClusterInput = Parameters<typeof describedBrokers>[0] & {
 interface ClusterState {
   readonly brokers: Map<number, PodBroker>;
   readonly topics: Map<string, PodTopic>;
-  observations: ReturnType<typeof podSightings>;
+  observations: ReturnType<typeof observePods>;
 }
 
 /** Returns whether a {@linkcode ClusterCollector} needs the body of a frame with this header. */
@@ -80,7 +80,7 @@ export class ClusterCollector {
 
   /** Adds a Metadata response. */
   addMetadata(response: MetadataInput, origin: ResponseOrigin): void {
-    const { brokers, topics } = metadataCluster(response);
+    const { brokers, topics } = clusterFromMetadata(response);
     if (brokers.length === 0) return;
     const cluster = this.#updateBrokers(response.clusterId, brokers, origin);
     for (const { name, errorCode } of response.topics) {
@@ -92,7 +92,9 @@ export class ClusterCollector {
 
   /** Adds a DescribeCluster response. */
   addDescribeCluster(response: DescribeClusterInput, origin: ResponseOrigin): void {
-    const brokers = response.errorCode === ErrorCode.NONE ? describedBrokers(response) : [];
+    const brokers = response.errorCode === ErrorCode.NONE
+      ? brokersFromDescribeCluster(response)
+      : [];
     if (brokers.length > 0) this.#updateBrokers(response.clusterId || null, brokers, origin);
   }
 
@@ -100,7 +102,10 @@ export class ClusterCollector {
   read(): KnownCluster[] {
     return Array.from(this.#clusters, ([clusterId, { brokers, topics, observations }]) => ({
       clusterId,
-      brokers: withSightings([...brokers.values()].sort((a, b) => a.id - b.id), observations),
+      brokers: applyPodObservations(
+        [...brokers.values()].sort((a, b) => a.id - b.id),
+        observations,
+      ),
       topics: [...topics.values()],
     }));
   }
@@ -120,7 +125,7 @@ export class ClusterCollector {
     }
     for (const [id, broker] of byId) cluster.brokers.set(id, broker);
     const brokers = [...byId.values()];
-    cluster.observations = podSightings(cluster.observations, { ...origin, brokers });
+    cluster.observations = observePods(cluster.observations, { ...origin, brokers });
     return cluster;
   }
 }

@@ -66,7 +66,7 @@ export function formatPodRow(description: PodDescription): string[] {
   ];
 }
 
-function formatSpread({ least: min, most: max }: PodDescription["leaderSpread"]): string {
+function formatSpread({ min, max }: PodDescription["leaderSpread"]): string {
   if (max === 0) return "";
   return min === max ? formatNumber(max) : `${formatNumber(min)} to ${formatNumber(max)}`;
 }
