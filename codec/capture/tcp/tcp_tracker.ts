@@ -6,10 +6,10 @@ import { type CloseReason, TrackedConnection } from "./connection.ts";
 import { LruList } from "./lru_list.ts";
 import { ReassemblyContext, type TcpStream } from "./stream.ts";
 
-// The number of closed connections that are remembered to absorb late packets.
-const MAX_CLOSED = 10_000;
 type Stream = TcpStream<TrackedConnection>;
 
+/** The number of closed connections that are remembered to absorb late packets. */
+const MAX_CLOSED = 10_000;
 const NO_CHUNKS: readonly TcpChunk[] = Object.freeze([]);
 
 /**

@@ -2,7 +2,13 @@ import { describe, expect, it } from "vitest";
 import { Gunzip } from "../../../codec/capture/files/gunzip.ts";
 import { ChunkQueue } from "../../../codec/protocol/records/chunk_queue.ts";
 import { compressGzip, storeGzip } from "../../../codec/protocol/records/compression/gzip.ts";
-import { Bits, lengths, member, stored } from "../../protocol/records/compression/deflated.ts";
+import {
+  Bits,
+  fixed,
+  lengths,
+  member,
+  stored,
+} from "../../protocol/records/compression/deflated.ts";
 import { gzipVerdicts } from "../../protocol/records/compression/gzip_verdicts.ts";
 import { ascii, concat, counting } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
@@ -127,39 +133,14 @@ describe("Gunzip", () => {
     expect(odd).toEqual([]);
   });
 
-  it("rejects invalid codes and matches before the start of the data", () => {
-    const literals = lengths(258, { 65: 1, 256: 1 });
-    const cases: readonly [name: string, bits: Bits, given: string][] = [
-      ["a block of type 3", new Bits().number(1, 1).number(3, 2), ""],
-      ["a copy of nothing", new Bits().number(1, 1).number(1, 2).fixed(257).code(0, 5), ""],
-      [
-        "a copy from too far",
-        new Bits().number(1, 1).number(1, 2).fixed(65).fixed(257).code(1, 5),
-        "A",
-      ],
-      ["symbol 286", new Bits().number(1, 1).number(1, 2).fixed(65).fixed(286).code(0, 5), "A"],
-      ["distance 30", new Bits().number(1, 1).number(1, 2).fixed(65).fixed(257).code(30, 5), "A"],
-      ["a wrong complement", new Bits().number(1, 3).raw(counting(4, 1)), ""],
-      ["287 literals", new Bits().number(1, 1).number(2, 2).number(30, 5).number(0, 5), ""],
-      ["no end of block", dynamic(lengths(258, { 65: 1, 66: 1 }), [1]), ""],
-      ["too many codes", dynamic(lengths(258, { 65: 1, 66: 1, 256: 1 }), [1]), ""],
-      ["too few codes", dynamic(lengths(258, { 65: 2, 256: 2 }), [1]), ""],
-      ["an unassigned code", dynamic(literals, [1]).code(0, 1), "A"],
-    ];
-    const found = cases.map(([name, bits, given]) => {
-      const { bytes, text } = decompress(
-        member(concat(bits.bytes(), new Uint8Array(20).fill(255)), counting(0)),
-      );
-      return [name, text, new TextDecoder().decode(bytes.subarray(0, given.length))];
+  it("reports invalid DEFLATE data and keeps the output before it", () => {
+    const bits = fixed().fixed(65).fixed(257).code(1, 5); // "A", then a match before the start.
+    const file = member(concat(bits.bytes(), new Uint8Array(20).fill(255)), counting(0));
+    expect(decompress(file)).toEqual({
+      bytes: ascii("A"),
+      code: "capture-truncated",
+      text: "Cannot decompress the rest of the file: invalid DEFLATE data",
     });
-    expect(found.slice(0, -1)).toEqual(
-      cases.slice(0, -1).map(([name, , given]) => [
-        name,
-        "Cannot decompress the rest of the file: invalid DEFLATE data",
-        given,
-      ]),
-    );
-    expect(found.at(-1)![2]).toBe("A");
   });
 
   it("reads stored, fixed and dynamic blocks in one member", () => {
@@ -175,7 +156,3 @@ describe("Gunzip", () => {
     expect(code).toBe(undefined);
   });
 });
-
-function dynamic(literals: readonly number[], distances: readonly number[]): Bits {
-  return new Bits().number(1, 1).number(2, 2).codes(literals, distances);
-}

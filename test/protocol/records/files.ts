@@ -1,8 +1,10 @@
 // Loads the log fixtures in test/fixtures/captures/logs.
 
+import { bytesOf } from "../../support/read_file.ts";
+
 /** Returns a log file that a real broker wrote. */
 export function logFile(name: string): Promise<Uint8Array<ArrayBuffer>> {
-  return readBytes(new URL(`../../fixtures/captures/logs/${name}`, here));
+  return bytesOf(`test/fixtures/captures/logs/${name}`);
 }
 
 /** Returns the output of kafka-dump-log for a log file. */
@@ -10,15 +12,6 @@ export async function dumpLines(name: string): Promise<string[]> {
   const file = await logFile(`${name}.dump.txt.gz`);
   const text = await new Response(isGzip(file) ? gunzip(file) : file).text();
   return text.trimEnd().split("\n");
-}
-
-// A variable, since Vite rewrites `new URL(template, import.meta.url)` into a glob of imports.
-const here = import.meta.url;
-
-async function readBytes(url: URL): Promise<Uint8Array<ArrayBuffer>> {
-  if (url.protocol !== "file:") return new Uint8Array(await (await fetch(url)).arrayBuffer());
-  const { readFile } = await import("node:fs/promises");
-  return new Uint8Array(await readFile(url));
 }
 
 /**
