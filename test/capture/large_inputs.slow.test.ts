@@ -91,8 +91,8 @@ describe("KafkaTracker with tiny chunks", () => {
     it(`finds a frame after 20,000 one-byte chunks with the value ${byte}`, () => {
       const tracker = new KafkaTracker(registry);
       tracker.open(0, undefined, { midstream: true });
-      const piece = Uint8Array.of(byte);
-      for (let i = 0; i < 20_000; i++) tracker.push(0, "response", undefined, piece);
+      const chunk = Uint8Array.of(byte);
+      for (let i = 0; i < 20_000; i++) tracker.push(0, "response", undefined, chunk);
       tracker.push(0, "request", undefined, metadataRequest(70_000));
       const found = tracker.push(0, "response", undefined, metadataResponse(70_000));
       expect(found.map(describeEvent)).toEqual([

@@ -94,8 +94,8 @@ function countBytes(event: CaptureEvent): number {
 }
 
 function expectSame(event: FrameEvent, line: ExpectedFrame): void {
-  expect(event.range.length, locateLine(line)).toBe(line.size + 4);
-  expect(event.packets.at(-1), locateLine(line)).toBe(line.packet);
+  expectEqual(event.range.length, line.size + 4, line);
+  expectEqual(event.packets.at(-1), line.packet, line);
   if (line.sasl !== undefined) return expectToken(event, line);
   if (line.orphan) return expectOrphan(event, line);
   if (line.error !== undefined) return expectError(event, line);
@@ -103,25 +103,25 @@ function expectSame(event: FrameEvent, line: ExpectedFrame): void {
 }
 
 function expectToken(event: FrameEvent, line: ExpectedFrame): void {
-  expect(event.kind, locateLine(line)).toBe("sasl");
+  expectEqual(event.kind, "sasl", line);
   if (event.kind !== "sasl") return;
   expect([event.mechanism, event.bytes.length]).toEqual([line.sasl, line.tokenBytes]);
 }
 
 function expectOrphan(event: FrameEvent, line: ExpectedFrame): void {
   const { header, flags } = event as MessageEvent | UndecodableEvent;
-  expect(header.correlationId, locateLine(line)).toBe(line.correlationId);
+  expectEqual(header.correlationId, line.correlationId, line);
   if (event.kind === "message") expect(flags).toContain("inferred");
-  else expect((event as UndecodableEvent).reason).toBe("orphan");
+  else expectEqual((event as UndecodableEvent).reason, "orphan", line);
 }
 
 function expectError(event: FrameEvent, line: ExpectedFrame): void {
   const { kind, reason, header } = event as UndecodableEvent;
   expect([kind, reason], locateLine(line)).toEqual(["undecodable", expectedReason(line)]);
   if (line.apiKey === undefined) return;
-  expect(header.apiKey).toBe(line.apiKey);
-  expect(header.apiVersion).toBe(line.apiVersion);
-  expect(header.correlationId).toBe(line.correlationId);
+  expectEqual(header.apiKey, line.apiKey, line);
+  expectEqual(header.apiVersion, line.apiVersion, line);
+  expectEqual(header.correlationId, line.correlationId, line);
 }
 
 /** A test program sent unknown API keys, version 99, truncated bodies and truncated headers. */
@@ -132,23 +132,25 @@ function expectedReason({ apiKey, apiVersion }: ExpectedFrame): UndecodableEvent
 }
 
 function expectMessage(event: FrameEvent, line: ExpectedFrame): void {
-  expect(event.kind, locateLine(line)).toBe("message");
+  expectEqual(event.kind, "message", line);
   const message = event as MessageEvent;
   const { header, version, requestedVersion } = message;
-  expect(message.apiKey).toBe(line.apiKey);
-  expect(header.clientId ?? "", locateLine(line)).toBe(line.clientId ?? ""); // Kafka turns null into "".
-  expect(header.correlationId).toBe(line.correlationId);
-  expect(version).toBe(line.decodedAs ?? line.apiVersion);
-  expect(requestedVersion).toBe(line.decodedAs === undefined ? undefined : line.apiVersion);
-  expectJson(toKafkaJson(message), line);
-  if (line.decodedAs === undefined) expect(message.trailingBytes).toBe(line.left);
+  expectEqual(message.apiKey, line.apiKey, line);
+  // Kafka turns a null client ID into "".
+  expectEqual(header.clientId ?? "", line.clientId ?? "", line);
+  expectEqual(header.correlationId, line.correlationId, line);
+  expectEqual(version, line.decodedAs ?? line.apiVersion, line);
+  expectEqual(requestedVersion, line.decodedAs === undefined ? undefined : line.apiVersion, line);
+  expectEqual(toKafkaJson(message), line.json, line);
+  if (line.decodedAs === undefined) expectEqual(message.trailingBytes, line.left, line);
   expectRecords(message, line);
 }
 
-/** Compares the strings first, which is much faster than a deep comparison. */
-function expectJson(json: unknown, line: ExpectedFrame): void {
-  if (JSON.stringify(json) === JSON.stringify(line.json)) return;
-  expect(json, locateLine(line)).toEqual(line.json);
+/** There are about 100,000 comparisons, so the slow `expect` is called only if a fast check fails. */
+function expectEqual(actual: unknown, expected: unknown, line: ExpectedFrame): void {
+  if (actual === expected) return;
+  if (typeof actual === "object" && JSON.stringify(actual) === JSON.stringify(expected)) return;
+  expect(actual, locateLine(line)).toEqual(expected);
 }
 
 function expectRecords({ records = [] }: MessageEvent, line: ExpectedFrame): void {
@@ -156,7 +158,7 @@ function expectRecords({ records = [] }: MessageEvent, line: ExpectedFrame): voi
     const set = records.find(({ topic, partition }) =>
       topic === expected.topic && partition === expected.partition
     );
-    expect(set?.batches.length, locateLine(line)).toBe(expected.batches.length);
+    expectEqual(set?.batches.length, expected.batches.length, line);
     for (const [i, batch] of expected.batches.entries()) expectBatch(set!.batches[i]!, batch);
   }
 }

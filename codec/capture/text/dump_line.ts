@@ -32,7 +32,7 @@ export interface DumpLine {
   readonly followsStar: boolean;
 }
 
-export const OFFSET_PREFIX = /^([ \t]*)(0x)?([0-9a-f]{4,12})(:?)(?=[ \t]|$)/i;
+export const OFFSET_PREFIX: RegExp = /^([ \t]*)(0x)?([0-9a-f]{4,12})(:?)(?=[ \t]|$)/i;
 
 /**
  * Parses a line, and appends its bytes to `list`.

@@ -104,3 +104,19 @@ describe("Redaction of corrupt or unrecognised frames", () => {
     }
   });
 });
+
+describe("Redaction in every version of every message", () => {
+  it("leaves the secret of every sample visible if redact is false", async () => {
+    const found = await findLeaks(
+      samples,
+      ({ frames }) => decodeSample(frames, { ...KEEP_RAW, redact: false }),
+    );
+    expect(found.length).toBeGreaterThan(90);
+    expect(found.length).toBe(samples.length);
+  });
+
+  it("hides secrets in valid frames and their raw bytes", async () => {
+    const read = ({ frames }: Sample) => decodeSample([...frames, ...METADATA_EXCHANGE], KEEP_RAW);
+    expect(await findLeaks(samples, read)).toEqual([]);
+  });
+});

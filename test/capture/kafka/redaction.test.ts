@@ -31,20 +31,15 @@ describe("Redaction", () => {
     { ...KEEP_RAW, records: "batches" },
   ];
 
-  it("leaves the secret of every sample visible if redact is false", async () => {
-    const found = await findLeaks(
-      samples,
-      ({ frames }) => decodeSample(frames, { ...KEEP_RAW, redact: false }),
-    );
-    expect(found.length).toBeGreaterThan(90);
-    expect(found.length).toBe(samples.length);
+  it("leaves secrets visible if redact is false", async () => {
+    const read = ({ frames }: Sample) => decodeSample(frames, { ...KEEP_RAW, redact: false });
+    expect(await findLeaks(newest, read, renderMainOutputs)).toHaveLength(newest.length);
   });
 
   for (const option of options) {
     it(`hides secrets in valid frames with the options ${JSON.stringify(option)}`, async () => {
-      const selected = option === KEEP_RAW ? samples : newest;
       const read = ({ frames }: Sample) => decodeSample([...frames, ...METADATA_EXCHANGE], option);
-      expect(await findLeaks(selected, read)).toEqual([]);
+      expect(await findLeaks(newest, read)).toEqual([]);
     });
   }
 

@@ -80,7 +80,7 @@ function compareWithModel(seed: number): void {
   const queue = new ByteQueue();
   let model: ModelByte[] = [];
   let position = 0;
-  for (let step = 0; step < 20; step++) {
+  for (let step = 0; step < 40; step++) {
     for (let n = random.below(random.one([2, 100, 700])); n > 0; n--) {
       const chunk = chunks.next();
       queue.push(chunk);
@@ -131,7 +131,7 @@ function createDrainedQueue(): ByteQueue {
 
 describe("ByteQueue", () => {
   it("matches a byte-by-byte model under random operations", () => {
-    for (let seed = 0; seed < 3; seed++) compareWithModel(seed);
+    for (let seed = 0; seed < 10; seed++) compareWithModel(seed);
   });
 
   it("merges adjacent file ranges", () => {
