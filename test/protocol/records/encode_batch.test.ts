@@ -10,7 +10,6 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
-import { Random } from "../../support/random.ts";
 import {
   outcome,
   readSingleBatch,
@@ -419,55 +418,4 @@ describe("encodeBatch()", () => {
       );
     }
   });
-  it("round-trips random batches", async () => {
-    const random = new Random(2_026);
-    const wrong: string[] = [];
-    for (let i = 0; i < 300; i++) {
-      const init = randomInit(random);
-      const bytes = await encodeBatch(init);
-      const batches = [...readBatches(bytes)];
-      const read = await Promise.all(batches.map((b) => openBatch(b)));
-      const records = read.flat();
-      const again = await encodeBatch({ ...init, ...batches[0], records });
-      const expected = init.records.map(({ timestamp, key, value, headers }) => [
-        timestamp,
-        key,
-        value,
-        headers,
-      ]);
-      const found = records.map((
-        { timestamp, key, value, headers },
-      ) => [timestamp, key, value, headers]);
-      if (toHex(again) !== toHex(bytes)) wrong.push(`${i}: other bytes`);
-      expect(found).toEqual(expected);
-    }
-    expect(wrong).toEqual([]);
-  });
 });
-
-function randomInit(random: Random): BatchInit {
-  const magic = random.one([0, 1, 2, 2] as const);
-  const codec = random.one(["none", "gzip", "snappy", "lz4"] as const);
-  const span = () =>
-    random.chance(20) ? null : random.bytes(random.below(random.one([3, 70, 300])));
-  const header = () => ({ key: random.one(["", "a", "trace", "ü"]), value: span() });
-  const n = random.below(20) + (magic < 2 ? 1 : 0);
-  const records = Array.from({ length: n }, (): RecordInit => ({
-    timestamp: magic === 0 ? -1n : BigInt(random.uint32()) * 1_000n,
-    key: span(),
-    value: span(),
-    headers: magic < 2 ? [] : Array.from({ length: random.below(4) }, header),
-  }));
-  const baseOffset = BigInt(random.uint32());
-  if (magic < 2) return { magic, codec, baseOffset, records };
-  return {
-    codec,
-    baseOffset,
-    records,
-    partitionLeaderEpoch: random.below(100),
-    isTransactional: random.chance(50),
-    producerId: random.int64(),
-    producerEpoch: random.below(32_768),
-    baseSequence: random.below(2_147_483_647),
-  };
-}

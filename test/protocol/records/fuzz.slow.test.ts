@@ -1,14 +1,26 @@
-// Tests of the record readers with very large or randomly corrupted input.
+// Tests of records with very large, random or randomly corrupted input.
 
 import { describe, expect, it } from "vitest";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { type BatchEvent, readRecords, readSegment } from "../../../codec/protocol/records/mod.ts";
+import { FenceBrokerRecordCodec } from "../../../codec/protocol/messages/fence-broker-record.ts";
+import {
+  type BatchInit,
+  encodeBatch,
+  encodeMetadataRecord,
+  encodePlainBatch,
+  openBatch,
+  readBatches,
+  readRecords,
+  readRegistrations,
+  type RecordInit,
+} from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { decompressors } from "./decompressors.ts";
 import { logFile } from "./files.ts";
+import { batchesIn, readEvents } from "./segment_helpers.ts";
 import { outcome, readSingleBatch, referenceBatches, withBlock } from "./specimens.ts";
 
 const { twoRecords } = referenceBatches;
@@ -59,14 +71,14 @@ describe("readSegment() with a recorded log", () => {
   for (const name of names) {
     it(`does not throw, hang or lose other batches for a flipped bit in ${name}`, async () => {
       const log = await logFile(`${name}/00000000000000000000.log`);
-      const whole = (await readBatchEvents(log)).length;
+      const whole = (batchesIn(await readEvents(log))).length;
       const random = new Random(6);
       for (let i = 0; i < 400; i++) {
         const flipped = log.slice();
         const bit = random.below(8 * log.length);
         flipped[bit >> 3]! ^= 1 << (bit & 7);
         const start = performance.now();
-        const batches = await readBatchEvents(flipped);
+        const batches = batchesIn(await readEvents(flipped, { registry, decompressors }));
         expect(performance.now() - start, `bit ${bit}`).toBeLessThan(1_000);
         const intact = batches.filter(({ crcOk }) => crcOk).length;
         expect(intact, `bit ${bit}`).toBeGreaterThanOrEqual(whole - 1);
@@ -75,10 +87,66 @@ describe("readSegment() with a recorded log", () => {
   }
 });
 
-async function readBatchEvents(log: Uint8Array): Promise<BatchEvent[]> {
-  const batches: BatchEvent[] = [];
-  for await (const event of readSegment(log, { registry, decompressors })) {
-    if (event.kind === "batch") batches.push(event);
+it("encodeBatch() round-trips random batches", async () => {
+  const random = new Random(2_026);
+  const wrong: string[] = [];
+  for (let i = 0; i < 300; i++) {
+    const init = randomInit(random);
+    const bytes = await encodeBatch(init);
+    const batches = [...readBatches(bytes)];
+    const read = await Promise.all(batches.map((b) => openBatch(b)));
+    const records = read.flat();
+    const again = await encodeBatch({ ...init, ...batches[0], records });
+    const expected = init.records.map(({ timestamp, key, value, headers }) => [
+      timestamp,
+      key,
+      value,
+      headers,
+    ]);
+    const found = records.map((
+      { timestamp, key, value, headers },
+    ) => [timestamp, key, value, headers]);
+    if (toHex(again) !== toHex(bytes)) wrong.push(`${i}: other bytes`);
+    expect(found).toEqual(expected);
   }
-  return batches;
+  expect(wrong).toEqual([]);
+});
+
+function randomInit(random: Random): BatchInit {
+  const magic = random.one([0, 1, 2, 2] as const);
+  const codec = random.one(["none", "gzip", "snappy", "lz4"] as const);
+  const span = () =>
+    random.chance(20) ? null : random.bytes(random.below(random.one([3, 70, 300])));
+  const header = () => ({ key: random.one(["", "a", "trace", "ü"]), value: span() });
+  const n = random.below(20) + (magic < 2 ? 1 : 0);
+  const records = Array.from({ length: n }, (): RecordInit => ({
+    timestamp: magic === 0 ? -1n : BigInt(random.uint32()) * 1_000n,
+    key: span(),
+    value: span(),
+    headers: magic < 2 ? [] : Array.from({ length: random.below(4) }, header),
+  }));
+  const baseOffset = BigInt(random.uint32());
+  if (magic < 2) return { magic, codec, baseOffset, records };
+  return {
+    codec,
+    baseOffset,
+    records,
+    partitionLeaderEpoch: random.below(100),
+    isTransactional: random.chance(50),
+    producerId: random.int64(),
+    producerEpoch: random.below(32_768),
+    baseSequence: random.below(2_147_483_647),
+  };
 }
+
+it("readRegistrations() runs in linear time", async () => {
+  const fences = Array.from({ length: 40_000 }, (_, i) => ({
+    timestamp: 0n,
+    value: encodeMetadataRecord(FenceBrokerRecordCodec, { id: 1, epoch: BigInt(i) }, 0),
+  }));
+  const log = encodePlainBatch({ records: fences });
+  const start = performance.now();
+  const [broker] = await readRegistrations(log, registry);
+  expect(broker!.registrations.length).toBe(40_000);
+  expect(performance.now() - start).toBeLessThan(5_000);
+});

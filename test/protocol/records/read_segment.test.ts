@@ -1,62 +1,28 @@
 import { describe, expect, it } from "vitest";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import {
-  type BatchEvent,
   type ByteSource,
   encodeBatch,
   encodePlainBatch,
   readSegment,
   type ReadSegmentOptions,
-  type RecordEvent,
-  type SegmentEvent,
-  type SegmentWarningEvent,
 } from "../../../codec/protocol/records/mod.ts";
 import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 import { logFile } from "./files.ts";
-
-/** Returns a batch with two records, at offsets 10i and 10i + 1. */
-function batchAt(i: number): Uint8Array {
-  const value = new TextEncoder().encode(`value of batch ${i}`);
-  return encodePlainBatch({
-    baseOffset: BigInt(10 * i),
-    partitionLeaderEpoch: 3,
-    records: [0n, 1n].map((n) => ({ timestamp: 1_700_000_000_000n + n, value })),
-  });
-}
-
-const [first, second, third] = [batchAt(0), batchAt(1), batchAt(2)];
-
-async function readEvents(
-  source: ByteSource,
-  options: ReadSegmentOptions = {},
-): Promise<SegmentEvent[]> {
-  const events: SegmentEvent[] = [];
-  for await (const event of readSegment(source, options)) events.push(event);
-  return events;
-}
-
-function batchesIn(events: readonly SegmentEvent[]): BatchEvent[] {
-  return events.filter((event) => event.kind === "batch");
-}
-
-function recordsIn(events: readonly SegmentEvent[]): RecordEvent[] {
-  return events.filter((event) => event.kind === "record");
-}
-
-function warningsIn(events: readonly SegmentEvent[]): SegmentWarningEvent[] {
-  return events.filter((event) => event.kind === "warning");
-}
-
-/** Summarizes a log as its batch offsets and the code, position and size of its warnings. */
-async function outline(source: ByteSource, options?: ReadSegmentOptions): Promise<string[]> {
-  return (await readEvents(source, options)).flatMap((event) => {
-    if (event.kind === "record") return [];
-    if (event.kind === "batch") return [`${event.baseOffset}${event.crcOk ? "" : " crc"}`];
-    return [`${event.code} ${event.fileOffset}+${event.bytes}`];
-  });
-}
+import {
+  batchAt,
+  batchesIn,
+  chunked,
+  first,
+  outline,
+  readEvents,
+  recordsIn,
+  second,
+  third,
+  warningsIn,
+} from "./segment_helpers.ts";
 
 describe("readSegment()", () => {
   it("numbers its events and emits each batch before its records", async () => {
@@ -240,22 +206,6 @@ describe("readSegment() with a damaged log", () => {
     expect(warnings.map(({ count }) => count)).toEqual([...new Array(10).fill(1), 15]);
     expect(warnings[10]).toMatchObject({ code: "corrupt", bytes: 15 * 20 });
   });
-  it("stops searching when the scan limit is reached", async () => {
-    const size = 40_000_000;
-    const log = new Uint8Array(size + 1_000);
-    const view = new DataView(log.buffer);
-    log[0] = 255; // Not a batch.
-    for (let i = 1; i < 700; i++) {
-      const at = i;
-      if (i % 70 !== 1) continue;
-      view.setInt32(at + 8, size);
-      log[at + 16] = 2;
-    }
-    const start = performance.now();
-    const [warning] = warningsIn(await readEvents(log));
-    expect(warning).toMatchObject({ code: "scan-limit", fileOffset: 0, bytes: log.length });
-    expect(performance.now() - start).toBeLessThan(20_000);
-  });
   it("treats a batch above limits.batchBytes as corrupt", async () => {
     const batchBytes = second.length - 1;
     const log = concat(second, encodePlainBatch({ baseOffset: 99n, records: [] }));
@@ -339,28 +289,6 @@ describe("readSegment() keeps the other batches despite", () => {
       }
     }
   });
-  it("many false headers, which it scans in linear time", async () => {
-    const forged = (length: number, baseOffset: bigint) => {
-      const header = new Uint8Array(61);
-      const view = new DataView(header.buffer);
-      view.setBigInt64(0, baseOffset);
-      view.setInt32(8, length);
-      view.setInt8(16, 2);
-      return header;
-    };
-    const empty = (baseOffset: bigint) => encodePlainBatch({ baseOffset, records: [] });
-    const count = 8_000;
-    const size = count * 122;
-    const log = new Uint8Array(size);
-    for (let i = 0; i < count; i++) {
-      log.set(empty(BigInt(2 * i)), i * 122);
-      log.set(forged(size - i * 122 - 61 - 12 - 5, BigInt(2 * i + 1)), i * 122 + 61);
-    }
-    const start = performance.now();
-    const events = await readEvents(log);
-    expect(performance.now() - start).toBeLessThan(10_000);
-    expect(warningsIn(events).map(({ code }) => code)).toContain("scan-limit");
-  });
 });
 
 describe("readSegment() with the topic option", () => {
@@ -373,13 +301,6 @@ describe("readSegment() with the topic option", () => {
 });
 
 describe("readSegment() sources", () => {
-  it("yield the same events in chunks of 0 to 200 bytes", async () => {
-    const log = concat(first, second, new Uint8Array(30).fill(9), third, third.subarray(0, 40));
-    const whole = await readEvents(log);
-    for (let size = 1; size <= 200; size++) {
-      expect(await readEvents(chunked(log, size)), `${size} bytes`).toEqual(whole);
-    }
-  });
   it("yield the same events as bytes, a Blob, a stream or an iterable", async () => {
     const log = await logFile("orders-none-0/00000000000000000000.log");
     const whole = await readEvents(log);
@@ -408,25 +329,7 @@ describe("readSegment() sources", () => {
   });
 });
 
-async function* chunked(log: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < log.length; at += size) {
-    yield log.subarray(at, at + size);
-    yield await new Uint8Array(0);
-  }
-}
-
 describe("readSegment()", () => {
-  it("never throws for a flipped bit and loses at most the affected batch", async () => {
-    const log = concat(first, second, third);
-    for (let bit = 0; bit < log.length * 8; bit++) {
-      const flipped = log.slice();
-      flipped[bit >> 3]! ^= 1 << (bit & 7);
-      const events = await readEvents(flipped, { registry });
-      const whole = batchesIn(events).filter(({ crcOk }) => crcOk).length;
-      expect(whole, `bit ${bit}`).toBeGreaterThanOrEqual(2);
-      expect(recordsIn(events).length).toBe(2 * whole);
-    }
-  });
   it("reads all batches and records with an empty registry", async () => {
     const log = await logFile(
       "single/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint",

@@ -190,18 +190,6 @@ describe("readRegistrations()", () => {
   });
 });
 
-it("readRegistrations() runs in linear time", async () => {
-  const fences = Array.from({ length: 40_000 }, (_, i) => ({
-    timestamp: 0n,
-    value: encodeValue(FenceBrokerRecordCodec, { id: 1, epoch: BigInt(i) }),
-  }));
-  const log = encodePlainBatch({ records: fences });
-  const start = performance.now();
-  const [broker] = await readRegistrations(log, registry);
-  expect(broker!.registrations.length).toBe(40_000);
-  expect(performance.now() - start).toBeLessThan(5_000);
-});
-
 describe("readRegistrations() with metadata transactions", () => {
   const one = registered(1, 5n);
   const two = registered(2, 6n);

@@ -1,0 +1,76 @@
+import { describe, expect, it } from "vitest";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import { concat } from "../../support/capture_writer.ts";
+import {
+  batchesIn,
+  chunked,
+  first,
+  readEvents,
+  recordsIn,
+  second,
+  third,
+  warningsIn,
+} from "./segment_helpers.ts";
+
+describe("readSegment()", () => {
+  it("scans many false headers in linear time", async () => {
+    const forged = (length: number, baseOffset: bigint) => {
+      const header = new Uint8Array(61);
+      const view = new DataView(header.buffer);
+      view.setBigInt64(0, baseOffset);
+      view.setInt32(8, length);
+      view.setInt8(16, 2);
+      return header;
+    };
+    const empty = (baseOffset: bigint) => encodePlainBatch({ baseOffset, records: [] });
+    const count = 8_000;
+    const size = count * 122;
+    const log = new Uint8Array(size);
+    for (let i = 0; i < count; i++) {
+      log.set(empty(BigInt(2 * i)), i * 122);
+      log.set(forged(size - i * 122 - 61 - 12 - 5, BigInt(2 * i + 1)), i * 122 + 61);
+    }
+    const start = performance.now();
+    const events = await readEvents(log);
+    expect(performance.now() - start).toBeLessThan(10_000);
+    expect(warningsIn(events).map(({ code }) => code)).toContain("scan-limit");
+  });
+
+  it("stops searching when the scan limit is reached", async () => {
+    const size = 40_000_000;
+    const log = new Uint8Array(size + 1_000);
+    const view = new DataView(log.buffer);
+    log[0] = 255; // Not a batch.
+    for (let i = 1; i < 700; i++) {
+      const at = i;
+      if (i % 70 !== 1) continue;
+      view.setInt32(at + 8, size);
+      log[at + 16] = 2;
+    }
+    const start = performance.now();
+    const [warning] = warningsIn(await readEvents(log));
+    expect(warning).toMatchObject({ code: "scan-limit", fileOffset: 0, bytes: log.length });
+    expect(performance.now() - start).toBeLessThan(20_000);
+  });
+
+  it("yields the same events in chunks of 0 to 200 bytes", async () => {
+    const log = concat(first, second, new Uint8Array(30).fill(9), third, third.subarray(0, 40));
+    const whole = await readEvents(log);
+    for (let size = 1; size <= 200; size++) {
+      expect(await readEvents(chunked(log, size)), `${size} bytes`).toEqual(whole);
+    }
+  });
+
+  it("never throws for a flipped bit and loses at most the affected batch", async () => {
+    const log = concat(first, second, third);
+    for (let bit = 0; bit < log.length * 8; bit++) {
+      const flipped = log.slice();
+      flipped[bit >> 3]! ^= 1 << (bit & 7);
+      const events = await readEvents(flipped, { registry });
+      const whole = batchesIn(events).filter(({ crcOk }) => crcOk).length;
+      expect(whole, `bit ${bit}`).toBeGreaterThanOrEqual(2);
+      expect(recordsIn(events).length).toBe(2 * whole);
+    }
+  });
+});
