@@ -29,8 +29,8 @@ import {
   VirtualClock,
 } from "../../codec/testing/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
-import { ID, REC } from "../protocol/messages/focus_values.ts";
-import { POD } from "../protocol/messages/focus_vectors.ts";
+import { ID, REC } from "../protocol/messages/sample_messages.ts";
+import { POD } from "../protocol/messages/sample_vectors.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { call, send } from "./requests.ts";
 import * as expected from "./expected_bytes.ts";

@@ -2,7 +2,7 @@ import { type FrameEvent, getClientSoftware } from "../../analysis/event_fields.
 import type { CaptureEvent, ConnectionEvent } from "../../capture/event.ts";
 import type { Endpoint } from "../../capture/packet.ts";
 import { findShape } from "../../protocol/catalog/shapes.ts";
-import { formatRequestLog } from "../../protocol/json/request_log.ts";
+import { formatRequestLog } from "../../analysis/request_log.ts";
 
 interface TrackedConnection {
   /** What a log line reports about the connection. */

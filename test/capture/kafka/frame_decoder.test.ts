@@ -12,7 +12,7 @@ import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
 import { traceMessage } from "../../../codec/protocol/inspect/mod.ts";
-import { formatRequestLog } from "../../../codec/protocol/json/request_log.ts";
+import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
 import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
 import { Fetch, FetchServer } from "../../../codec/protocol/messages/fetch.ts";
 import {

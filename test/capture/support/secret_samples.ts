@@ -20,7 +20,7 @@ import type { Side } from "../../../codec/capture/packet.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../../codec/protocol/frame/mod.ts";
-import { formatRequestLog } from "../../../codec/protocol/json/request_log.ts";
+import { formatRequestLog } from "../../../codec/analysis/request_log.ts";
 import { ConfigRecordCodec } from "../../../codec/protocol/messages/config-record.ts";
 import { UserScramCredentialRecordCodec } from "../../../codec/protocol/messages/user-scram-credential-record.ts";
 import {

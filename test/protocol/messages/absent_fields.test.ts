@@ -10,7 +10,7 @@ import {
   metadataResponse,
   REC,
   REGISTRATION,
-} from "./focus_values.ts";
+} from "./sample_messages.ts";
 import { known, listVersions } from "./known.ts";
 import { catchEncodeError } from "../../support/codec_errors.ts";
 

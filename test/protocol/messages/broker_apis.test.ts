@@ -43,8 +43,8 @@ import {
   REGISTRATION_RESPONSE,
   registrationAt,
   ZERO,
-} from "./focus_values.ts";
-import { FOCUS } from "./focus_vectors.ts";
+} from "./sample_messages.ts";
+import { FOCUS } from "./sample_vectors.ts";
 import { catchEncodeError } from "../../support/codec_errors.ts";
 
 type Vector = keyof typeof FOCUS;

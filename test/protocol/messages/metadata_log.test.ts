@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { decodeNoOpRecord } from "../../../codec/protocol/messages/no-op-record.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import { DIR, REC } from "./focus_values.ts";
-import { LOG } from "./focus_vectors.ts";
+import { DIR, REC } from "./sample_messages.ts";
+import { LOG } from "./sample_vectors.ts";
 import { catchDecodeError } from "../../support/codec_errors.ts";
 
 const FRAME = 3; // one byte each: frame version, key, version

@@ -30,8 +30,8 @@ import {
   REC,
   REGISTRATION,
   registrationAt,
-} from "./focus_values.ts";
-import { FOCUS, POD } from "./focus_vectors.ts";
+} from "./sample_messages.ts";
+import { FOCUS, POD } from "./sample_vectors.ts";
 import { catchDecodeError, catchEncodeError } from "../../support/codec_errors.ts";
 
 const CANARY = "canary-broker";

@@ -12,7 +12,7 @@ import {
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { goldenRecords } from "../../support/golden.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import { LOG } from "../messages/focus_vectors.ts";
+import { LOG } from "../messages/sample_vectors.ts";
 
 describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
   it("read and write records produced by Kafka's classes", async () => {

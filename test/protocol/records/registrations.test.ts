@@ -20,8 +20,8 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { createRegistry, type MessageCodec } from "../../../codec/protocol/wire/mod.ts";
 import { fromHex } from "../../support/hex.ts";
-import { REC } from "../messages/focus_values.ts";
-import { POD } from "../messages/focus_vectors.ts";
+import { REC } from "../messages/sample_messages.ts";
+import { POD } from "../messages/sample_vectors.ts";
 import { logFile } from "./files.ts";
 import { referenceBatches } from "./specimens.ts";
 

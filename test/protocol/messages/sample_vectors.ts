@@ -1,4 +1,4 @@
-// Hex vectors for the messages in focus_values.ts. Kafka's own classes produce the same bytes.
+// Hex vectors for the messages in sample_messages.ts. Kafka's own classes produce the same bytes.
 
 /**
  * Message bodies, by prefix: BR is BrokerRegistration, K is RegisterBrokerRecord, Q and P are

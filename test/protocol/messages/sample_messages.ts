@@ -1,4 +1,4 @@
-// The messages that the vectors in focus_vectors.ts encode. The functions ending in `At` return a
+// The messages that the vectors in sample_vectors.ts encode. The functions ending in `At` return a
 // message as it decodes in one version, with defaults in the fields that the version lacks.
 
 import type {

@@ -1,10 +1,10 @@
-import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
+import { formatJson, type Shape } from "../../codec/protocol/json/mod.ts";
 import { describe, expect, it } from "vitest";
-import type { MessageEvent } from "../../../codec/capture/event.ts";
-import { findApi } from "../../../codec/protocol/frame/mod.ts";
-import { formatRequestLog } from "../../../codec/protocol/json/request_log.ts";
-import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
-import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
+import type { MessageEvent } from "../../codec/capture/event.ts";
+import { findApi } from "../../codec/protocol/frame/mod.ts";
+import { formatRequestLog } from "../../codec/analysis/request_log.ts";
+import { findShape } from "../../codec/protocol/catalog/shapes.ts";
+import { EncodeError } from "../../codec/protocol/wire/mod.ts";
 
 /** An event of client "etl", of which only what is given differs. */
 function event(

@@ -1,7 +1,7 @@
-import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../../capture/event.ts";
-import type { Endpoint } from "../../capture/packet.ts";
-import { formatLogJson } from "./format.ts";
-import type { Shape } from "./shape.ts";
+import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../capture/event.ts";
+import type { Endpoint } from "../capture/packet.ts";
+import { formatLogJson } from "../protocol/json/format.ts";
+import type { Shape } from "../protocol/json/shape.ts";
 
 /** What a line can say beyond its event. */
 export interface RequestLogFacts {
