@@ -13,6 +13,7 @@ export {
 export { type FilterField, filterFields, filterKeywords } from "./filter/fields.ts";
 export { parseFilter } from "./filter/filter.ts";
 export { formatEventAsJson } from "./ndjson.ts";
+export { formatRequestLog } from "./request_log.ts";
 export { formatSummary } from "./summary/format_summary.ts";
 export { Summary } from "./summary/summary.ts";
 export type {

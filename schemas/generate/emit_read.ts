@@ -91,7 +91,7 @@ function emitListReader(ctx: Context, tags: Tags): void {
 }
 
 /**
- * Emits code that reads a struct into `m`. A single object literal gives all instances the same V8
+ * Emits code that reads a struct into `m`. A single object literal lets all instances share one V8
  * hidden class.
  */
 function emitFields(ctx: Context, known: Tags): void {

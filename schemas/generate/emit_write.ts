@@ -92,7 +92,7 @@ function emitStructWriter(ctx: Context): void {
   const { out, struct: { type }, imports } = ctx;
   const parameters = `w: Writer, key: ${imports.type("Key")}, m: ${type}Init`;
   emitFunction(ctx, `write${type}`, parameters, "void", () => {
-    out.add("w.into(key, m);");
+    out.add("w.enterStruct(key, m);");
     emitFields(ctx);
     out.add("w.up();");
   });
@@ -101,11 +101,13 @@ function emitStructWriter(ctx: Context): void {
 /** Writes the fields inline in the loop, which is smaller and faster than a call per element. */
 function emitListWriter(ctx: Context): void {
   const { out, struct, struct: { type, spec } } = ctx;
-  const into = spec.fields.some((field) => isRequired(struct, field)) ? "intoElement" : "into";
+  const enter = spec.fields.some((field) => isRequired(struct, field))
+    ? "enterElement"
+    : "enterStruct";
   const parameters = `w: Writer, list: readonly ${type}Init[] | null, n: number`;
   emitFunction(ctx, `write${type}List`, parameters, "void", () => {
     out.block("for (let i = 0; i < n; i++) {", "}", () => {
-      out.add("const m = list![i]!;", `w.${into}(i, m);`);
+      out.add("const m = list![i]!;", `w.${enter}(i, m);`);
       emitFields(ctx);
       out.add("w.up();");
     });

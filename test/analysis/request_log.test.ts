@@ -6,7 +6,7 @@ import { formatRequestLog } from "../../codec/analysis/request_log.ts";
 import { findShape } from "../../codec/protocol/catalog/shapes.ts";
 import { EncodeError } from "../../codec/protocol/wire/mod.ts";
 
-/** An event of client "etl", of which only what is given differs. */
+/** Creates a message event for the client "etl", with the given overrides. */
 function event(
   direction: "request" | "response",
   apiKey: number,
@@ -62,7 +62,7 @@ const ends = {
 };
 
 describe("formatRequestLog()", () => {
-  it("capture 1.4: has the shape of Kafka's line, without what only a broker knows", () => {
+  it("matches Kafka's request log, except for what only a broker knows", () => {
     const request = event("request", 0, 13, produced(new Uint8Array(115)));
     const response = event("response", 0, 13, answer, { pairedWith: 1, latencyMs: 4.67 });
     const facts = {
@@ -82,14 +82,14 @@ describe("formatRequestLog()", () => {
         '"clientInformation":{"softwareName":"apache-kafka-java","softwareVersion":"4.1.0"}}',
     );
   });
-  it("gives the same line for a request that was captured after its response", () => {
+  it("returns the same line for a request that was captured after its response", () => {
     const request = event("request", 0, 13, produced(null));
     const response = event("response", 0, 13, answer, { latencyMs: 4.67 });
     const line = formatRequestLog(response, findShape, { pairedWith: request });
     expect(formatRequestLog(request, findShape, { pairedWith: response })).toBe(line);
     expect(line).toContain('"records":null');
   });
-  it("says what a response alone knows, or a request", () => {
+  it("formats an unpaired request or response", () => {
     const head = '{"isForwarded":false,"requestHeader":{"requestApiKey":12,"requestApiVersion":0,' +
       '"correlationId":283,"clientId":"etl","requestApiKeyName":"HEARTBEAT"}';
     const response = event("response", 12, 0, { errorCode: 27 }, { latencyMs: 0.5 });
@@ -101,7 +101,7 @@ describe("formatRequestLog()", () => {
       `${head},"request":{"groupId":"g","generationId":1,"memberId":"m"}}`,
     );
   });
-  it("capture U-17: takes a null client id, and leaves out one that is not known", () => {
+  it("keeps a null client ID and omits an unknown one", () => {
     const { header, ...rest } = event("request", 12, 0);
     const { clientId: _, ...unread } = header;
     const line = (header: MessageEvent["header"]) =>
@@ -109,7 +109,7 @@ describe("formatRequestLog()", () => {
     expect(line({ ...header, clientId: null })).toContain('"clientId":null');
     expect(line(unread)).not.toContain("clientId");
   });
-  it("capture U-19: marks versions that Kafka 4 has removed, whichever side says so", () => {
+  it("marks a deprecated version if either event has the flag", () => {
     const flags = ["deprecated-version"] as const;
     const request = event("request", 12, 0, undefined, { flags });
     const response = event("response", 12, 0);
@@ -121,11 +121,11 @@ describe("formatRequestLog()", () => {
     const mark = '"requestApiKeyName":"HEARTBEAT","requestApiVersionDeprecated":true}';
     expect(lines.map((line) => line?.includes(mark))).toEqual([true, true, false]);
   });
-  it("says what was forwarded", () => {
+  it("marks a forwarded request", () => {
     const line = formatRequestLog(event("request", 12, 0, undefined, { enclosedBy: 7 }), findShape);
     expect(line).toMatch(/^{"isForwarded":true,/);
   });
-  it("writes the body of an answer in the version it has", () => {
+  it("formats a response in the version in which it was decoded", () => {
     const header = { ...event("request", 18, 4).header };
     const refusal = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 3 }] };
     const line = formatRequestLog(event("response", 18, 0, refusal, { header }), findShape);
@@ -134,7 +134,7 @@ describe("formatRequestLog()", () => {
       '"response":{"errorCode":35,"apiKeys":[{"apiKey":18,"minVersion":0,"maxVersion":3}]}',
     );
   });
-  it("leaves out bodies that were not decoded or have no shape", () => {
+  it("omits bodies that were not decoded or have no shape", () => {
     const { message: _, issues: _issues, ...bare } = event("request", 12, 0, { groupId: "g" });
     const undecoded = { ...bare, kind: "undecodable", reason: "malformed", partial: {} } as const;
     expect(formatRequestLog(event("request", 12, 0), findShape)).toMatch(/"HEARTBEAT"}}$/);
@@ -145,7 +145,7 @@ describe("formatRequestLog()", () => {
     const { apiName: _name, ...unnamed } = { ...undecoded, apiKey: 200 };
     expect(formatRequestLog(unnamed, findShape)).not.toContain("requestApiKeyName");
   });
-  it("has no line for other events, nor for a response to nobody knows what", () => {
+  it("returns undefined for other events and for a response to an unknown request", () => {
     const { message: _, issues: _issues, ...bare } = event("response", 12, 0);
     const orphan = { ...bare, kind: "undecodable", reason: "orphan" } as const;
     expect(formatRequestLog({ ...orphan, header: { correlationId: 1 } }, findShape)).toBe(
@@ -179,7 +179,7 @@ describe("formatRequestLog()", () => {
   });
 });
 
-describe("formatRequestLog() of values", () => {
+describe("formatRequestLog() field values", () => {
   const field = { versions: [0, 1] } as const;
   const shape: Shape = {
     name: "HeartbeatRequest",
@@ -199,14 +199,14 @@ describe("formatRequestLog() of values", () => {
       formatRequestLog(event("request", 12, version, { ...usual, ...change }), () => shape)!,
     )![1];
 
-  it("capture 5.5: an int64 that a double cannot hold is text", () => {
+  it("writes an int64 as a string if a double cannot hold it", () => {
     const safe = 9007199254740991n;
     expect(body({ int: -safe })).toContain('"int":-9007199254740991,');
     expect(body({ int: safe })).toContain('"int":9007199254740991,');
     expect(body({ int: safe + 1n })).toContain('"int":"9007199254740992",');
     expect(body({ int: 2n ** 63n - 1n })).toContain('"int":"9223372036854775807",');
   });
-  it("capture 5.9: masks stay, and tell the size of records", () => {
+  it("keeps masked secrets, and takes the size of records from their mask", () => {
     expect(body({ bytes: "«7 bytes»", text: "«9 bytes»", records: "«115 bytes»" })).toBe(
       '{"int":0,"bytes":"«7 bytes»","text":"«9 bytes»","recordsSizeInBytes":115}',
     );
@@ -214,7 +214,7 @@ describe("formatRequestLog() of values", () => {
       '{"int":0,"bytes":null,"text":"","recordsSizeInBytes":0,"late":"«0 bytes»"}',
     );
   });
-  it("refuses any other text where bytes should be", () => {
+  it("rejects a string other than a mask in a bytes field", () => {
     for (const text of ["", "7 bytes", "«7 bytes» ", "«x bytes»", "«1234567890123456 bytes»"]) {
       for (const name of ["bytes", "records"]) {
         const message = `Cannot encode HeartbeatRequest.${name}: expected Uint8Array, found string`;
@@ -229,7 +229,7 @@ describe("formatRequestLog() of values", () => {
       "Cannot encode HeartbeatRequest: expected version 0 to 1, found version 2",
     );
   });
-  it("knows masks only here: formatJson() refuses them, also for records", () => {
+  it("accepts masks that formatJson() rejects", () => {
     const records = { name: "records", type: "records", versions: [0, 0] } as const;
     const bytes = { name: "bytes", type: "bytes", versions: [0, 0] } as const;
     for (const field of [records, bytes]) {
@@ -239,7 +239,7 @@ describe("formatRequestLog() of values", () => {
       );
     }
   });
-  it("escapes what would move or turn a terminal, in bodies and headers", () => {
+  it("escapes control and format characters in bodies and headers", () => {
     const { header } = event("request", 12, 0);
     const clientId = "\u009b1m\u2028";
     const request = event("request", 12, 0, { ...usual, text: "\u001b\u202e\u{e0041}ü" });

@@ -331,7 +331,7 @@ function writeAddPartitionsToTxnRequestTopicList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
@@ -349,7 +349,7 @@ function writeAddPartitionsToTxnRequestTransactionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       transactionalId,
       producerId,
@@ -721,7 +721,7 @@ function writeAddPartitionsToTxnResponsePartitionResultList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, partitionErrorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -741,7 +741,7 @@ function writeAddPartitionsToTxnResponseTopicResultList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, resultsByPartition, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeAddPartitionsToTxnResponsePartitionResultList(
@@ -764,7 +764,7 @@ function writeAddPartitionsToTxnResponseResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { transactionalId, topicResults, unknownTaggedFields } = m;
     writeString(w, "transactionalId", transactionalId, COMPACT);
     writeAddPartitionsToTxnResponseTopicResultList(

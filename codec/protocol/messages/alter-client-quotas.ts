@@ -324,7 +324,7 @@ function writeAlterClientQuotasRequestEntityDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { entityType, entityName, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, flexible);
     writeNullableString(w, "entityName", entityName, flexible);
@@ -343,7 +343,7 @@ function writeAlterClientQuotasRequestOpDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { key: key_, value, remove, unknownTaggedFields } = m;
     writeString(w, "key", key_, flexible);
     const atValue = w.reserve(9);
@@ -364,7 +364,7 @@ function writeAlterClientQuotasRequestEntryDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { entity, ops, unknownTaggedFields } = m;
     writeAlterClientQuotasRequestEntityDataList(
       w,
@@ -630,7 +630,7 @@ function writeAlterClientQuotasResponseEntityDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { entityType, entityName, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, flexible);
     writeNullableString(w, "entityName", entityName, flexible);
@@ -649,7 +649,7 @@ function writeAlterClientQuotasResponseEntryDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { errorCode, errorMessage, entity, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

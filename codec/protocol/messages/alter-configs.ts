@@ -256,7 +256,7 @@ function writeAlterConfigsRequestAlterableConfigList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, value, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
@@ -275,7 +275,7 @@ function writeAlterConfigsRequestResourceList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { resourceType, resourceName, configs, unknownTaggedFields } = m;
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
@@ -476,7 +476,7 @@ function writeAlterConfigsResponseResourceResponseList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { errorCode, errorMessage, resourceType, resourceName, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

@@ -278,7 +278,7 @@ function writeAlterPartitionReassignmentsRequestReassignablePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, replicas = null, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeList(w, replicas, writeNullableCount(w, "replicas", replicas, COMPACT), writeInt32);
@@ -294,7 +294,7 @@ function writeAlterPartitionReassignmentsRequestReassignableTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeAlterPartitionReassignmentsRequestReassignablePartitionList(
@@ -590,7 +590,7 @@ function writeAlterPartitionReassignmentsResponseReassignablePartitionResponseLi
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, errorCode, errorMessage, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -608,7 +608,7 @@ function writeAlterPartitionReassignmentsResponseReassignableTopicResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeAlterPartitionReassignmentsResponseReassignablePartitionResponseList(

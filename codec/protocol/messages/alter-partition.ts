@@ -363,7 +363,7 @@ function writeAlterPartitionRequestBrokerStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
     const atBrokerId = w.reserve(12);
     putInt32(w, atBrokerId, "brokerId", brokerId);
@@ -381,7 +381,7 @@ function writeAlterPartitionRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       leaderEpoch,
@@ -420,7 +420,7 @@ function writeAlterPartitionRequestTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 1) writeString(w, "topicName", topicName, COMPACT);
     if (version >= 2) writeUuid(w, "topicId", topicId);
@@ -727,7 +727,7 @@ function writeAlterPartitionResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -759,7 +759,7 @@ function writeAlterPartitionResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 1) writeString(w, "topicName", topicName, COMPACT);
     if (version >= 2) writeUuid(w, "topicId", topicId);

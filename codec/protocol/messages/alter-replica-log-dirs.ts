@@ -252,7 +252,7 @@ function writeAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
@@ -271,7 +271,7 @@ function writeAlterReplicaLogDirsRequestAlterReplicaLogDirList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { path, topics, unknownTaggedFields } = m;
     writeString(w, "path", path, flexible);
     writeAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
@@ -529,7 +529,7 @@ function writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -549,7 +549,7 @@ function writeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(

@@ -252,7 +252,7 @@ function writeAlterShareGroupOffsetsRequestPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, startOffset, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -269,7 +269,7 @@ function writeAlterShareGroupOffsetsRequestTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeAlterShareGroupOffsetsRequestPartitionList(
@@ -540,7 +540,7 @@ function writeAlterShareGroupOffsetsResponsePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, errorCode, errorMessage = null, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -558,7 +558,7 @@ function writeAlterShareGroupOffsetsResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, topicId, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeUuid(w, "topicId", topicId);

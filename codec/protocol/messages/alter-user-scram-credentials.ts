@@ -287,7 +287,7 @@ function writeAlterUserScramCredentialsRequestScramCredentialDeletionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, mechanism, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeInt8(w, "mechanism", mechanism);
@@ -303,7 +303,7 @@ function writeAlterUserScramCredentialsRequestScramCredentialUpsertionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, mechanism, iterations, salt, saltedPassword, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atMechanism = w.reserve(5);
@@ -509,7 +509,7 @@ function writeAlterUserScramCredentialsResponseResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { user, errorCode, errorMessage, unknownTaggedFields } = m;
     writeString(w, "user", user, COMPACT);
     writeInt16(w, "errorCode", errorCode);

@@ -564,7 +564,7 @@ function writeApiVersionsResponseApiVersionList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { apiKey, minVersion, maxVersion, unknownTaggedFields } = m;
     const atApiKey = w.reserve(6);
     putInt16(w, atApiKey, "apiKey", apiKey);
@@ -583,7 +583,7 @@ function writeApiVersionsResponseSupportedFeatureKeyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, minVersion, maxVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atMinVersion = w.reserve(4);
@@ -601,7 +601,7 @@ function writeApiVersionsResponseFinalizedFeatureKeyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, maxVersionLevel, minVersionLevel, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atMaxVersionLevel = w.reserve(4);

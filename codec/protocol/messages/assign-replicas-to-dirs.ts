@@ -299,7 +299,7 @@ function writeAssignReplicasToDirsRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeUnknownTags(w, unknownTaggedFields);
@@ -314,7 +314,7 @@ function writeAssignReplicasToDirsRequestTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeAssignReplicasToDirsRequestPartitionDataList(
@@ -334,7 +334,7 @@ function writeAssignReplicasToDirsRequestDirectoryDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { id, topics, unknownTaggedFields } = m;
     writeUuid(w, "id", id);
     writeAssignReplicasToDirsRequestTopicDataList(
@@ -632,7 +632,7 @@ function writeAssignReplicasToDirsResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -649,7 +649,7 @@ function writeAssignReplicasToDirsResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeAssignReplicasToDirsResponsePartitionDataList(
@@ -669,7 +669,7 @@ function writeAssignReplicasToDirsResponseDirectoryDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { id, topics, unknownTaggedFields } = m;
     writeUuid(w, "id", id);
     writeAssignReplicasToDirsResponseTopicDataList(

@@ -190,7 +190,7 @@ function writeClientQuotaRecordEntityDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { entityType, entityName, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, COMPACT);
     writeNullableString(w, "entityName", entityName, COMPACT);

@@ -270,7 +270,7 @@ function writeConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, COMPACT);

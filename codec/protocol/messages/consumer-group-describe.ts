@@ -635,7 +635,7 @@ function writeConsumerGroupDescribeResponseTopicPartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, topicName, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeString(w, "topicName", topicName, COMPACT);
@@ -650,7 +650,7 @@ function writeConsumerGroupDescribeResponseAssignment(
   key: Key,
   m: ConsumerGroupDescribeResponseAssignmentInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { topicPartitions, unknownTaggedFields } = m;
   writeConsumerGroupDescribeResponseTopicPartitionsList(
     w,
@@ -669,7 +669,7 @@ function writeConsumerGroupDescribeResponseMemberList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       memberId,
       instanceId = null,
@@ -713,7 +713,7 @@ function writeConsumerGroupDescribeResponseDescribedGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       errorMessage = null,

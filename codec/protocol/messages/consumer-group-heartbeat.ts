@@ -293,7 +293,7 @@ function writeConsumerGroupHeartbeatRequestTopicPartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -591,7 +591,7 @@ function writeConsumerGroupHeartbeatResponseTopicPartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -605,7 +605,7 @@ function writeConsumerGroupHeartbeatResponseAssignment(
   key: Key,
   m: ConsumerGroupHeartbeatResponseAssignmentInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { topicPartitions, unknownTaggedFields } = m;
   writeConsumerGroupHeartbeatResponseTopicPartitionsList(
     w,

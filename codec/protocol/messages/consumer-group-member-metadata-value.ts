@@ -343,7 +343,7 @@ function writeConsumerGroupMemberMetadataValueClassicProtocolList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, metadata, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeBytes(w, "metadata", metadata, COMPACT);
@@ -367,7 +367,7 @@ function writeConsumerGroupMemberMetadataValueClassicMemberMetadata(
   key: Key,
   m: ConsumerGroupMemberMetadataValueClassicMemberMetadataInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { sessionTimeoutMs, supportedProtocols, unknownTaggedFields } = m;
   writeInt32(w, "sessionTimeoutMs", sessionTimeoutMs);
   writeConsumerGroupMemberMetadataValueClassicProtocolList(

@@ -264,7 +264,7 @@ function writeConsumerGroupPartitionMetadataValuePartitionMetadataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, racks, unknownTaggedFields } = m;
     writeInt32(w, "partition", partition);
     writeList(
@@ -285,7 +285,7 @@ function writeConsumerGroupPartitionMetadataValueTopicMetadataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, topicName, numPartitions, partitionMetadata, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeString(w, "topicName", topicName, COMPACT);

@@ -188,7 +188,7 @@ function writeConsumerProtocolAssignmentTopicPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, CLASSIC);
     writeInt32s(w, "partitions", partitions, CLASSIC);

@@ -326,7 +326,7 @@ function writeControlledShutdownResponseRemainingPartitionList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitionIndex, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     writeInt32(w, "partitionIndex", partitionIndex);

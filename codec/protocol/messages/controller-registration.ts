@@ -308,7 +308,7 @@ function writeControllerRegistrationRequestListenerList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
@@ -327,7 +327,7 @@ function writeControllerRegistrationRequestFeatureList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atMinSupportedVersion = w.reserve(4);

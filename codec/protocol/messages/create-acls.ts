@@ -223,7 +223,7 @@ function writeCreateAclsRequestAclCreationList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       resourceType,
       resourceName,
@@ -409,7 +409,7 @@ function writeCreateAclsResponseAclCreationResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { errorCode, errorMessage, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

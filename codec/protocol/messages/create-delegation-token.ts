@@ -239,7 +239,7 @@ function writeCreateDelegationTokenRequestCreatableRenewersList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { principalType, principalName, unknownTaggedFields } = m;
     writeString(w, "principalType", principalType, flexible);
     writeString(w, "principalName", principalName, flexible);

@@ -267,7 +267,7 @@ function writeCreatePartitionsRequestAssignmentList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { brokerIds, unknownTaggedFields } = m;
     writeInt32s(w, "brokerIds", brokerIds, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -285,7 +285,7 @@ function writeCreatePartitionsRequestTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, count, assignments, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32(w, "count", count);
@@ -500,7 +500,7 @@ function writeCreatePartitionsResponseTopicResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, errorCode, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt16(w, "errorCode", errorCode);

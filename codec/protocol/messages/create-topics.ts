@@ -355,7 +355,7 @@ function writeCreateTopicsRequestCreatableReplicaAssignmentList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, brokerIds, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeInt32s(w, "brokerIds", brokerIds, flexible);
@@ -374,7 +374,7 @@ function writeCreateTopicsRequestCreatableTopicConfigList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, value, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
@@ -393,7 +393,7 @@ function writeCreateTopicsRequestCreatableTopicList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, numPartitions, replicationFactor, assignments, configs, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     const atNumPartitions = w.reserve(6);
@@ -735,7 +735,7 @@ function writeCreateTopicsResponseCreatableTopicConfigsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, value, readOnly, configSource = -1, isSensitive, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeNullableString(w, "value", value, COMPACT);
@@ -757,7 +757,7 @@ function writeCreateTopicsResponseCreatableTopicResultList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       name,
       topicId = ZERO_UUID,

@@ -221,7 +221,7 @@ function writeDeleteAclsRequestFilterList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       resourceTypeFilter,
       resourceNameFilter,
@@ -533,7 +533,7 @@ function writeDeleteAclsResponseMatchingAclList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       errorMessage,
@@ -572,7 +572,7 @@ function writeDeleteAclsResponseFilterResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { errorCode, errorMessage, matchingAcls, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

@@ -298,7 +298,7 @@ function writeDeleteGroupsResponseDeletableGroupResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { groupId, errorCode, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, flexible);
     writeInt16(w, "errorCode", errorCode);

@@ -244,7 +244,7 @@ function writeDeleteRecordsRequestPartitionList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, offset, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -264,7 +264,7 @@ function writeDeleteRecordsRequestTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeDeleteRecordsRequestPartitionList(
@@ -512,7 +512,7 @@ function writeDeleteRecordsResponsePartitionResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, lowWatermark, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -533,7 +533,7 @@ function writeDeleteRecordsResponseTopicResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeDeleteRecordsResponsePartitionResultList(

@@ -190,7 +190,7 @@ function writeDeleteShareGroupOffsetsRequestTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
@@ -408,7 +408,7 @@ function writeDeleteShareGroupOffsetsResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, topicId, errorCode, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     const atTopicId = w.reserve(18);

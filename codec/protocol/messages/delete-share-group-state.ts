@@ -245,7 +245,7 @@ function writeDeleteShareGroupStateRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, unknownTaggedFields } = m;
     writeInt32(w, "partition", partition);
     writeUnknownTags(w, unknownTaggedFields);
@@ -260,7 +260,7 @@ function writeDeleteShareGroupStateRequestDeleteStateDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeDeleteShareGroupStateRequestPartitionDataList(
@@ -499,7 +499,7 @@ function writeDeleteShareGroupStateResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
     const atPartition = w.reserve(6);
     putInt32(w, atPartition, "partition", partition);
@@ -517,7 +517,7 @@ function writeDeleteShareGroupStateResponseDeleteStateResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeDeleteShareGroupStateResponsePartitionResultList(

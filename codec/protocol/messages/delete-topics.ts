@@ -208,7 +208,7 @@ function writeDeleteTopicsRequestDeleteTopicStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name = null, topicId, unknownTaggedFields } = m;
     writeNullableString(w, "name", name, COMPACT);
     writeUuid(w, "topicId", topicId);
@@ -413,7 +413,7 @@ function writeDeleteTopicsResponseDeletableTopicResultList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, topicId = ZERO_UUID, errorCode, errorMessage = null, unknownTaggedFields } = m;
     if (version >= 6) writeNullableString(w, "name", name, flexible);
     else writeString(w, "name", name, flexible);

@@ -461,7 +461,7 @@ function writeDescribeAclsResponseAclDescriptionList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { principal, host, operation, permissionType, unknownTaggedFields } = m;
     writeString(w, "principal", principal, flexible);
     writeString(w, "host", host, flexible);
@@ -483,7 +483,7 @@ function writeDescribeAclsResponseResourceList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { resourceType, resourceName, patternType = 3, acls, unknownTaggedFields } = m;
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);

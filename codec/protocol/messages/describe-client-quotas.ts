@@ -224,7 +224,7 @@ function writeDescribeClientQuotasRequestComponentDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { entityType, matchType, match, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, flexible);
     writeInt8(w, "matchType", matchType);
@@ -551,7 +551,7 @@ function writeDescribeClientQuotasResponseEntityDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { entityType, entityName, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, flexible);
     writeNullableString(w, "entityName", entityName, flexible);
@@ -570,7 +570,7 @@ function writeDescribeClientQuotasResponseValueDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, flexible);
     writeFloat64(w, "value", value);
@@ -589,7 +589,7 @@ function writeDescribeClientQuotasResponseEntryDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { entity, values, unknownTaggedFields } = m;
     writeDescribeClientQuotasResponseEntityDataList(
       w,

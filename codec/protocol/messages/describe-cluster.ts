@@ -468,7 +468,7 @@ function writeDescribeClusterResponseBrokerList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       brokerId,
       host,

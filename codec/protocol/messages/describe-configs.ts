@@ -241,7 +241,7 @@ function writeDescribeConfigsRequestResourceList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { resourceType, resourceName, configurationKeys, unknownTaggedFields } = m;
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
@@ -695,7 +695,7 @@ function writeDescribeConfigsResponseSynonymList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, value, source, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
@@ -715,7 +715,7 @@ function writeDescribeConfigsResponseResourceResultList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       name,
       value,
@@ -760,7 +760,7 @@ function writeDescribeConfigsResponseResultList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { errorCode, errorMessage, resourceType, resourceName, configs, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

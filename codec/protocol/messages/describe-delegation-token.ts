@@ -205,7 +205,7 @@ function writeDescribeDelegationTokenRequestOwnerList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { principalType, principalName, unknownTaggedFields } = m;
     writeString(w, "principalType", principalType, flexible);
     writeString(w, "principalName", principalName, flexible);
@@ -561,7 +561,7 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { principalType, principalName, unknownTaggedFields } = m;
     writeString(w, "principalType", principalType, flexible);
     writeString(w, "principalName", principalName, flexible);
@@ -580,7 +580,7 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       principalType,
       principalName,

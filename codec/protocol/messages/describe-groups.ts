@@ -476,7 +476,7 @@ function writeDescribeGroupsResponseDescribedGroupMemberList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       memberId,
       groupInstanceId = null,
@@ -507,7 +507,7 @@ function writeDescribeGroupsResponseDescribedGroupList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       errorMessage = null,

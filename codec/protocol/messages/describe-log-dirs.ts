@@ -197,7 +197,7 @@ function writeDescribeLogDirsRequestDescribableLogDirTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
@@ -561,7 +561,7 @@ function writeDescribeLogDirsResponsePartitionList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, partitionSize, offsetLag, isFutureKey, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(21);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -583,7 +583,7 @@ function writeDescribeLogDirsResponseTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeDescribeLogDirsResponsePartitionList(
@@ -607,7 +607,7 @@ function writeDescribeLogDirsResponseResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       logDir,

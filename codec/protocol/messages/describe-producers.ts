@@ -193,7 +193,7 @@ function writeDescribeProducersRequestTopicRequestList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitionIndexes, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeInt32s(w, "partitionIndexes", partitionIndexes, COMPACT);
@@ -529,7 +529,7 @@ function writeDescribeProducersResponseProducerStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       producerId,
       producerEpoch,
@@ -558,7 +558,7 @@ function writeDescribeProducersResponsePartitionResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -587,7 +587,7 @@ function writeDescribeProducersResponseTopicResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeDescribeProducersResponsePartitionResponseList(

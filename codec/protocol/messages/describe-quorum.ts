@@ -234,7 +234,7 @@ function writeDescribeQuorumRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeUnknownTags(w, unknownTaggedFields);
@@ -249,7 +249,7 @@ function writeDescribeQuorumRequestTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeDescribeQuorumRequestPartitionDataList(
@@ -737,7 +737,7 @@ function writeDescribeQuorumResponseReplicaStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       replicaId,
       replicaDirectoryId = ZERO_UUID,
@@ -772,7 +772,7 @@ function writeDescribeQuorumResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -817,7 +817,7 @@ function writeDescribeQuorumResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeDescribeQuorumResponsePartitionDataList(
@@ -838,7 +838,7 @@ function writeDescribeQuorumResponseListenerList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, host, port, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
@@ -855,7 +855,7 @@ function writeDescribeQuorumResponseNodeList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { nodeId, listeners, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeDescribeQuorumResponseListenerList(

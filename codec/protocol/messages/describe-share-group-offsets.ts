@@ -252,7 +252,7 @@ function writeDescribeShareGroupOffsetsRequestTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -268,7 +268,7 @@ function writeDescribeShareGroupOffsetsRequestGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { groupId, topics, unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, COMPACT);
     writeDescribeShareGroupOffsetsRequestTopicList(
@@ -635,7 +635,7 @@ function writeDescribeShareGroupOffsetsResponsePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       startOffset,
@@ -665,7 +665,7 @@ function writeDescribeShareGroupOffsetsResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, topicId, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeUuid(w, "topicId", topicId);
@@ -688,7 +688,7 @@ function writeDescribeShareGroupOffsetsResponseGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { groupId, topics, errorCode, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, COMPACT);
     writeDescribeShareGroupOffsetsResponseTopicList(

@@ -261,7 +261,7 @@ function writeDescribeTopicPartitionsRequestTopicRequestList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
@@ -274,7 +274,7 @@ function writeDescribeTopicPartitionsRequestCursor(
   key: Key,
   m: DescribeTopicPartitionsRequestCursorInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { topicName, partitionIndex, unknownTaggedFields } = m;
   writeString(w, "topicName", topicName, COMPACT);
   writeInt32(w, "partitionIndex", partitionIndex);
@@ -671,7 +671,7 @@ function writeDescribeTopicPartitionsResponsePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       partitionIndex,
@@ -716,7 +716,7 @@ function writeDescribeTopicPartitionsResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       name,
@@ -747,7 +747,7 @@ function writeDescribeTopicPartitionsResponseCursor(
   key: Key,
   m: DescribeTopicPartitionsResponseCursorInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { topicName, partitionIndex, unknownTaggedFields } = m;
   writeString(w, "topicName", topicName, COMPACT);
   writeInt32(w, "partitionIndex", partitionIndex);

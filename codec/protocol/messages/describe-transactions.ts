@@ -420,7 +420,7 @@ function writeDescribeTransactionsResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -436,7 +436,7 @@ function writeDescribeTransactionsResponseTransactionStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       transactionalId,

@@ -189,7 +189,7 @@ function writeDescribeUserScramCredentialsRequestUserNameList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
@@ -463,7 +463,7 @@ function writeDescribeUserScramCredentialsResponseCredentialInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { mechanism, iterations, unknownTaggedFields } = m;
     const atMechanism = w.reserve(5);
     putInt8(w, atMechanism, "mechanism", mechanism);
@@ -480,7 +480,7 @@ function writeDescribeUserScramCredentialsResponseResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { user, errorCode, errorMessage, credentialInfos, unknownTaggedFields } = m;
     writeString(w, "user", user, COMPACT);
     writeInt16(w, "errorCode", errorCode);

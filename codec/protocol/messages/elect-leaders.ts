@@ -207,7 +207,7 @@ function writeElectLeadersRequestTopicPartitionsList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
@@ -458,7 +458,7 @@ function writeElectLeadersResponsePartitionResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionId, errorCode, errorMessage, unknownTaggedFields } = m;
     const atPartitionId = w.reserve(6);
     putInt32(w, atPartitionId, "partitionId", partitionId);
@@ -479,7 +479,7 @@ function writeElectLeadersResponseReplicaElectionResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic, partitionResult, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeElectLeadersResponsePartitionResultList(

@@ -414,7 +414,7 @@ function writeEndQuorumEpochRequestReplicaInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { candidateId, candidateDirectoryId, unknownTaggedFields } = m;
     const atCandidateId = w.reserve(20);
     putInt32(w, atCandidateId, "candidateId", candidateId);
@@ -433,7 +433,7 @@ function writeEndQuorumEpochRequestPartitionDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       leaderId,
@@ -469,7 +469,7 @@ function writeEndQuorumEpochRequestTopicDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     writeEndQuorumEpochRequestPartitionDataList(
@@ -491,7 +491,7 @@ function writeEndQuorumEpochRequestLeaderEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, host, port, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
@@ -837,7 +837,7 @@ function writeEndQuorumEpochResponsePartitionDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -859,7 +859,7 @@ function writeEndQuorumEpochResponseTopicDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     writeEndQuorumEpochResponsePartitionDataList(
@@ -881,7 +881,7 @@ function writeEndQuorumEpochResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { nodeId, host, port, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

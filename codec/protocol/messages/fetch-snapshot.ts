@@ -367,7 +367,7 @@ function writeFetchSnapshotRequestSnapshotId(
   key: Key,
   m: FetchSnapshotRequestSnapshotIdInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { endOffset, epoch, unknownTaggedFields } = m;
   const atEndOffset = w.reserve(12);
   putInt64(w, atEndOffset, "endOffset", endOffset);
@@ -384,7 +384,7 @@ function writeFetchSnapshotRequestPartitionSnapshotList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partition,
       currentLeaderEpoch,
@@ -419,7 +419,7 @@ function writeFetchSnapshotRequestTopicSnapshotList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeFetchSnapshotRequestPartitionSnapshotList(
@@ -898,7 +898,7 @@ function writeFetchSnapshotResponseSnapshotId(
   key: Key,
   m: FetchSnapshotResponseSnapshotIdInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { endOffset, epoch, unknownTaggedFields } = m;
   const atEndOffset = w.reserve(12);
   putInt64(w, atEndOffset, "endOffset", endOffset);
@@ -920,7 +920,7 @@ function writeFetchSnapshotResponseLeaderIdAndEpoch(
   key: Key,
   m: FetchSnapshotResponseLeaderIdAndEpochInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
   const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
@@ -936,7 +936,7 @@ function writeFetchSnapshotResponsePartitionSnapshotList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       index,
       errorCode,
@@ -975,7 +975,7 @@ function writeFetchSnapshotResponseTopicSnapshotList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeFetchSnapshotResponsePartitionSnapshotList(
@@ -995,7 +995,7 @@ function writeFetchSnapshotResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { nodeId, host, port, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

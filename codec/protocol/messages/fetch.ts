@@ -554,7 +554,7 @@ function isDefaultFetchRequestReplicaState(m: FetchRequestReplicaStateInit | nul
 }
 
 function writeFetchRequestReplicaState(w: Writer, key: Key, m: FetchRequestReplicaStateInit): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { replicaId = -1, replicaEpoch = -1n, unknownTaggedFields } = m;
   const atReplicaId = w.reserve(12);
   putInt32(w, atReplicaId, "replicaId", replicaId);
@@ -572,7 +572,7 @@ function writeFetchRequestPartitionList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partition,
       currentLeaderEpoch = -1,
@@ -627,7 +627,7 @@ function writeFetchRequestTopicList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "topic", topic, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -652,7 +652,7 @@ function writeFetchRequestForgottenTopicList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "topic", topic, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -1332,7 +1332,7 @@ function writeFetchResponseEpochEndOffset(
   key: Key,
   m: FetchResponseEpochEndOffsetInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { epoch = -1, endOffset = -1n, unknownTaggedFields } = m;
   const atEpoch = w.reserve(12);
   putInt32(w, atEpoch, "epoch", epoch);
@@ -1354,7 +1354,7 @@ function writeFetchResponseLeaderIdAndEpoch(
   key: Key,
   m: FetchResponseLeaderIdAndEpochInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
   const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
@@ -1370,7 +1370,7 @@ function isDefaultFetchResponseSnapshotId(m: FetchResponseSnapshotIdInit | null)
 }
 
 function writeFetchResponseSnapshotId(w: Writer, key: Key, m: FetchResponseSnapshotIdInit): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { endOffset = -1n, epoch = -1, unknownTaggedFields } = m;
   const atEndOffset = w.reserve(12);
   putInt64(w, atEndOffset, "endOffset", endOffset);
@@ -1388,7 +1388,7 @@ function writeFetchResponseAbortedTransactionList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { producerId, firstOffset, unknownTaggedFields } = m;
     const atProducerId = w.reserve(16);
     putInt64(w, atProducerId, "producerId", producerId);
@@ -1408,7 +1408,7 @@ function writeFetchResponsePartitionDataList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -1501,7 +1501,7 @@ function writeFetchResponseFetchableTopicResponseList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "topic", topic, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -1524,7 +1524,7 @@ function writeFetchResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

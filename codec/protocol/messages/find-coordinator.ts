@@ -421,7 +421,7 @@ function writeFindCoordinatorResponseCoordinatorList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { key: key_, nodeId, host, port, errorCode, errorMessage, unknownTaggedFields } = m;
     writeString(w, "key", key_, COMPACT);
     writeInt32(w, "nodeId", nodeId);

@@ -278,7 +278,7 @@ function writeGroupMetadataValueMemberMetadataList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       memberId,
       groupInstanceId = null,

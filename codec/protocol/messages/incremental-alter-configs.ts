@@ -285,7 +285,7 @@ function writeIncrementalAlterConfigsRequestAlterableConfigList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, configOperation, value, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt8(w, "configOperation", configOperation);
@@ -305,7 +305,7 @@ function writeIncrementalAlterConfigsRequestAlterConfigsResourceList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { resourceType, resourceName, configs, unknownTaggedFields } = m;
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
@@ -536,7 +536,7 @@ function writeIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { errorCode, errorMessage, resourceType, resourceName, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

@@ -266,7 +266,7 @@ function writeInitializeShareGroupStateRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, stateEpoch, startOffset, unknownTaggedFields } = m;
     const atPartition = w.reserve(16);
     putInt32(w, atPartition, "partition", partition);
@@ -284,7 +284,7 @@ function writeInitializeShareGroupStateRequestInitializeStateDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInitializeShareGroupStateRequestPartitionDataList(
@@ -528,7 +528,7 @@ function writeInitializeShareGroupStateResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
     const atPartition = w.reserve(6);
     putInt32(w, atPartition, "partition", partition);
@@ -546,7 +546,7 @@ function writeInitializeShareGroupStateResponseInitializeStateResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInitializeShareGroupStateResponsePartitionResultList(

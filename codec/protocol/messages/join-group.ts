@@ -243,7 +243,7 @@ function writeJoinGroupRequestProtocolList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, metadata, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeBytes(w, "metadata", metadata, flexible);
@@ -503,7 +503,7 @@ function writeJoinGroupResponseMemberList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { memberId, groupInstanceId = null, metadata, unknownTaggedFields } = m;
     writeString(w, "memberId", memberId, flexible);
     if (version >= 5) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);

@@ -485,7 +485,7 @@ function writeLeaderAndIsrRequestPartitionStateList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       topicName = "",
       partitionIndex,
@@ -530,7 +530,7 @@ function writeLeaderAndIsrRequestTopicStateList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     if (version >= 5) writeUuid(w, "topicId", topicId);
@@ -555,7 +555,7 @@ function writeLeaderAndIsrRequestLiveLeaderList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { brokerId, hostName, port, unknownTaggedFields } = m;
     writeInt32(w, "brokerId", brokerId);
     writeString(w, "hostName", hostName, flexible);
@@ -846,7 +846,7 @@ function writeLeaderAndIsrResponsePartitionErrorList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName = "", partitionIndex, errorCode, unknownTaggedFields } = m;
     if (version <= 4) writeString(w, "topicName", topicName, flexible);
     const atPartitionIndex = w.reserve(6);
@@ -866,7 +866,7 @@ function writeLeaderAndIsrResponseTopicErrorList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitionErrors, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeLeaderAndIsrResponsePartitionErrorList(

@@ -206,7 +206,7 @@ function writeLeaderChangeMessageVoterList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { voterId, voterDirectoryId = ZERO_UUID, unknownTaggedFields } = m;
     writeInt32(w, "voterId", voterId);
     if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);

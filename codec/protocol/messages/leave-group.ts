@@ -205,7 +205,7 @@ function writeLeaveGroupRequestMemberIdentityList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { memberId, groupInstanceId = null, reason = null, unknownTaggedFields } = m;
     writeString(w, "memberId", memberId, flexible);
     writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
@@ -401,7 +401,7 @@ function writeLeaveGroupResponseMemberResponseList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { memberId, groupInstanceId, errorCode, unknownTaggedFields } = m;
     writeString(w, "memberId", memberId, flexible);
     writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);

@@ -328,7 +328,7 @@ function writeListConfigResourcesResponseConfigResourceList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { resourceName, resourceType = 16, unknownTaggedFields } = m;
     writeString(w, "resourceName", resourceName, COMPACT);
     if (version >= 1) writeInt8(w, "resourceType", resourceType);

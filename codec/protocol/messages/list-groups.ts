@@ -332,7 +332,7 @@ function writeListGroupsResponseListedGroupList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { groupId, protocolType, groupState = "", groupType = "", unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, flexible);
     writeString(w, "protocolType", protocolType, flexible);

@@ -284,7 +284,7 @@ function writeListOffsetsRequestPartitionList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       currentLeaderEpoch = -1,
@@ -312,7 +312,7 @@ function writeListOffsetsRequestTopicList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeListOffsetsRequestPartitionList(
@@ -588,7 +588,7 @@ function writeListOffsetsResponsePartitionResponseList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -631,7 +631,7 @@ function writeListOffsetsResponseTopicResponseList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeListOffsetsResponsePartitionResponseList(

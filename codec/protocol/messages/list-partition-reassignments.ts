@@ -208,7 +208,7 @@ function writeListPartitionReassignmentsRequestTopicsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitionIndexes, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeInt32s(w, "partitionIndexes", partitionIndexes, COMPACT);
@@ -492,7 +492,7 @@ function writeListPartitionReassignmentsResponseOngoingPartitionReassignmentList
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, replicas, addingReplicas, removingReplicas, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeInt32s(w, "replicas", replicas, COMPACT);
@@ -510,7 +510,7 @@ function writeListPartitionReassignmentsResponseOngoingTopicReassignmentList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeListPartitionReassignmentsResponseOngoingPartitionReassignmentList(

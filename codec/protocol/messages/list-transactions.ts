@@ -389,7 +389,7 @@ function writeListTransactionsResponseTransactionStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { transactionalId, producerId, transactionState, unknownTaggedFields } = m;
     writeString(w, "transactionalId", transactionalId, COMPACT);
     writeInt64(w, "producerId", producerId);

@@ -234,7 +234,7 @@ function writeMetadataRequestTopicList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId = ZERO_UUID, name, unknownTaggedFields } = m;
     if (version >= 10) writeUuid(w, "topicId", topicId);
     if (version >= 10) writeNullableString(w, "name", name, flexible);
@@ -774,7 +774,7 @@ function writeMetadataResponseBrokerList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { nodeId, host, port, rack = null, pod = null, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, flexible);
@@ -804,7 +804,7 @@ function writeMetadataResponsePartitionList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       partitionIndex,
@@ -838,7 +838,7 @@ function writeMetadataResponseTopicList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       name,

@@ -328,7 +328,7 @@ function writeOffsetCommitRequestPartitionList(
   const flexible = version >= 8;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       committedOffset,
@@ -359,7 +359,7 @@ function writeOffsetCommitRequestTopicList(
   const flexible = version >= 8;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 9) writeString(w, "name", name, flexible);
     if (version >= 10) writeUuid(w, "topicId", topicId);
@@ -613,7 +613,7 @@ function writeOffsetCommitResponsePartitionList(
   const flexible = version >= 8;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -633,7 +633,7 @@ function writeOffsetCommitResponseTopicList(
   const flexible = version >= 8;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 9) writeString(w, "name", name, flexible);
     if (version >= 10) writeUuid(w, "topicId", topicId);

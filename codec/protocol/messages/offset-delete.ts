@@ -207,7 +207,7 @@ function writeOffsetDeleteRequestPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     requireNoTags(w, unknownTaggedFields);
@@ -222,7 +222,7 @@ function writeOffsetDeleteRequestTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, CLASSIC);
     writeOffsetDeleteRequestPartitionList(
@@ -434,7 +434,7 @@ function writeOffsetDeleteResponsePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -451,7 +451,7 @@ function writeOffsetDeleteResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, CLASSIC);
     writeOffsetDeleteResponsePartitionList(

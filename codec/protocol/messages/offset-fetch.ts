@@ -348,7 +348,7 @@ function writeOffsetFetchRequestTopicList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitionIndexes, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
@@ -366,7 +366,7 @@ function writeOffsetFetchRequestTopicsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitionIndexes, unknownTaggedFields } = m;
     if (version <= 9) writeString(w, "name", name, COMPACT);
     if (version >= 10) writeUuid(w, "topicId", topicId);
@@ -384,7 +384,7 @@ function writeOffsetFetchRequestGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { groupId, memberId = null, memberEpoch = -1, topics, unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, COMPACT);
     if (version >= 9) writeNullableString(w, "memberId", memberId, COMPACT);
@@ -884,7 +884,7 @@ function writeOffsetFetchResponsePartitionList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       committedOffset,
@@ -914,7 +914,7 @@ function writeOffsetFetchResponseTopicList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeOffsetFetchResponsePartitionList(
@@ -936,7 +936,7 @@ function writeOffsetFetchResponsePartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       committedOffset,
@@ -964,7 +964,7 @@ function writeOffsetFetchResponseTopicsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 9) writeString(w, "name", name, COMPACT);
     if (version >= 10) writeUuid(w, "topicId", topicId);
@@ -986,7 +986,7 @@ function writeOffsetFetchResponseGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { groupId, topics, errorCode = 0, unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, COMPACT);
     writeOffsetFetchResponseTopicsList(

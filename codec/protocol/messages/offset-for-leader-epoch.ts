@@ -270,7 +270,7 @@ function writeOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, currentLeaderEpoch = -1, leaderEpoch, unknownTaggedFields } = m;
     writeInt32(w, "partition", partition);
     if (version >= 2) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
@@ -290,7 +290,7 @@ function writeOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
@@ -568,7 +568,7 @@ function writeOffsetForLeaderEpochResponseEpochEndOffsetList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { errorCode, partition, leaderEpoch = -1, endOffset = -1n, unknownTaggedFields } = m;
     const atErrorCode = w.reserve(6);
     putInt16(w, atErrorCode, "errorCode", errorCode);
@@ -590,7 +590,7 @@ function writeOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeOffsetForLeaderEpochResponseEpochEndOffsetList(

@@ -284,7 +284,7 @@ function writeProduceRequestPartitionProduceDataList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { index, records, unknownTaggedFields } = m;
     writeInt32(w, "index", index);
     writeNullableBytes(w, "records", records, flexible);
@@ -303,7 +303,7 @@ function writeProduceRequestTopicProduceDataList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitionData, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "name", name, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -810,7 +810,7 @@ function writeProduceResponseBatchIndexAndErrorMessageList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { batchIndex, batchIndexErrorMessage = null, unknownTaggedFields } = m;
     writeInt32(w, "batchIndex", batchIndex);
     writeNullableString(w, "batchIndexErrorMessage", batchIndexErrorMessage, flexible);
@@ -833,7 +833,7 @@ function writeProduceResponseLeaderIdAndEpoch(
   key: Key,
   m: ProduceResponseLeaderIdAndEpochInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
   const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
@@ -851,7 +851,7 @@ function writeProduceResponsePartitionProduceResponseList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       index,
       errorCode,
@@ -911,7 +911,7 @@ function writeProduceResponseTopicProduceResponseList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitionResponses, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "name", name, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -934,7 +934,7 @@ function writeProduceResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

@@ -221,7 +221,7 @@ function writeProducerSnapshotProducerEntryList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       producerId,
       epoch,

@@ -213,7 +213,7 @@ function writeQuorumStateDataVoterList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { voterId, unknownTaggedFields } = m;
     writeInt32(w, "voterId", voterId);
     writeUnknownTags(w, unknownTaggedFields);

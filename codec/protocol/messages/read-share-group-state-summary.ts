@@ -258,7 +258,7 @@ function writeReadShareGroupStateSummaryRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, leaderEpoch, unknownTaggedFields } = m;
     const atPartition = w.reserve(8);
     putInt32(w, atPartition, "partition", partition);
@@ -275,7 +275,7 @@ function writeReadShareGroupStateSummaryRequestReadStateSummaryDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeReadShareGroupStateSummaryRequestPartitionDataList(
@@ -565,7 +565,7 @@ function writeReadShareGroupStateSummaryResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partition,
       errorCode,
@@ -598,7 +598,7 @@ function writeReadShareGroupStateSummaryResponseReadStateSummaryResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeReadShareGroupStateSummaryResponsePartitionResultList(

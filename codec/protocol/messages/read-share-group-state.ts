@@ -254,7 +254,7 @@ function writeReadShareGroupStateRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, leaderEpoch, unknownTaggedFields } = m;
     const atPartition = w.reserve(8);
     putInt32(w, atPartition, "partition", partition);
@@ -271,7 +271,7 @@ function writeReadShareGroupStateRequestReadStateDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeReadShareGroupStateRequestPartitionDataList(
@@ -606,7 +606,7 @@ function writeReadShareGroupStateResponseStateBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
     const atFirstOffset = w.reserve(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -625,7 +625,7 @@ function writeReadShareGroupStateResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partition,
       errorCode,
@@ -659,7 +659,7 @@ function writeReadShareGroupStateResponseReadStateResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeReadShareGroupStateResponsePartitionResultList(

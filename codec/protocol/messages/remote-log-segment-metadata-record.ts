@@ -406,7 +406,7 @@ function writeRemoteLogSegmentMetadataRecordTopicIdPartitionEntry(
   key: Key,
   m: RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
   writeString(w, "name", name, COMPACT);
   const atId = w.reserve(20);
@@ -421,7 +421,7 @@ function writeRemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry(
   key: Key,
   m: RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { topicIdPartition, id, unknownTaggedFields } = m;
   writeRemoteLogSegmentMetadataRecordTopicIdPartitionEntry(w, "topicIdPartition", topicIdPartition);
   writeUuid(w, "id", id);
@@ -436,7 +436,7 @@ function writeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { leaderEpoch, offset, unknownTaggedFields } = m;
     const atLeaderEpoch = w.reserve(12);
     putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);

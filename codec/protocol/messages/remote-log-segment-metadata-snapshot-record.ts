@@ -306,7 +306,7 @@ function writeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { leaderEpoch, offset, unknownTaggedFields } = m;
     const atLeaderEpoch = w.reserve(12);
     putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);

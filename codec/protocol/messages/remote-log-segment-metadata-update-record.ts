@@ -282,7 +282,7 @@ function writeRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry(
   key: Key,
   m: RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
   writeString(w, "name", name, COMPACT);
   const atId = w.reserve(20);
@@ -297,7 +297,7 @@ function writeRemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry(
   key: Key,
   m: RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { topicIdPartition, id, unknownTaggedFields } = m;
   writeRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry(
     w,

@@ -221,7 +221,7 @@ function writeRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry(
   key: Key,
   m: RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
   writeString(w, "name", name, COMPACT);
   const atId = w.reserve(20);

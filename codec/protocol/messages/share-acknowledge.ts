@@ -339,7 +339,7 @@ function writeShareAcknowledgeRequestAcknowledgementBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
     const atFirstOffset = w.reserve(16);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -362,7 +362,7 @@ function writeShareAcknowledgeRequestAcknowledgePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, acknowledgementBatches, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeShareAcknowledgeRequestAcknowledgementBatchList(
@@ -382,7 +382,7 @@ function writeShareAcknowledgeRequestAcknowledgeTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeShareAcknowledgeRequestAcknowledgePartitionList(
@@ -801,7 +801,7 @@ function writeShareAcknowledgeResponseLeaderIdAndEpoch(
   key: Key,
   m: ShareAcknowledgeResponseLeaderIdAndEpochInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
   const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
@@ -817,7 +817,7 @@ function writeShareAcknowledgeResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -842,7 +842,7 @@ function writeShareAcknowledgeResponseTopicResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeShareAcknowledgeResponsePartitionDataList(
@@ -862,7 +862,7 @@ function writeShareAcknowledgeResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

@@ -458,7 +458,7 @@ function writeShareFetchRequestAcknowledgementBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
     const atFirstOffset = w.reserve(16);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -482,7 +482,7 @@ function writeShareFetchRequestFetchPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       partitionMaxBytes = 0,
@@ -510,7 +510,7 @@ function writeShareFetchRequestFetchTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeShareFetchRequestFetchPartitionList(
@@ -531,7 +531,7 @@ function writeShareFetchRequestForgottenTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -1042,7 +1042,7 @@ function writeShareFetchResponseLeaderIdAndEpoch(
   key: Key,
   m: ShareFetchResponseLeaderIdAndEpochInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
   const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
@@ -1058,7 +1058,7 @@ function writeShareFetchResponseAcquiredRecordsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { firstOffset, lastOffset, deliveryCount, unknownTaggedFields } = m;
     const atFirstOffset = w.reserve(18);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -1077,7 +1077,7 @@ function writeShareFetchResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -1116,7 +1116,7 @@ function writeShareFetchResponseShareFetchableTopicResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeShareFetchResponsePartitionDataList(
@@ -1137,7 +1137,7 @@ function writeShareFetchResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

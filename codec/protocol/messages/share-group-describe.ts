@@ -587,7 +587,7 @@ function writeShareGroupDescribeResponseTopicPartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, topicName, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeString(w, "topicName", topicName, COMPACT);
@@ -602,7 +602,7 @@ function writeShareGroupDescribeResponseAssignment(
   key: Key,
   m: ShareGroupDescribeResponseAssignmentInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { topicPartitions, unknownTaggedFields } = m;
   writeShareGroupDescribeResponseTopicPartitionsList(
     w,
@@ -620,7 +620,7 @@ function writeShareGroupDescribeResponseMemberList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       memberId,
       rackId = null,
@@ -655,7 +655,7 @@ function writeShareGroupDescribeResponseDescribedGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       errorMessage = null,

@@ -455,7 +455,7 @@ function writeShareGroupHeartbeatResponseTopicPartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -469,7 +469,7 @@ function writeShareGroupHeartbeatResponseAssignment(
   key: Key,
   m: ShareGroupHeartbeatResponseAssignmentInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { topicPartitions, unknownTaggedFields } = m;
   writeShareGroupHeartbeatResponseTopicPartitionsList(
     w,

@@ -258,7 +258,7 @@ function writeShareGroupPartitionMetadataValueTopicPartitionsInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, topicName, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeString(w, "topicName", topicName, COMPACT);
@@ -275,7 +275,7 @@ function writeShareGroupPartitionMetadataValueTopicInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, topicName, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeString(w, "topicName", topicName, COMPACT);

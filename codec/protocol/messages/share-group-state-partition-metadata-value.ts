@@ -272,7 +272,7 @@ function writeShareGroupStatePartitionMetadataValueTopicPartitionsInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, topicName, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeString(w, "topicName", topicName, COMPACT);
@@ -289,7 +289,7 @@ function writeShareGroupStatePartitionMetadataValueTopicInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, topicName, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeString(w, "topicName", topicName, COMPACT);

@@ -230,7 +230,7 @@ function writeShareUpdateValueStateBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
     const atFirstOffset = w.reserve(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);

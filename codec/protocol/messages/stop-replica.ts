@@ -407,7 +407,7 @@ function writeStopReplicaRequestPartitionV0List(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitionIndex, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, CLASSIC);
     writeInt32(w, "partitionIndex", partitionIndex);
@@ -425,7 +425,7 @@ function writeStopReplicaRequestTopicV1List(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitionIndexes, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
@@ -442,7 +442,7 @@ function writeStopReplicaRequestPartitionStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, leaderEpoch = -1, deletePartition, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(9);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -460,7 +460,7 @@ function writeStopReplicaRequestTopicStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitionStates, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeStopReplicaRequestPartitionStateList(
@@ -684,7 +684,7 @@ function writeStopReplicaResponsePartitionErrorList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitionIndex, errorCode, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     const atPartitionIndex = w.reserve(6);

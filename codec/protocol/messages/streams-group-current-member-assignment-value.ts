@@ -317,7 +317,7 @@ function writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { subtopologyId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);

@@ -1387,7 +1387,7 @@ function writeStreamsGroupDescribeResponseKeyValueList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, COMPACT);
     writeString(w, "value", value, COMPACT);
@@ -1403,7 +1403,7 @@ function writeStreamsGroupDescribeResponseTopicInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atPartitions = w.reserve(6);
@@ -1426,7 +1426,7 @@ function writeStreamsGroupDescribeResponseSubtopologyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       subtopologyId,
       sourceTopics,
@@ -1468,7 +1468,7 @@ function writeStreamsGroupDescribeResponseTopology(
   key: Key,
   m: StreamsGroupDescribeResponseTopologyInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { epoch, subtopologies = null, unknownTaggedFields } = m;
   writeInt32(w, "epoch", epoch);
   writeStreamsGroupDescribeResponseSubtopologyList(
@@ -1485,7 +1485,7 @@ function writeStreamsGroupDescribeResponseEndpoint(
   key: Key,
   m: StreamsGroupDescribeResponseEndpointInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { host, port, unknownTaggedFields } = m;
   writeString(w, "host", host, COMPACT);
   writeUint16(w, "port", port);
@@ -1500,7 +1500,7 @@ function writeStreamsGroupDescribeResponseTaskOffsetList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { subtopologyId, partition, offset, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     const atPartition = w.reserve(12);
@@ -1518,7 +1518,7 @@ function writeStreamsGroupDescribeResponseTaskIdsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { subtopologyId, partitions, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -1532,7 +1532,7 @@ function writeStreamsGroupDescribeResponseAssignment(
   key: Key,
   m: StreamsGroupDescribeResponseAssignmentInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { activeTasks, standbyTasks, warmupTasks, unknownTaggedFields } = m;
   writeStreamsGroupDescribeResponseTaskIdsList(
     w,
@@ -1560,7 +1560,7 @@ function writeStreamsGroupDescribeResponseMemberList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       memberId,
       memberEpoch,
@@ -1618,7 +1618,7 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionNode(
   key: Key,
   m: StreamsGroupDescribeResponseTopologyDescriptionNodeInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const {
     name,
     nodeType,
@@ -1660,7 +1660,7 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionNodeList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       name,
       nodeType,
@@ -1703,7 +1703,7 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionSubtopologyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { subtopologyId, nodes, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeStreamsGroupDescribeResponseTopologyDescriptionNodeList(
@@ -1723,7 +1723,7 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionGlobalStoreList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { source, processor, unknownTaggedFields } = m;
     writeStreamsGroupDescribeResponseTopologyDescriptionNode(w, "source", source);
     writeStreamsGroupDescribeResponseTopologyDescriptionNode(w, "processor", processor);
@@ -1737,7 +1737,7 @@ function writeStreamsGroupDescribeResponseTopologyDescription(
   key: Key,
   m: StreamsGroupDescribeResponseTopologyDescriptionInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { subtopologies, globalStores, unknownTaggedFields } = m;
   writeStreamsGroupDescribeResponseTopologyDescriptionSubtopologyList(
     w,
@@ -1761,7 +1761,7 @@ function writeStreamsGroupDescribeResponseDescribedGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       errorCode,
       errorMessage = null,

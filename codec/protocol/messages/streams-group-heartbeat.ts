@@ -817,7 +817,7 @@ function writeStreamsGroupHeartbeatRequestKeyValueList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, COMPACT);
     writeString(w, "value", value, COMPACT);
@@ -833,7 +833,7 @@ function writeStreamsGroupHeartbeatRequestTopicInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atPartitions = w.reserve(6);
@@ -856,7 +856,7 @@ function writeStreamsGroupHeartbeatRequestCopartitionGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { sourceTopics, sourceTopicRegex, repartitionSourceTopics, unknownTaggedFields } = m;
     writeList(w, sourceTopics, writeCount(w, "sourceTopics", sourceTopics, COMPACT), writeInt16);
     writeList(
@@ -883,7 +883,7 @@ function writeStreamsGroupHeartbeatRequestSubtopologyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       subtopologyId,
       sourceTopics,
@@ -938,7 +938,7 @@ function writeStreamsGroupHeartbeatRequestTopology(
   key: Key,
   m: StreamsGroupHeartbeatRequestTopologyInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { epoch, subtopologies, unknownTaggedFields } = m;
   writeInt32(w, "epoch", epoch);
   writeStreamsGroupHeartbeatRequestSubtopologyList(
@@ -957,7 +957,7 @@ function writeStreamsGroupHeartbeatRequestTaskIdsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { subtopologyId, partitions, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -971,7 +971,7 @@ function writeStreamsGroupHeartbeatRequestEndpoint(
   key: Key,
   m: StreamsGroupHeartbeatRequestEndpointInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { host, port, unknownTaggedFields } = m;
   writeString(w, "host", host, COMPACT);
   writeUint16(w, "port", port);
@@ -986,7 +986,7 @@ function writeStreamsGroupHeartbeatRequestTaskOffsetList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { subtopologyId, partition, offset, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     const atPartition = w.reserve(12);
@@ -1575,7 +1575,7 @@ function writeStreamsGroupHeartbeatResponseStatusList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { statusCode, statusDetail, unknownTaggedFields } = m;
     writeInt8(w, "statusCode", statusCode);
     writeString(w, "statusDetail", statusDetail, COMPACT);
@@ -1591,7 +1591,7 @@ function writeStreamsGroupHeartbeatResponseTaskIdsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { subtopologyId, partitions, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -1605,7 +1605,7 @@ function writeStreamsGroupHeartbeatResponseEndpoint(
   key: Key,
   m: StreamsGroupHeartbeatResponseEndpointInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { host, port, unknownTaggedFields } = m;
   writeString(w, "host", host, COMPACT);
   writeUint16(w, "port", port);
@@ -1620,7 +1620,7 @@ function writeStreamsGroupHeartbeatResponseTopicPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -1636,7 +1636,7 @@ function writeStreamsGroupHeartbeatResponseEndpointToPartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { userEndpoint, activePartitions, standbyPartitions, unknownTaggedFields } = m;
     writeStreamsGroupHeartbeatResponseEndpoint(w, "userEndpoint", userEndpoint);
     writeStreamsGroupHeartbeatResponseTopicPartitionList(

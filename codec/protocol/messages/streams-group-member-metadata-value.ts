@@ -310,7 +310,7 @@ function writeStreamsGroupMemberMetadataValueEndpoint(
   key: Key,
   m: StreamsGroupMemberMetadataValueEndpointInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { host, port, unknownTaggedFields } = m;
   writeString(w, "host", host, COMPACT);
   writeUint16(w, "port", port);
@@ -325,7 +325,7 @@ function writeStreamsGroupMemberMetadataValueKeyValueList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, COMPACT);
     writeString(w, "value", value, COMPACT);

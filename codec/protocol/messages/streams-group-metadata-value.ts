@@ -262,7 +262,7 @@ function writeStreamsGroupMetadataValueLastAssignmentConfigList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, COMPACT);
     writeString(w, "value", value, COMPACT);

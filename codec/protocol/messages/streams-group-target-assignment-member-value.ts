@@ -213,7 +213,7 @@ function writeStreamsGroupTargetAssignmentMemberValueTaskIdsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { subtopologyId, partitions, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);

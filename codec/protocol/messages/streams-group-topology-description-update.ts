@@ -480,7 +480,7 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNod
   key: Key,
   m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const {
     name,
     nodeType,
@@ -522,7 +522,7 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNod
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       name,
       nodeType,
@@ -565,7 +565,7 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSub
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { subtopologyId, nodes, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList(
@@ -585,7 +585,7 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlo
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { source, processor, unknownTaggedFields } = m;
     writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(w, "source", source);
     writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(
@@ -603,7 +603,7 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription(
   key: Key,
   m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { subtopologies, globalStores, unknownTaggedFields } = m;
   writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList(
     w,

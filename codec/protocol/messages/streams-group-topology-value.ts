@@ -444,7 +444,7 @@ function writeStreamsGroupTopologyValueTopicConfigList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, COMPACT);
     writeString(w, "value", value, COMPACT);
@@ -460,7 +460,7 @@ function writeStreamsGroupTopologyValueTopicInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atPartitions = w.reserve(6);
@@ -483,7 +483,7 @@ function writeStreamsGroupTopologyValueCopartitionGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { sourceTopics, sourceTopicRegex, repartitionSourceTopics, unknownTaggedFields } = m;
     writeList(w, sourceTopics, writeCount(w, "sourceTopics", sourceTopics, COMPACT), writeInt16);
     writeList(
@@ -510,7 +510,7 @@ function writeStreamsGroupTopologyValueSubtopologyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       subtopologyId,
       sourceTopics,

@@ -438,7 +438,7 @@ function writeSubscriptionInfoDataTaskIdList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicGroupId, partition, unknownTaggedFields } = m;
     const attopicGroupId = w.reserve(8);
     putInt32(w, attopicGroupId, "topicGroupId", topicGroupId);
@@ -455,7 +455,7 @@ function writeSubscriptionInfoDataPartitionToOffsetSumList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, offsetSum, unknownTaggedFields } = m;
     const atpartition = w.reserve(12);
     putInt32(w, atpartition, "partition", partition);
@@ -473,7 +473,7 @@ function writeSubscriptionInfoDataTaskOffsetSumList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       topicGroupId,
       partition = 0,
@@ -511,7 +511,7 @@ function writeSubscriptionInfoDataClientTagList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeBytes(w, "key", key_, CLASSIC);
     writeBytes(w, "value", value, CLASSIC);

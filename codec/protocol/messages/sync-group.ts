@@ -233,7 +233,7 @@ function writeSyncGroupRequestAssignmentList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { memberId, assignment, unknownTaggedFields } = m;
     writeString(w, "memberId", memberId, flexible);
     writeBytes(w, "assignment", assignment, flexible);

@@ -296,7 +296,7 @@ function writeTransactionLogValuePartitionsSchemaList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topic, partitionIds, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeInt32s(w, "partitionIds", partitionIds, flexible);

@@ -339,7 +339,7 @@ function writeTxnOffsetCommitRequestPartitionList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       committedOffset,
@@ -367,7 +367,7 @@ function writeTxnOffsetCommitRequestTopicList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 5) writeString(w, "name", name, flexible);
     if (version >= 6) writeUuid(w, "topicId", topicId);
@@ -645,7 +645,7 @@ function writeTxnOffsetCommitResponsePartitionList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -665,7 +665,7 @@ function writeTxnOffsetCommitResponseTopicList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 5) writeString(w, "name", name, flexible);
     if (version >= 6) writeUuid(w, "topicId", topicId);

@@ -229,7 +229,7 @@ function writeUpdateFeaturesRequestFeatureUpdateKeyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       feature,
       maxVersionLevel,
@@ -449,7 +449,7 @@ function writeUpdateFeaturesResponseUpdatableFeatureResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { feature, errorCode, errorMessage, unknownTaggedFields } = m;
     writeString(w, "feature", feature, COMPACT);
     writeInt16(w, "errorCode", errorCode);

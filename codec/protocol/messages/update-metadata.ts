@@ -576,7 +576,7 @@ function writeUpdateMetadataRequestPartitionStateList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       topicName = "",
       partitionIndex,
@@ -614,7 +614,7 @@ function writeUpdateMetadataRequestTopicStateList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     if (version >= 7) writeUuid(w, "topicId", topicId);
@@ -639,7 +639,7 @@ function writeUpdateMetadataRequestEndpointList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { port, host, listener = "", securityProtocol, unknownTaggedFields } = m;
     writeInt32(w, "port", port);
     writeString(w, "host", host, flexible);
@@ -660,7 +660,7 @@ function writeUpdateMetadataRequestBrokerList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { id, v0Host = "", v0Port = 0, endpoints = EMPTY, rack = "", unknownTaggedFields } = m;
     writeInt32(w, "id", id);
     if (version <= 0) writeString(w, "v0Host", v0Host, flexible);

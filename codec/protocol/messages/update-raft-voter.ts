@@ -289,7 +289,7 @@ function writeUpdateRaftVoterRequestListenerList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, host, port, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
@@ -304,7 +304,7 @@ function writeUpdateRaftVoterRequestKRaftVersionFeature(
   key: Key,
   m: UpdateRaftVoterRequestKRaftVersionFeatureInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
   const atMinSupportedVersion = w.reserve(4);
   putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
@@ -535,7 +535,7 @@ function writeUpdateRaftVoterResponseCurrentLeader(
   key: Key,
   m: UpdateRaftVoterResponseCurrentLeaderInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { leaderId = -1, leaderEpoch = -1, host, port, unknownTaggedFields } = m;
   const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);

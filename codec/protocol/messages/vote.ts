@@ -309,7 +309,7 @@ function writeVoteRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       replicaEpoch,
@@ -345,7 +345,7 @@ function writeVoteRequestTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeVoteRequestPartitionDataList(
@@ -654,7 +654,7 @@ function writeVoteResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -681,7 +681,7 @@ function writeVoteResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeVoteResponsePartitionDataList(
@@ -701,7 +701,7 @@ function writeVoteResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { nodeId, host, port, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

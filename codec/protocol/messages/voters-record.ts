@@ -282,7 +282,7 @@ function writeVotersRecordEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, host, port, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
@@ -297,7 +297,7 @@ function writeVotersRecordKRaftVersionFeature(
   key: Key,
   m: VotersRecordKRaftVersionFeatureInit,
 ): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
   const atMinSupportedVersion = w.reserve(4);
   putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
@@ -313,7 +313,7 @@ function writeVotersRecordVoterList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { voterId, voterDirectoryId, endpoints, kRaftVersionFeature, unknownTaggedFields } = m;
     const atVoterId = w.reserve(20);
     putInt32(w, atVoterId, "voterId", voterId);

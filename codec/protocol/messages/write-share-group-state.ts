@@ -367,7 +367,7 @@ function writeWriteShareGroupStateRequestStateBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
     const atFirstOffset = w.reserve(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -387,7 +387,7 @@ function writeWriteShareGroupStateRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       partition,
       stateEpoch,
@@ -421,7 +421,7 @@ function writeWriteShareGroupStateRequestWriteStateDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeWriteShareGroupStateRequestPartitionDataList(
@@ -666,7 +666,7 @@ function writeWriteShareGroupStateResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
     const atPartition = w.reserve(6);
     putInt32(w, atPartition, "partition", partition);
@@ -684,7 +684,7 @@ function writeWriteShareGroupStateResponseWriteStateResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeWriteShareGroupStateResponsePartitionResultList(

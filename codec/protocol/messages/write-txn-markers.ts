@@ -286,7 +286,7 @@ function writeWriteTxnMarkersRequestWritableTxnMarkerTopicList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitionIndexes, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
@@ -305,7 +305,7 @@ function writeWriteTxnMarkersRequestWritableTxnMarkerList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const {
       producerId,
       producerEpoch,
@@ -610,7 +610,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -630,7 +630,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
@@ -654,7 +654,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerResultList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { producerId, topics, unknownTaggedFields } = m;
     writeInt64(w, "producerId", producerId);
     writeWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(

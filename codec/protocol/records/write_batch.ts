@@ -70,7 +70,7 @@ function encodeAttributes(w: Writer, init: BatchInit, resolved: readonly Resolve
 
 function encodeFlag(w: Writer, key: string, x: boolean, value: number): number {
   w.at(key);
-  if (typeof x !== "boolean") throw w.bad("bool", x);
+  if (typeof x !== "boolean") throw w.typeError("bool", x);
   return x ? value : 0;
 }
 
@@ -122,17 +122,17 @@ function writeRecord(
 
 function writeHeaders(w: Writer, headers: readonly RecordHeader[]): void {
   w.at("headers");
-  if (!Array.isArray(headers)) throw w.bad("array", headers);
+  if (!Array.isArray(headers)) throw w.typeError("array", headers);
   const n = headers.length;
   writeVarint(w, n);
   for (let i = 0; i < n; i++) writeHeader(w, i, headers[i]);
 }
 
 function writeHeader(w: Writer, i: number, header: RecordHeader): void {
-  w.into(i, header);
+  w.enterStruct(i, header);
   const { key, value } = header;
   w.at("key");
-  if (typeof key !== "string" || /\p{Surrogate}/u.test(key)) throw w.bad("string", key);
+  if (typeof key !== "string" || /\p{Surrogate}/u.test(key)) throw w.typeError("string", key);
   writeVarBytes(w, "key", (utf8 ??= new TextEncoder()).encode(key));
   writeVarBytes(w, "value", value);
   w.up();
@@ -143,7 +143,7 @@ let utf8: TextEncoder | undefined;
 function writeVarBytes(w: Writer, key: string, x: Uint8Array | null): void {
   if (x === null) return writeVarint(w, -1);
   w.at(key);
-  if (!isBytes(x)) throw w.bad("Uint8Array or null", x);
+  if (!isBytes(x)) throw w.typeError("Uint8Array or null", x);
   const n = x.length;
   writeVarint(w, n);
   w.bytes.set(x, w.reserve(n));
@@ -184,7 +184,7 @@ export function resolveRecords(
   const { baseOffset = 0n, records } = init;
   checkInt64(w, "baseOffset", baseOffset);
   w.at("records");
-  if (!Array.isArray(records)) throw w.bad("array", records);
+  if (!Array.isArray(records)) throw w.typeError("array", records);
   let next = baseOffset;
   return Array.from<RecordInit, ResolvedRecord>(records, (record, i) => {
     const entry = resolveRecord(w, i, record, next);
@@ -199,7 +199,7 @@ export function resolveRecords(
 }
 
 function resolveRecord(w: Writer, i: number, record: RecordInit, next: bigint): ResolvedRecord {
-  w.into(i, record);
+  w.enterStruct(i, record);
   const { timestamp, key = null, value = null, headers = EMPTY, offset = next } = record;
   checkInt64(w, "timestamp", timestamp);
   checkInt64(w, "offset", offset);
@@ -215,7 +215,7 @@ export function fieldError(w: Writer, problem: string): EncodeError {
 /** Throws unless `x` is a bigint in the int64 range. */
 export function checkInt64(w: Writer, key: Key, x: unknown): void {
   w.at(key);
-  if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) throw w.bad("int64 (bigint)", x);
+  if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) throw w.typeError("int64 (bigint)", x);
 }
 
 /** Returns the attribute bits of the compression type. */

@@ -25,7 +25,7 @@ export function writeBool(w: Writer, key: Key, x: boolean): void {
 
 /** Stores a boolean at `p`. */
 export function putBool(w: Writer, p: number, key: Key, x: boolean): void {
-  if (typeof x !== "boolean") throw w.badAt(key, "bool", x);
+  if (typeof x !== "boolean") throw w.typeErrorAt(key, "bool", x);
   w.bytes[p] = x ? 1 : 0;
 }
 
@@ -36,7 +36,7 @@ export function writeInt8(w: Writer, key: Key, x: number): void {
 
 /** Stores an int8 at `p`. */
 export function putInt8(w: Writer, p: number, key: Key, x: number): void {
-  if (typeof x !== "number" || (x << 24) >> 24 !== x) throw w.badAt(key, "int8", x);
+  if (typeof x !== "number" || (x << 24) >> 24 !== x) throw w.typeErrorAt(key, "int8", x);
   w.view.setInt8(p, (x << 24) >> 24);
 }
 
@@ -47,7 +47,7 @@ export function writeInt16(w: Writer, key: Key, x: number): void {
 
 /** Stores an int16 at `p`. */
 export function putInt16(w: Writer, p: number, key: Key, x: number): void {
-  if (typeof x !== "number" || (x << 16) >> 16 !== x) throw w.badAt(key, "int16", x);
+  if (typeof x !== "number" || (x << 16) >> 16 !== x) throw w.typeErrorAt(key, "int16", x);
   w.view.setInt16(p, (x << 16) >> 16);
 }
 
@@ -58,7 +58,7 @@ export function writeUint16(w: Writer, key: Key, x: number): void {
 
 /** Stores a uint16 at `p`. */
 export function putUint16(w: Writer, p: number, key: Key, x: number): void {
-  if (typeof x !== "number" || (x & 0xffff) !== x) throw w.badAt(key, "uint16", x);
+  if (typeof x !== "number" || (x & 0xffff) !== x) throw w.typeErrorAt(key, "uint16", x);
   w.view.setUint16(p, x & 0xffff);
 }
 
@@ -69,7 +69,7 @@ export function writeInt32(w: Writer, key: Key, x: number): void {
 
 /** Stores an int32 at `p`. */
 export function putInt32(w: Writer, p: number, key: Key, x: number): void {
-  if (typeof x !== "number" || (x | 0) !== x) throw w.badAt(key, "int32", x);
+  if (typeof x !== "number" || (x | 0) !== x) throw w.typeErrorAt(key, "int32", x);
   w.view.setInt32(p, x | 0);
 }
 
@@ -80,7 +80,7 @@ export function writeUint32(w: Writer, key: Key, x: number): void {
 
 /** Stores a uint32 at `p`. */
 export function putUint32(w: Writer, p: number, key: Key, x: number): void {
-  if (typeof x !== "number" || x >>> 0 !== x) throw w.badAt(key, "uint32", x);
+  if (typeof x !== "number" || x >>> 0 !== x) throw w.typeErrorAt(key, "uint32", x);
   w.view.setInt32(p, x | 0);
 }
 
@@ -91,7 +91,9 @@ export function writeInt64(w: Writer, key: Key, x: bigint): void {
 
 /** Stores an int64 at `p`. */
 export function putInt64(w: Writer, p: number, key: Key, x: bigint): void {
-  if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) throw w.badAt(key, "int64 (bigint)", x);
+  if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) {
+    throw w.typeErrorAt(key, "int64 (bigint)", x);
+  }
   w.view.setBigInt64(p, x);
 }
 
@@ -104,7 +106,7 @@ export function writeFloat64(w: Writer, key: Key, x: number): void {
  * Stores a double at `p`. NaN gets one fixed bit pattern, since engines do not preserve its bits.
  */
 export function putFloat64(w: Writer, p: number, key: Key, x: number): void {
-  if (typeof x !== "number") throw w.badAt(key, "float64", x);
+  if (typeof x !== "number") throw w.typeErrorAt(key, "float64", x);
   if (x === x) w.view.setFloat64(p, x);
   else w.view.setBigInt64(p, 0x7ff8000000000000n);
 }
@@ -118,7 +120,7 @@ export function writeUuid(w: Writer, key: Key, x: string): void {
 export function putUuid(w: Writer, p: number, key: Key, x: string): void {
   if (x === ZERO_UUID) w.bytes.fill(0, p, p + 16);
   else if (typeof x !== "string" || !parseUuidInto(x, w.bytes, p)) {
-    throw w.badAt(key, "uuid (22 characters of base64url)", x);
+    throw w.typeErrorAt(key, "uuid (22 characters of base64url)", x);
   }
 }
 
@@ -159,7 +161,7 @@ export function writeLength(w: Writer, n: number, compact: boolean): void {
 }
 
 function checkString(w: Writer, key: Key, s: string | null): number {
-  if (typeof s !== "string") throw w.badAt(key, "string", s);
+  if (typeof s !== "string") throw w.typeErrorAt(key, "string", s);
   if (s.length > MAX_STRING) throw createTooLongError(w, key);
   return s.length;
 }
@@ -187,7 +189,7 @@ function tryWriteAscii(w: Writer, s: string): boolean {
 
 /** Encodes a string in the scratch space, then rewrites its length at `start` and copies it. */
 function rewriteAsUtf8(w: Writer, key: Key, s: string, start: number, compact: boolean): void {
-  if (!isWellFormed(s)) throw w.badAt(key, "well-formed string", s);
+  if (!isWellFormed(s)) throw w.typeErrorAt(key, "well-formed string", s);
   utf8 ??= new TextEncoder();
   const { written } = utf8.encodeInto(s, w.scratch);
   if (written > MAX_STRING) throw createTooLongError(w, key);
@@ -203,7 +205,7 @@ function createTooLongError(w: Writer, key: Key): EncodeError {
 
 /** Appends bytes with their length. Throws for `null`. */
 export function writeBytes(w: Writer, key: Key, x: Uint8Array | null, compact: boolean): void {
-  if (!isBytes(x)) throw w.badAt(key, "Uint8Array", x);
+  if (!isBytes(x)) throw w.typeErrorAt(key, "Uint8Array", x);
   writeLength(w, byteCount(x), compact);
   append(w, x);
 }

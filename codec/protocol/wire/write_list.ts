@@ -10,7 +10,7 @@ type List = readonly unknown[] | null;
 export function writeCount(w: Writer, key: Key, list: List, compact: boolean): number {
   w.at(key);
   const n: unknown = Array.isArray(list) && list.length; // A proxy can return anything.
-  if (typeof n !== "number" || (n | 0) !== n || n < 0) throw w.bad("array", list);
+  if (typeof n !== "number" || (n | 0) !== n || n < 0) throw w.typeError("array", list);
   writeLength(w, n, compact);
   return n;
 }

@@ -25,7 +25,7 @@ function writeUnknownTagSection(w: Writer, unknown: Tags): void {
 export function requireNoTags(w: Writer, unknown: Tags): void {
   if (hasNoTags(unknown)) return;
   w.at("unknownTaggedFields");
-  if (!Array.isArray(unknown)) throw w.bad("array", unknown);
+  if (!Array.isArray(unknown)) throw w.typeError("array", unknown);
   throw w.error("this version does not support tagged fields");
 }
 
@@ -85,7 +85,7 @@ export function endTag(w: Writer, start: number): void {
 
 function sortTags(w: Writer, unknown: readonly TaggedField[]): readonly TaggedField[] {
   w.at("unknownTaggedFields");
-  if (!Array.isArray(unknown)) throw w.bad("array", unknown);
+  if (!Array.isArray(unknown)) throw w.typeError("array", unknown);
   const list = Array.from(unknown, (field, i) => checkTag(w, field, i)); // Also visits holes.
   list.sort((a, b) => a.tag - b.tag);
   for (let i = 1; i < list.length; i++) {
@@ -96,12 +96,12 @@ function sortTags(w: Writer, unknown: readonly TaggedField[]): readonly TaggedFi
 }
 
 function checkTag(w: Writer, field: TaggedField, i: number): TaggedField {
-  w.into(i, field);
+  w.enterStruct(i, field);
   const { tag, data } = field; // Read once, since a getter could return another value later.
   if (!Number.isInteger(tag) || tag < 0 || tag > MAX_TAG) {
-    throw w.badAt("tag", `integer from 0 to ${MAX_TAG}`, tag);
+    throw w.typeErrorAt("tag", `integer from 0 to ${MAX_TAG}`, tag);
   }
-  if (!isBytes(data)) throw w.badAt("data", "Uint8Array", data);
+  if (!isBytes(data)) throw w.typeErrorAt("data", "Uint8Array", data);
   w.up();
   return { tag, data };
 }

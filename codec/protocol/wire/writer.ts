@@ -65,17 +65,19 @@ export class Writer extends Cursor {
   }
 
   /** Checks that the value of the field or element `key` is a struct, and enters it. */
-  into(key: Key, value: unknown): void {
-    if (!isStruct(value)) throw this.badAt(key, "struct", value);
+  enterStruct(key: Key, value: unknown): void {
+    if (!isStruct(value)) throw this.typeErrorAt(key, "struct", value);
     this.down(key);
   }
 
   /**
-   * A faster `into` for array elements that have a required field. An array or promise in place of
+   * A faster `enterStruct` for array elements that have a required field. An array or promise in place of
    * such a struct fails at that field anyway, so only the second pass needs the full check.
    */
-  intoElement(i: number, value: unknown): void {
-    if (typeof value !== "object" || value === null || this.what !== undefined) this.into(i, value);
+  enterElement(i: number, value: unknown): void {
+    if (typeof value !== "object" || value === null || this.what !== undefined) {
+      this.enterStruct(i, value);
+    }
   }
 
   /** Reserves the next `n` bytes and returns their offset. */
@@ -87,13 +89,13 @@ export class Writer extends Cursor {
   }
 
   /** Creates the error for a value of the wrong type in the field or element `key`. */
-  badAt(key: Key, expected: string, value: unknown): EncodeError {
+  typeErrorAt(key: Key, expected: string, value: unknown): EncodeError {
     this.at(key);
-    return this.bad(expected, value);
+    return this.typeError(expected, value);
   }
 
   /** Creates the error for a value of the wrong type in the current field. */
-  bad(expected: string, value: unknown): EncodeError {
+  typeError(expected: string, value: unknown): EncodeError {
     return this.error(expected, describeKind(value, expected));
   }
 

@@ -3,12 +3,12 @@
 import { describe, expect, it } from "vitest";
 import { toHex } from "../../support/hex.ts";
 import {
+  BROKER_RECORD,
   clusterResponse,
   CONFIGS_RESPONSE,
   DIR,
   ID,
   metadataResponse,
-  REC,
   REGISTRATION,
 } from "./sample_messages.ts";
 import { known, listVersions } from "./known.ts";
@@ -31,7 +31,7 @@ const configsRequest = {
 /** Messages that are valid in every version. */
 const PLAIN: Readonly<Record<string, object>> = {
   BrokerRegistrationRequest: { ...REGISTRATION, logDirs: [] },
-  RegisterBrokerRecord: REC,
+  RegisterBrokerRecord: BROKER_RECORD,
   MetadataRequest: metadataRequest,
   MetadataResponse: {
     ...without(metadataResponse(), "throttleTimeMs", "clusterId", "controllerId", "errorCode"),

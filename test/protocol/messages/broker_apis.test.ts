@@ -31,6 +31,7 @@ import {
 } from "../../../codec/protocol/messages/register-broker-record.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import {
+  BROKER_RECORD,
   clusterResponse,
   CONFIGS_RESPONSE,
   configsResponseAt,
@@ -38,20 +39,19 @@ import {
   ID,
   metadataResponse,
   metadataResponseAt,
-  REC,
   REGISTRATION,
   REGISTRATION_RESPONSE,
   registrationAt,
   ZERO,
 } from "./sample_messages.ts";
-import { FOCUS } from "./sample_vectors.ts";
+import { VECTORS } from "./sample_vectors.ts";
 import { catchEncodeError } from "../../support/codec_errors.ts";
 
-type Vector = keyof typeof FOCUS;
+type Vector = keyof typeof VECTORS;
 
 describe("BrokerRegistration", () => {
   for (const version of [0, 1, 2, 3, 4] as const) {
-    const hex = FOCUS[`BR${version}`];
+    const hex = VECTORS[`BR${version}`];
     it(`encodes and decodes request v${version}`, () => {
       expect(toHex(encodeBrokerRegistrationRequest(REGISTRATION, version))).toBe(hex);
       expect(decodeBrokerRegistrationRequest(fromHex(hex), version)).toEqual(
@@ -60,9 +60,9 @@ describe("BrokerRegistration", () => {
     });
     it(`encodes and decodes response v${version}`, () => {
       expect(toHex(encodeBrokerRegistrationResponse(REGISTRATION_RESPONSE, version))).toBe(
-        FOCUS.BR5,
+        VECTORS.BR5,
       );
-      const decodedResponse = decodeBrokerRegistrationResponse(fromHex(FOCUS.BR5), version);
+      const decodedResponse = decodeBrokerRegistrationResponse(fromHex(VECTORS.BR5), version);
       expect(decodedResponse).toEqual(REGISTRATION_RESPONSE);
     });
   }
@@ -79,15 +79,15 @@ describe("RegisterBrokerRecord", () => {
   ];
   for (const [id, version, logDirs] of rows) {
     it(`encodes and decodes v${version} with ${logDirs.length} log directories`, () => {
-      const record = { ...REC, logDirs };
-      expect(toHex(encodeRegisterBrokerRecord(record, version))).toBe(FOCUS[id]);
-      expect(decodeRegisterBrokerRecord(fromHex(FOCUS[id]), version)).toEqual(record);
+      const record = { ...BROKER_RECORD, logDirs };
+      expect(toHex(encodeRegisterBrokerRecord(record, version))).toBe(VECTORS[id]);
+      expect(decodeRegisterBrokerRecord(fromHex(VECTORS[id]), version)).toEqual(record);
     });
   }
 
   it("rejects log directories in v2", () => {
     const { path } = catchEncodeError(() =>
-      encodeRegisterBrokerRecord({ ...REC, logDirs: [DIR] }, 2)
+      encodeRegisterBrokerRecord({ ...BROKER_RECORD, logDirs: [DIR] }, 2)
     );
     expect(path).toEqual(["logDirs"]);
   });
@@ -125,9 +125,9 @@ describe("MetadataRequest", () => {
     ["Q9", 13, all],
   ] as const;
   for (const [id, version, request] of rows) {
-    it(`encodes and decodes v${version}: ${FOCUS[id]}`, () => {
-      expect(toHex(encodeMetadataRequest(request, version))).toBe(FOCUS[id]);
-      expect(decodeMetadataRequest(fromHex(FOCUS[id]), version)).toEqual(request);
+    it(`encodes and decodes v${version}: ${VECTORS[id]}`, () => {
+      expect(toHex(encodeMetadataRequest(request, version))).toBe(VECTORS[id]);
+      expect(decodeMetadataRequest(fromHex(VECTORS[id]), version)).toEqual(request);
     });
   }
 
@@ -142,7 +142,7 @@ describe("MetadataRequest", () => {
 
 describe("MetadataResponse", () => {
   for (const version of [0, 1, 2, 3, 5, 7, 8, 9, 10, 11, 12, 13] as const) {
-    const hex = FOCUS[`P${version}`];
+    const hex = VECTORS[`P${version}`];
     it(`encodes and decodes v${version}`, () => {
       expect(toHex(encodeMetadataResponse(metadataResponse(), version))).toBe(hex);
       expect(decodeMetadataResponse(fromHex(hex), version)).toEqual(metadataResponseAt(version));
@@ -163,8 +163,8 @@ describe("DescribeCluster", () => {
         endpointType,
         includeFencedBrokers,
       };
-      expect(toHex(encodeDescribeClusterRequest(request, version))).toBe(FOCUS[id]);
-      expect(decodeDescribeClusterRequest(fromHex(FOCUS[id]), version)).toEqual(request);
+      expect(toHex(encodeDescribeClusterRequest(request, version))).toBe(VECTORS[id]);
+      expect(decodeDescribeClusterRequest(fromHex(VECTORS[id]), version)).toEqual(request);
     });
   }
 
@@ -176,8 +176,8 @@ describe("DescribeCluster", () => {
   for (const [id, version, isFenced] of responses) {
     it(`encodes and decodes response v${version} with isFenced ${isFenced}`, () => {
       const response = clusterResponse(isFenced);
-      expect(toHex(encodeDescribeClusterResponse(response, version))).toBe(FOCUS[id]);
-      expect(decodeDescribeClusterResponse(fromHex(FOCUS[id]), version)).toEqual(response);
+      expect(toHex(encodeDescribeClusterResponse(response, version))).toBe(VECTORS[id]);
+      expect(decodeDescribeClusterResponse(fromHex(VECTORS[id]), version)).toEqual(response);
     });
   }
 
@@ -203,14 +203,14 @@ describe("DescribeConfigs", () => {
     ["D5q", 4, requestOf(["a", "b"], true)],
   ] as const;
   for (const [id, version, request] of requests) {
-    it(`encodes and decodes request v${version}: ${FOCUS[id]}`, () => {
-      expect(toHex(encodeDescribeConfigsRequest(request, version))).toBe(FOCUS[id]);
-      expect(decodeDescribeConfigsRequest(fromHex(FOCUS[id]), version)).toEqual(request);
+    it(`encodes and decodes request v${version}: ${VECTORS[id]}`, () => {
+      expect(toHex(encodeDescribeConfigsRequest(request, version))).toBe(VECTORS[id]);
+      expect(decodeDescribeConfigsRequest(fromHex(VECTORS[id]), version)).toEqual(request);
     });
   }
 
   for (const version of [0, 1, 3, 4] as const) {
-    const hex = FOCUS[`D${version}`];
+    const hex = VECTORS[`D${version}`];
     it(`encodes and decodes response v${version}`, () => {
       expect(toHex(encodeDescribeConfigsResponse(CONFIGS_RESPONSE, version))).toBe(hex);
       expect(decodeDescribeConfigsResponse(fromHex(hex), version)).toEqual(

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { decodeNoOpRecord } from "../../../codec/protocol/messages/no-op-record.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
-import { DIR, REC } from "./sample_messages.ts";
+import { BROKER_RECORD, DIR } from "./sample_messages.ts";
 import { LOG } from "./sample_vectors.ts";
 import { catchDecodeError } from "../../support/codec_errors.ts";
 
@@ -13,8 +13,8 @@ const FRAME = 3; // one byte each: frame version, key, version
 describe("metadata log records", () => {
   const level = { name: "metadata.version", featureLevel: 20 };
   const rows = [
-    ["L1", "RegisterBrokerRecord", 3, { ...REC, logDirs: [DIR] }],
-    ["L2", "RegisterBrokerRecord", 3, { ...REC, logDirs: [DIR], pod: "canary-broker" }],
+    ["L1", "RegisterBrokerRecord", 3, { ...BROKER_RECORD, logDirs: [DIR] }],
+    ["L2", "RegisterBrokerRecord", 3, { ...BROKER_RECORD, logDirs: [DIR], pod: "canary-broker" }],
     ["L3", "NoOpRecord", 0, {}],
     ["L4", "FeatureLevelRecord", 0, level],
   ] as const;

@@ -23,15 +23,15 @@ import * as oldCluster from "../../support/synthetic/describe_cluster_without_ov
 import * as oldRecord from "../../support/synthetic/register_broker_record_without_overlay.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import {
+  BROKER_RECORD,
   clusterResponse,
   DIR,
   metadataResponse,
   metadataResponseAt,
-  REC,
   REGISTRATION,
   registrationAt,
 } from "./sample_messages.ts";
-import { FOCUS, POD } from "./sample_vectors.ts";
+import { POD, VECTORS } from "./sample_vectors.ts";
 import { catchDecodeError, catchEncodeError } from "../../support/codec_errors.ts";
 
 const CANARY = "canary-broker";
@@ -52,7 +52,7 @@ describe("a pod in BrokerRegistrationRequest", () => {
 });
 
 describe("a pod in RegisterBrokerRecord", () => {
-  const named = { ...REC, pod: CANARY };
+  const named = { ...BROKER_RECORD, pod: CANARY };
   const rows = [
     ["X4", 0, named],
     ["X5", 1, named],
@@ -107,7 +107,7 @@ describe("a pod in MetadataResponse", () => {
   it("is dropped before v11 because it is ignorable", () => {
     for (const version of [0, 1, 2, 3, 5, 7, 8, 9, 10] as const) {
       expect(toHex(encodeMetadataResponse(metadataResponse(CANARY), version))).toBe(
-        FOCUS[`P${version}`],
+        VECTORS[`P${version}`],
       );
     }
   });
@@ -115,9 +115,11 @@ describe("a pod in MetadataResponse", () => {
 
 describe("pod values", () => {
   const sectionOf = (pod: string | null) =>
-    toHex(encodeBrokerRegistrationRequest({ ...REGISTRATION, pod }, 4)).slice(FOCUS.BR4.length - 2);
+    toHex(encodeBrokerRegistrationRequest({ ...REGISTRATION, pod }, 4)).slice(
+      VECTORS.BR4.length - 2,
+    );
   const podIn = (section: string) =>
-    decodeBrokerRegistrationRequest(fromHex(FOCUS.BR4.slice(0, -2) + section), 4).pod;
+    decodeBrokerRegistrationRequest(fromHex(VECTORS.BR4.slice(0, -2) + section), 4).pod;
 
   it("omit the tag for null, and decode a missing tag as null", () => {
     expect(sectionOf(null)).toBe("00");
@@ -126,11 +128,11 @@ describe("pod values", () => {
 
   it("decode an explicit null, and omit it when re-encoding", () => {
     const request = decodeBrokerRegistrationRequest(
-      fromHex(`${FOCUS.BR4.slice(0, -2)} 01 00 01 00`),
+      fromHex(`${VECTORS.BR4.slice(0, -2)} 01 00 01 00`),
       4,
     );
     expect(request.pod).toBe(null);
-    expect(toHex(encodeBrokerRegistrationRequest(request, 4))).toBe(FOCUS.BR4);
+    expect(toHex(encodeBrokerRegistrationRequest(request, 4))).toBe(VECTORS.BR4);
   });
 
   it("distinguish an empty string from null", () => {
@@ -199,14 +201,14 @@ describe("a codec without the pod field", () => {
 
   it("writes the same bytes as the full codec if there is no pod", () => {
     for (const version of [0, 1, 2, 3, 4]) {
-      const { pod: _, ...record } = REC;
+      const { pod: _, ...record } = BROKER_RECORD;
       const bytes = oldRecord.encodeRegisterBrokerRecord(record, version);
       expect(bytes).toEqual(encodeRegisterBrokerRecord(record, version));
     }
   });
 
   it("treats tag 1 as unknown in RegisterBrokerRecord v3, like the full codec", () => {
-    const bytes = fromHex(`${FOCUS.K3.slice(0, -2)} 01 01 01 01`);
+    const bytes = fromHex(`${VECTORS.K3.slice(0, -2)} 01 01 01 01`);
     for (const codec of [oldRecord, { decodeRegisterBrokerRecord, encodeRegisterBrokerRecord }]) {
       const record = codec.decodeRegisterBrokerRecord(bytes, 3);
       expect(record.cordonedLogDirs).toBe(null);
@@ -221,13 +223,13 @@ describe("a codec with the pod field", () => {
     const brokerEnd = "0268 00002384 00";
     const before = toHex(fromHex(`${brokerEnd} 00`));
     const after = toHex(fromHex(`${brokerEnd} 01 00 0e ${CANARY_HEX}`));
-    return FOCUS[`P${version}`].replace(before, after);
+    return VECTORS[`P${version}`].replace(before, after);
   };
 
   it("treats broker tag 0 as unknown in Metadata v9 and v10", () => {
     for (const version of [9, 10] as const) {
       const response = decodeMetadataResponse(fromHex(tagged(version)), version);
-      expect(tagged(version).length).toBe(FOCUS[`P${version}`].length + 2 * 16);
+      expect(tagged(version).length).toBe(VECTORS[`P${version}`].length + 2 * 16);
       expect(response.brokers[0]!.pod).toBe(null);
       expect(response.brokers[0]!.unknownTaggedFields).toEqual([{ tag: 0, data: UNKNOWN }]);
       expect(toHex(encodeMetadataResponse(response, version))).toBe(tagged(version));
@@ -260,7 +262,7 @@ describe("a codec with the pod field", () => {
 
 describe("other uses of BrokerRegistration tags", () => {
   it("preserve a fork's pod with tag 10000 as an unknown field", () => {
-    const bytes = fromHex(`${FOCUS.BR4.slice(0, -2)} 01 904e 0e ${CANARY_HEX}`);
+    const bytes = fromHex(`${VECTORS.BR4.slice(0, -2)} 01 904e 0e ${CANARY_HEX}`);
     const request = decodeBrokerRegistrationRequest(bytes, 4);
     expect(request).toEqual({
       ...REGISTRATION,
@@ -271,7 +273,7 @@ describe("other uses of BrokerRegistration tags", () => {
 
   it("do not mistake CordonedLogDirs, briefly tag 0 in Kafka's trunk, for a pod", () => {
     const dirs = "02 20202020202020202020202020202020"; // Reads as a one-character string with 15 bytes left over.
-    const bytes = fromHex(`${FOCUS.BR4.slice(0, -2)} 01 00 11 ${dirs}`);
+    const bytes = fromHex(`${VECTORS.BR4.slice(0, -2)} 01 00 11 ${dirs}`);
     expect(catchDecodeError(() => decodeBrokerRegistrationRequest(bytes, 4))).toMatchObject({
       reason: "tag-size",
       path: ["pod"],
@@ -282,7 +284,7 @@ describe("other uses of BrokerRegistration tags", () => {
 
   it("reject version 5, in which Kafka's trunk had that field", () => {
     const { reason, expected } = catchDecodeError(() =>
-      decodeBrokerRegistrationRequest(fromHex(FOCUS.BR4), 5)
+      decodeBrokerRegistrationRequest(fromHex(VECTORS.BR4), 5)
     );
     expect([reason, expected]).toEqual(["unsupported-version", "version 0 to 4"]);
   });

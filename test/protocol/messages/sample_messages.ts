@@ -46,7 +46,7 @@ export const REGISTRATION_RESPONSE: BrokerRegistrationResponse = {
 };
 
 /** A broker's registration record without a pod. */
-export const REC: RegisterBrokerRecord = {
+export const BROKER_RECORD: RegisterBrokerRecord = {
   brokerId: 1,
   isMigratingZkBroker: false,
   incarnationId: ID,

@@ -264,7 +264,7 @@ function collectBuffersOfFailure(meanwhile?: () => void): unknown[] {
   const write = (w: Writer) => {
     buffers.push(w.bytes.buffer);
     meanwhile?.();
-    throw w.badAt("port", "int32", null);
+    throw w.typeErrorAt("port", "int32", null);
   };
   expect(() => runEncode("InvalidCase", 0, 0, write, {}, 0)).toThrow(
     "Cannot encode InvalidCase.port",

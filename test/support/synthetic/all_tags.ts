@@ -355,7 +355,7 @@ function readAllTags(r: Reader, version: number): AllTags {
 }
 
 function writeAllTagsIn3(w: Writer, key: Key, m: AllTagsIn3Init): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { x: x_, unknownTaggedFields } = m;
   writeInt16(w, "x", x_);
   writeUnknownTags(w, unknownTaggedFields);
@@ -369,7 +369,7 @@ function isDefaultAllTagsIn4(m: AllTagsIn4Init | null): boolean {
 }
 
 function writeAllTagsIn4(w: Writer, key: Key, m: AllTagsIn4Init): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { x: x_, unknownTaggedFields } = m;
   writeInt16(w, "x", x_);
   writeUnknownTags(w, unknownTaggedFields);
@@ -383,7 +383,7 @@ function isDefaultAllTagsIn7(m: AllTagsIn7Init | null): boolean {
 }
 
 function writeAllTagsIn7(w: Writer, key: Key, m: AllTagsIn7Init): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { x: x_, unknownTaggedFields } = m;
   writeInt16(w, "x", x_);
   writeUnknownTags(w, unknownTaggedFields);

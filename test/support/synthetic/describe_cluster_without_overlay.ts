@@ -304,7 +304,7 @@ function writeDescribeClusterResponseBrokerList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.intoElement(i, m);
+    w.enterElement(i, m);
     const { brokerId, host, port, rack = null, isFenced = false, unknownTaggedFields } = m;
     writeInt32(w, "brokerId", brokerId);
     writeString(w, "host", host, COMPACT);

@@ -371,7 +371,7 @@ function readKitchen(r: Reader, version: number): Kitchen {
 
 function writeKitchenInner(w: Writer, key: Key, m: KitchenInnerInit, version: number): void {
   const flexible = version >= 1;
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { x: x_, unknownTaggedFields } = m;
   writeInt16(w, "x", x_);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -381,7 +381,7 @@ function writeKitchenInner(w: Writer, key: Key, m: KitchenInnerInit, version: nu
 
 function writeKitchenInner2(w: Writer, key: Key, m: KitchenInner2Init, version: number): void {
   const flexible = version >= 1;
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { y, unknownTaggedFields } = m;
   writeInt16(w, "y", y);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);

@@ -145,7 +145,7 @@ function readNullableTagged(r: Reader): NullableTagged {
 }
 
 function writeNullableTaggedHeld(w: Writer, key: Key, m: NullableTaggedHeldInit): void {
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { x: x_, unknownTaggedFields } = m;
   writeString(w, "x", x_, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);

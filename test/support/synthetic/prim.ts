@@ -191,7 +191,7 @@ function readPrim(r: Reader, version: number): Prim {
 
 function writePrimPoint(w: Writer, key: Key, m: PrimPointInit, version: number): void {
   const flexible = version >= 1;
-  w.into(key, m);
+  w.enterStruct(key, m);
   const { x: x_, unknownTaggedFields } = m;
   writeInt8(w, "x", x_);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
