@@ -29,7 +29,7 @@ import {
   VirtualClock,
 } from "../../codec/testing/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
-import { ID, REC } from "../protocol/messages/sample_messages.ts";
+import { BROKER_RECORD, ID } from "../protocol/messages/sample_messages.ts";
 import { POD } from "../protocol/messages/sample_vectors.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { call, send } from "./requests.ts";
@@ -450,7 +450,7 @@ describe("FakeController topics", () => {
     };
     call(controller, BrokerRegistration, two);
     controller.register(createBroker(controller, 1));
-    const none = { ...REC, brokerId: 3, fenced: false, logDirs: [] }; // As before KIP-858.
+    const none = { ...BROKER_RECORD, brokerId: 3, fenced: false, logDirs: [] }; // As before KIP-858.
     controller.write([encodeMetadataRecord(RegisterBrokerRecordCodec, none, 2)]);
     const from = controller.log.endOffset;
     controller.cluster.createTopic({ name: "orders", topicId: ID, assignments: [[1, 3]] });

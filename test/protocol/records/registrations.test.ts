@@ -20,7 +20,7 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { createRegistry, type MessageCodec } from "../../../codec/protocol/wire/mod.ts";
 import { fromHex } from "../../support/hex.ts";
-import { REC } from "../messages/sample_messages.ts";
+import { BROKER_RECORD } from "../messages/sample_messages.ts";
 import { POD } from "../messages/sample_vectors.ts";
 import { logFile } from "./files.ts";
 import { referenceBatches } from "./specimens.ts";
@@ -42,7 +42,12 @@ function encodeValue<T extends object>(codec: MessageCodec<T>, message: object, 
 }
 
 function registered(brokerId: number, brokerEpoch: bigint, more: object = {}) {
-  return encodeValue(RegisterBrokerRecordCodec, { ...REC, brokerId, brokerEpoch, ...more }, 4);
+  return encodeValue(RegisterBrokerRecordCodec, {
+    ...BROKER_RECORD,
+    brokerId,
+    brokerEpoch,
+    ...more,
+  }, 4);
 }
 
 function changed(brokerId: number, brokerEpoch: bigint, more: object, version = 3) {
@@ -178,7 +183,7 @@ describe("readRegistrations()", () => {
     const unfence = encodeValue(UnfenceBrokerRecordCodec, { id: 1, epoch: 5n });
     const fencedAfter = async (...values: Uint8Array[]) =>
       (await readHistory(registered(1, 5n), ...values))[0]!.registrations[0]!.fenced;
-    expect(await fencedAfter()).toBe(REC.fenced);
+    expect(await fencedAfter()).toBe(BROKER_RECORD.fenced);
     expect(await fencedAfter(unfence)).toBe(false);
     expect(await fencedAfter(unfence, fence)).toBe(true);
   });
