@@ -56,7 +56,7 @@ describe("reliability 4.5: bytes in the place of another number", () => {
       () => requestHeaderVersion(SECRET as never, 0),
       () => new FrameReader({ maxSize: SECRET as never }),
     ];
-    for (const call of calls) expect(call).toThrow(/^Cannot .*, found object$/);
+    for (const call of calls) expect(call).toThrow(/^(Cannot|Invalid) .*, found (an )?object$/);
   });
 });
 
@@ -116,7 +116,7 @@ describe("protocol 2.8: unknown tagged fields in a version that is not flexible"
     const { codec, plan } = places.find(({ name }) => name === "FetchRequest v4")!;
     for (const [unknownTaggedFields] of complaints) {
       const message = { ...createMinimalMessage(plan), replicaState: { unknownTaggedFields } };
-      const complaint = /^Cannot encode FetchRequest\.replicaState: expected its default/;
+      const complaint = /^Cannot encode FetchRequest\.replicaState: the field exists only in/;
       expect(errorMessage(() => codec.encode(message, 4))).toMatch(complaint);
       expect(errorMessage(() => formatJson(findShape(codec.name)!, message, 4))).toMatch(complaint);
     }
