@@ -1,6 +1,12 @@
-// A cluster with a clock of its own, and a scripted peer at every address.
+// Drives a `Cluster` in virtual time against fake brokers on a scripted network.
+//
+// Every network operation takes 1 ms by default, so the times in tests are exact: the first
+// metadata arrives at 3 ms, `start()` returns at 203 ms, and each `connect()` to a node takes 3 ms.
 
 import {
+  type CallCommand,
+  type CallCompletedEvent,
+  type CallFailedEvent,
   Cluster,
   type ClusterEffect,
   type ClusterInput,
@@ -8,703 +14,628 @@ import {
   type ClusterView,
   type Route,
 } from "../../codec/client/cluster/mod.ts";
-import { readResponse } from "../../codec/client/connection/mod.ts";
-import { peekRequestFrame } from "../../codec/protocol/frame/mod.ts";
-import type { CommandResult, ConnectionAction } from "../../codec/client/connection/mod.ts";
-import {
-  DescribeCluster,
-  DescribeClusterServer,
-} from "../../codec/protocol/messages/describe-cluster.ts";
-import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
-import { Heartbeat, HeartbeatServer } from "../../codec/protocol/messages/heartbeat.ts";
+import type { CommandResult } from "../../codec/client/machine/machine.ts";
+import type { RedirectDecision, RedirectInput } from "../../codec/client/redirect/decision.ts";
+import { DescribeClusterServer } from "../../codec/protocol/messages/describe-cluster.ts";
+import { FindCoordinatorServer } from "../../codec/protocol/messages/find-coordinator.ts";
 import { ListGroups, ListGroupsServer } from "../../codec/protocol/messages/list-groups.ts";
-import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
-import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
-import { Produce } from "../../codec/protocol/messages/produce.ts";
-import type { RedirectDecision, RedirectInput } from "../../codec/client/redirect/mod.ts";
-import type { FakeAction, FakeNodeOptions, FakeTopicInit } from "../../codec/testing/mod.ts";
-import { FakeBroker, FakeCluster, type FakeSession } from "../../codec/testing/mod.ts";
+import {
+  type MetadataResponseInit,
+  MetadataServer,
+} from "../../codec/protocol/messages/metadata.ts";
+import {
+  type FakeAction,
+  FakeBroker,
+  FakeCluster,
+  type FakeNodeOptions,
+  type FakeSession,
+  type FakeTopicInit,
+} from "../../codec/testing/mod.ts";
 
-/** The APIs that the calls of these tests name. */
-type LaneAction = Extract<ClusterEffect, { connection: string }> & ConnectionAction;
-type LaneReport = Extract<ClusterInput, { connection: string }>;
-export const APIS = [
-  Produce,
-  ListOffsets,
-  Metadata,
-  FindCoordinator,
-  Heartbeat,
-  ListGroups,
-  DescribeCluster,
-];
+/** The partition of the topic that `startCluster` creates. */
+export const LEADER = { leader: "t", partition: 0 } as const;
+export const COORDINATOR = { coordinator: "group", key: "g" } as const;
+export const BOOTSTRAP = "boot.test:9092";
+export const CLUSTER_ID = "ZmFrZS1jbHVzdGVyLTAwMQ";
+export const FAILURE_MODES = ["down", "blackHole", "silent", "hangUp"] as const;
 
-/** Nothing but the offset of a pick is drawn: each wait is 50 or 100 ms, each setup limit 10 s. */
-export const STEADY: Partial<ClusterOptions> = {
+/** How a listener treats new connections. `down` resets them; `silent` accepts and never responds. */
+export type ListenerMode = "normal" | typeof FAILURE_MODES[number];
+export type NodeSpec = number | (FakeNodeOptions & { readonly nodeId: number });
+
+type Report = Extract<ClusterInput, { connection: string }>;
+type Effect<Type extends ClusterEffect["type"]> = Extract<ClusterEffect, { type: Type }>;
+type CallOptions = Partial<Omit<CallCommand, "type" | "route">>;
+type SocketId = { readonly connection: string; readonly attempt: number };
+
+/** A `host:port` on the scripted network. */
+export interface Listener {
+  readonly address: string;
+  broker: FakeBroker | null;
+  mode: ListenerMode;
+  /** The delay of opening a socket, and of each response. */
+  latencyMs: number;
+  /** Whether writes are reported as flushed. */
+  flushes: boolean;
+  /** The APIs whose responses, and all later ones on the same socket, wait for `release`. */
+  readonly held: Set<string>;
+}
+
+interface Socket extends SocketId {
+  readonly listener: Listener;
+  readonly session: FakeSession | undefined;
+  lastDeliveryMs: number;
+  heldActions: FakeAction[] | undefined;
+}
+
+interface SeenRequest {
+  readonly atMs: number;
+  readonly connection: string;
+  readonly apiName: string;
+  readonly apiVersion: number;
+  readonly body: unknown;
+}
+
+/** Performs the actions of a cluster, and queues the reports that follow from them. */
+class ScriptedNetwork {
+  /** The address of each host name. `null` makes DNS fail. */
+  readonly names = new Map<string, string | null>();
+  readonly listeners = new Map<string, Listener>();
+  /** Every request that has reached a broker. */
+  readonly requests: SeenRequest[] = [];
+  /** Responds to `redirect` actions. */
+  decide: (input: RedirectInput) => RedirectDecision | null = () => null;
+  #sockets: Socket[] = [];
+  #pending: { readonly atMs: number; readonly report: Report }[] = [];
+
+  listen(host: string, port: number, broker: FakeBroker | null): Listener {
+    if (!this.names.has(host)) this.names.set(host, `10.0.0.${this.names.size + 1}`);
+    const address = `${host}:${port}`;
+    const held = new Set<string>();
+    this.listeners.set(address, {
+      address,
+      broker,
+      mode: "normal",
+      latencyMs: 1,
+      flushes: true,
+      held,
+    });
+    return this.listeners.get(address)!;
+  }
+
+  /** When the next report arrives, or `Infinity`. */
+  get deadlineMs(): number {
+    return this.#pending.reduce((min, { atMs }) => Math.min(min, atMs), Infinity);
+  }
+
+  /** The connection IDs of the sockets that are open or opening. */
+  get openSockets(): string[] {
+    return this.#sockets.map(({ connection }) => connection);
+  }
+
+  takeReport(): Report {
+    const { deadlineMs } = this;
+    const index = this.#pending.findIndex(({ atMs }) => atMs === deadlineMs);
+    return this.#pending.splice(index, 1)[0]!.report;
+  }
+
+  /** Performs an effect if it is an action. */
+  perform(effect: ClusterEffect, nowMs: number): void {
+    switch (effect.type) {
+      case "redirect":
+        return this.#report(effect, nowMs, {
+          type: "redirected",
+          decision: this.decide(effect.input),
+        });
+      case "resolve": {
+        const address = this.names.get(effect.host);
+        if (address) return this.#report(effect, nowMs, { type: "resolved", addresses: [address] });
+        return this.#report(effect, nowMs, { type: "resolveFailed", code: "ENOTFOUND" });
+      }
+      case "open":
+        return this.#open(effect, nowMs);
+      case "secure":
+        return this.#report(effect, nowMs, { type: "secured" });
+      case "write":
+        return this.#write(effect, nowMs);
+      case "close":
+      case "abort":
+        return this.#discard(effect);
+    }
+  }
+
+  release(listener: Listener, nowMs: number): void {
+    listener.held.clear();
+    for (const socket of this.#sockets.filter((socket) => socket.listener === listener)) {
+      const actions = socket.heldActions ?? [];
+      socket.heldActions = undefined;
+      for (const action of actions) this.#send(socket, action, nowMs);
+    }
+  }
+
+  /** Closes all sockets of a listener. Responses in transit are lost. */
+  disconnect(listener: Listener, nowMs: number, code?: string): void {
+    for (const socket of this.#sockets.filter((socket) => socket.listener === listener)) {
+      this.#discard(socket);
+      this.#report(socket, nowMs, { type: "peerClosed", ...(code && { code }) });
+    }
+  }
+
+  #report({ connection, attempt }: SocketId, atMs: number, fields: object): void {
+    this.#pending.push({ atMs, report: { connection, attempt, ...fields } as Report });
+  }
+
+  #open({ connection, attempt, host, address, port }: Effect<"open">, nowMs: number): void {
+    const listener = this.listeners.get(`${host}:${port}`);
+    const atMs = nowMs + (listener?.latencyMs ?? 1);
+    const id = { connection, attempt };
+    if (!listener || listener.mode === "down") {
+      return this.#report(id, atMs, { type: "openFailed", code: "ECONNREFUSED" });
+    }
+    const { mode, broker } = listener;
+    if (mode !== "blackHole") {
+      this.#report(id, atMs, { type: "opened", remote: `${address}:${port}` });
+    }
+    if (mode === "hangUp") return this.#report(id, atMs, { type: "peerClosed" });
+    const session = mode === "normal" ? broker?.accept() : undefined;
+    this.#sockets.push({ ...id, listener, session, lastDeliveryMs: atMs, heldActions: undefined });
+  }
+
+  #write(write: Effect<"write">, nowMs: number): void {
+    const socket = this.#sockets.find((socket) => isSameSocket(socket, write));
+    if (!socket) return;
+    const { listener, session, connection } = socket;
+    if (listener.flushes) {
+      this.#report(socket, nowMs, { type: "flushed", writeSeq: write.writeSeq });
+    }
+    if (!session) return;
+    const previous = listener.broker!.requests.at(-1);
+    const actions = session.receive(write.bytes);
+    const request = listener.broker!.requests.at(-1);
+    if (request && request !== previous) {
+      const { apiName, apiVersion, body } = request;
+      this.requests.push({ atMs: nowMs, connection, apiName, apiVersion, body });
+      if (listener.held.has(apiName)) socket.heldActions ??= [];
+    }
+    for (const action of actions) this.#send(socket, action, nowMs);
+  }
+
+  #send(socket: Socket, action: FakeAction, nowMs: number): void {
+    if (socket.heldActions) return void socket.heldActions.push(action);
+    const atMs = Math.max(socket.lastDeliveryMs, nowMs + socket.listener.latencyMs) +
+      action.afterMs;
+    socket.lastDeliveryMs = atMs;
+    if (action.type === "send") {
+      this.#report(socket, atMs, { type: "received", bytes: action.bytes });
+    } else this.#report(socket, atMs, { type: "peerClosed" });
+  }
+
+  #discard(id: SocketId): void {
+    this.#sockets = this.#sockets.filter((socket) => !isSameSocket(socket, id));
+    this.#pending = this.#pending.filter(({ report }) => !isSameSocket(report, id));
+  }
+}
+
+function isSameSocket(first: SocketId, second: SocketId): boolean {
+  return first.connection === second.connection && first.attempt === second.attempt;
+}
+
+/** The brokers and topics of a test. */
+export interface ClusterSetup {
+  /** Default: 1, 2 and 3. Node 1 listens on `b1.test:9092`; the first node also on `BOOTSTRAP`. */
+  readonly nodes?: readonly NodeSpec[];
+  readonly topics?: readonly FakeTopicInit[];
+  /** The time at which the clock starts. Default: 0. */
+  readonly startMs?: number;
+}
+
+/** Constant backoffs and setup timeouts, which have no jitter. */
+const WITHOUT_JITTER: Partial<ClusterOptions> = {
   reconnectBackoffMs: 50,
   retryBackoffMs: 100,
   retryBackoffMaxMs: 100,
   socketConnectionSetupTimeoutMaxMs: 10_000,
 };
 
-/** What happens to whoever opens a transport. */
-export type Manner = "answers" | "refuses" | "blackHole" | "silent" | "hangsUp";
+const CONNECTING_STATES = ["redirecting", "resolving", "tcp", "tls", "sasl", "negotiating"];
+const MAX_STEPS = 200_000;
 
-/** What can be asked of a peer. */
-export interface Seen {
-  readonly atMs: number;
-  readonly connection: string;
-  readonly place: string;
-  readonly apiName: string;
-  readonly apiVersion: number;
-  readonly body: unknown;
-}
-
-/** An address, and who listens there. */
-export class Place {
-  /** Of transports that are opened from now on; `silent` ones fall silent at once. */
-  manner: Manner = "answers";
-  /** For the opening of a transport, and for every answer. */
-  latencyMs = 1;
-  /** Whether what is written is reported as flushed. */
-  flushes = true;
-  /** The APIs whose answers, and all behind them, wait until `World.release`. */
-  readonly held: Set<string> = new Set();
-  readonly address: string;
-  broker: FakeBroker | null;
-
-  constructor(address: string, broker: FakeBroker | null) {
-    this.address = address;
-    this.broker = broker;
-  }
-}
-
-/** One transport. */
-interface Pipe {
-  readonly connection: string;
-  readonly attempt: number;
-  readonly place: Place;
-  readonly session: FakeSession | undefined;
-  lastMs: number;
-  isHeld: boolean;
-  readonly kept: FakeAction[];
-  readonly unflushed: number[];
-}
-
-interface Pending {
-  readonly atMs: number;
-  readonly report: LaneReport;
-}
-
-/** Addresses, the peers behind them, and what is on its way. */
-export class World {
-  /** What every name leads to; null: to nothing. Each name has an address of its own. */
-  readonly names: Map<string, string | null> = new Map();
-  readonly places: Map<string, Place> = new Map();
-  /** What the peers were asked. */
-  readonly seen: Seen[] = [];
-  /** What a driver answers that is asked for a decision. */
-  decide: ((input: RedirectInput) => RedirectDecision | null) | null = null;
-  readonly #pipes: Map<string, Pipe> = new Map();
-  readonly #hosts: Map<string, string> = new Map(); // by address
-  #pending: Pending[] = [];
-
-  /** Lets somebody listen at `host:port`; null: nobody who answers. */
-  listen(host: string, port: number, broker: FakeBroker | null): Place {
-    const name = host.toLowerCase().replace(/\.$/, "");
-    if (!this.names.has(name)) {
-      const address = /^[\d.]+$|:/.test(name) ? name : `10.0.0.${this.names.size + 1}`;
-      this.names.set(name, address);
-      this.#hosts.set(address, name);
-    }
-    const place = new Place(`${name}:${port}`, broker);
-    this.places.set(place.address, place);
-    return place;
-  }
-
-  /** When the next thing arrives; Infinity if nothing is on its way. */
-  get deadlineMs(): number {
-    return this.#pending.reduce((least, { atMs }) => Math.min(least, atMs), Infinity);
-  }
-
-  /** Takes what arrives first. */
-  next(): LaneReport {
-    const { deadlineMs } = this;
-    const first = this.#pending.findIndex(({ atMs }) => atMs === deadlineMs);
-    return this.#pending.splice(first, 1)[0]!.report;
-  }
-
-  /** The transports that are open or opening, as `connection place`. */
-  get transports(): string[] {
-    return [...this.#pipes.values()].map(({ connection, place }) =>
-      `${connection} ${place.address}`
-    );
-  }
-
-  /** Performs an action. */
-  perform(action: LaneAction, nowMs: number): void {
-    switch (action.type) {
-      case "redirect":
-        return this.#decide(action);
-      case "resolve":
-        return this.#resolve(action, nowMs);
-      case "open":
-        return this.#open(action, nowMs);
-      case "secure":
-        return this.#report(action, nowMs, { type: "secured" });
-      case "write":
-        return this.#write(action, nowMs);
-      case "close":
-      case "abort":
-        return this.#end(action);
-      default:
-        throw new Error(`Cannot perform ${action.type}: expected another action`);
-    }
-  }
-
-  /** Sends the answers that are held back at a place. */
-  release(place: Place, nowMs: number): void {
-    place.held.clear();
-    for (const pipe of this.#at(place)) {
-      pipe.isHeld = false;
-      for (const action of pipe.kept.splice(0)) this.#send(pipe, action, nowMs);
-    }
-  }
-
-  /** Reports what was written as flushed. */
-  flush(place: Place, nowMs: number): void {
-    place.flushes = true;
-    for (const pipe of this.#at(place)) {
-      for (const writeSeq of pipe.unflushed.splice(0)) {
-        this.#report(pipe, nowMs, { type: "flushed", writeSeq });
-      }
-    }
-  }
-
-  /** Ends every transport of a place. Nothing that is on its way arrives. */
-  cut(place: Place, nowMs: number, code?: string): void {
-    for (const pipe of this.#at(place)) {
-      this.#end(pipe);
-      this.#report(pipe, nowMs, { type: "peerClosed", ...(code && { code }) });
-    }
-  }
-
-  #at(place: Place): Pipe[] {
-    return [...this.#pipes.values()].filter((pipe) => pipe.place === place);
-  }
-
-  #report(
-    { connection, attempt }: { connection: string; attempt: number },
-    atMs: number,
-    more: { readonly type: LaneReport["type"]; readonly [field: string]: unknown },
-  ): void {
-    const report = { connection, attempt, ...more } as unknown as LaneReport;
-    this.#pending.push({ atMs, report });
-  }
-
-  #decide(action: LaneAction & { readonly type: "redirect" }): void {
-    if (this.decide) {
-      const decision = this.decide(action.input);
-      this.#report(action, 0, { type: "redirected", decision });
-    }
-  }
-
-  #resolve(action: LaneAction & { readonly type: "resolve" }, nowMs: number): void {
-    const address = this.names.get(action.host.toLowerCase().replace(/\.$/, ""));
-    if (address) return this.#report(action, nowMs, { type: "resolved", addresses: [address] });
-    this.#report(action, nowMs, { type: "resolveFailed", code: "ENOTFOUND" });
-  }
-
-  #open(action: LaneAction & { readonly type: "open" }, nowMs: number): void {
-    const { connection, attempt, port, tls } = action;
-    const host = this.#hosts.get(action.address ?? "") ?? action.host;
-    const place = this.places.get(`${host}:${port}`);
-    const session = place?.manner === "answers" ? place.broker?.accept() : undefined;
-    if (!place || place.manner === "refuses") {
-      const atMs = nowMs + (place?.latencyMs ?? 1);
-      return this.#report(action, atMs, { type: "openFailed", code: "ECONNREFUSED" });
-    }
-    const lastMs = nowMs + place.latencyMs;
-    const pipe: Pipe = {
-      connection,
-      attempt,
-      place,
-      session,
-      lastMs,
-      isHeld: false,
-      kept: [],
-      unflushed: [],
-    };
-    this.#pipes.set(keyOf(action), pipe);
-    if (place.manner === "blackHole") return;
-    const remote = `${action.address}:${port}`;
-    this.#report(pipe, lastMs, { type: "opened", remote, ...(tls && { secured: true }) });
-    if (place.manner !== "hangsUp") return;
-    this.#end(pipe, false);
-    this.#report(pipe, lastMs, { type: "peerClosed" });
-  }
-
-  #write(action: LaneAction & { readonly type: "write" }, nowMs: number): void {
-    const pipe = this.#pipes.get(keyOf(action));
-    if (!pipe) return;
-    const { place, session } = pipe;
-    if (place.flushes) this.#report(pipe, nowMs, { type: "flushed", writeSeq: action.writeSeq });
-    else pipe.unflushed.push(action.writeSeq);
-    if (!session) return;
-    const { broker } = place;
-    const before = broker!.requests.at(-1);
-    const actions = session.receive(action.bytes);
-    const request = broker!.requests.at(-1);
-    if (request && request !== before) this.#see(pipe, request, nowMs);
-    if (request && place.held.has(request.apiName)) pipe.isHeld = true;
-    for (const action of actions) this.#send(pipe, action, nowMs);
-  }
-
-  #see({ connection, place }: Pipe, request: FakeBroker["requests"][number], atMs: number): void {
-    const { apiName, apiVersion, body } = request;
-    this.seen.push({ atMs, connection, place: place.address, apiName, apiVersion, body });
-  }
-
-  #send(pipe: Pipe, action: FakeAction, nowMs: number): void {
-    if (pipe.isHeld) return void pipe.kept.push(action);
-    pipe.lastMs = Math.max(pipe.lastMs, nowMs + pipe.place.latencyMs) + action.afterMs;
-    if (action.type === "send") {
-      return this.#report(pipe, pipe.lastMs, { type: "received", bytes: action.bytes });
-    }
-    const code = action.type === "reset" ? { code: "ECONNRESET" } : {};
-    this.#report(pipe, pipe.lastMs, { type: "peerClosed", ...code });
-  }
-
-  /** Nobody hears of a transport that was given up. */
-  #end(of: { connection: string; attempt: number }, isSilent = true): void {
-    this.#pipes.delete(keyOf(of));
-    if (!isSilent) return;
-    this.#pending = this.#pending.filter(({ report }) => keyOf(report) !== keyOf(of));
-  }
-}
-
-function keyOf({ connection, attempt }: { connection: string; attempt: number }): string {
-  return `${connection} ${attempt}`;
-}
-
-/** What there is beside the machine. */
-export interface WorldOptions {
-  /** The brokers, by id or with their facts: node 1 listens at `b1.test:9092`. Default 1, 2 and 3. */
-  readonly nodes?: readonly (number | (FakeNodeOptions & { readonly nodeId: number }))[];
-  readonly topics?: readonly FakeTopicInit[];
-  /** The broker behind `boot.test:9092`, where the cluster begins. Default the first. */
-  readonly boot?: number;
-  /** When time begins. Default 0. */
-  readonly startMs?: number;
-}
-
-/** The outcome of a call. */
-export type Outcome = ClusterEffect & { readonly type: "callCompleted" | "callFailed" };
-
-/** What a failure says to people. */
-export function detailOf(outcome: object): string {
-  return "detail" in outcome ? `${outcome.detail}` : "";
-}
-
-/** An effect, and when it came. */
-export interface Entry {
-  readonly atMs: number;
-  readonly effect: ClusterEffect;
-}
-
-type EffectOf<T extends ClusterEffect["type"]> = Extract<ClusterEffect, { type: T }>;
-type CallOptions = Omit<Extract<ClusterInput, { type: "call" }>, "type" | "id" | "route">;
-
-const MOST_STEPS = 200_000;
-const ACTIONS = new Set([
-  "redirect",
-  "resolve",
-  "open",
-  "secure",
-  "evaluateChallenge",
-  "write",
-  "abort",
-]);
-
-/** A cluster, the time, its world, and what it has asked and told. */
-export class Bench {
-  machine: Cluster;
-  now: number;
-  /** With the redirector of the last `setRedirector`: rules are the owner's, and not in a snapshot. */
-  options: ClusterOptions;
-  readonly world: World = new World();
+/**
+ * A cluster, its clock and its network. It throws if the cluster breaks the machine contract: a
+ * deadline in the past, a gap in `seq`, an effect after `closed`, or a second result for a call.
+ */
+export class ClusterHarness {
+  readonly machine: Cluster;
+  readonly network: ScriptedNetwork = new ScriptedNetwork();
   readonly fake: FakeCluster;
   readonly brokers: Map<number, FakeBroker> = new Map();
-  readonly log: Entry[] = [];
-  readonly outcomes: Map<number, Outcome> = new Map();
-  /** Where each lane is. */
+  readonly log: { readonly atMs: number; readonly effect: ClusterEffect }[] = [];
+  readonly results: Map<number, CallCompletedEvent | CallFailedEvent> = new Map();
+  /** The state of each connection. */
   readonly states: Map<string, string> = new Map();
-  readonly #startMs: number;
-  #calls = 0;
-  #seq = 0;
+  now: number;
+  #lastCallId = 0;
   #isClosed = false;
 
-  constructor(options: Partial<ClusterOptions> = {}, world: WorldOptions = {}) {
-    const { nodes = [1, 2, 3], topics = [], startMs = 0 } = world;
-    this.now = this.#startMs = startMs;
+  constructor(options: Partial<ClusterOptions> = {}, setup: ClusterSetup = {}) {
+    const { nodes = [1, 2, 3], topics = [], startMs = 0 } = setup;
+    this.now = startMs;
     this.fake = new FakeCluster({ topics });
-    for (const node of nodes) this.addBroker(typeof node === "number" ? { nodeId: node } : node);
-    const boot = world.boot ?? this.brokers.keys().next().value;
-    if (boot !== undefined) this.world.listen("boot.test", 9092, this.brokers.get(boot)!);
-    const begin = options.bootstrapControllers ? {} : { bootstrapServers: "boot.test:9092" };
-    this.options = { ...begin, seed: 1, ...STEADY, ...options };
-    this.machine = new Cluster(this.options);
+    const [first = null] = nodes.map((node) => this.addBroker(node));
+    this.network.listen("boot.test", 9092, first);
+    const list = options.bootstrapControllers ? {} : { bootstrapServers: BOOTSTRAP };
+    this.machine = new Cluster({ ...list, seed: 1, ...WITHOUT_JITTER, ...options });
   }
 
-  // ---- the world ------------------------------------------------------------------------------
+  // Brokers
 
-  /** One more broker of the cluster, or of another one. */
-  addBroker(facts: FakeNodeOptions & { readonly nodeId: number }, cluster = this.fake): FakeBroker {
-    const { nodeId, host = `b${nodeId}.test`, port = 9092 } = facts;
-    const broker = new FakeBroker({ ...facts, host, port, cluster })
-      .on(ListGroupsServer, () => ({ errorCode: 0, groups: [] }))
-      .on(HeartbeatServer, () => ({ errorCode: 0 }));
-    this.world.listen(host, port, broker);
+  /** Adds a broker, or replaces the one at its address. Pass `cluster` for a foreign broker. */
+  addBroker(node: NodeSpec, cluster: FakeCluster = this.fake): FakeBroker {
+    const options: Exclude<NodeSpec, number> = typeof node === "number" ? { nodeId: node } : node;
+    const { nodeId, host = `b${nodeId}.test`, port = 9092 } = options;
+    const broker = new FakeBroker({ ...options, host, port, cluster })
+      .on(ListGroupsServer, () => ({ errorCode: 0, groups: [] }));
+    this.network.listen(host, port, broker);
     if (cluster === this.fake) this.brokers.set(nodeId, broker);
     return broker;
   }
 
-  /** Where a node listens; a text is `host:port`. */
-  place(of: number | string): Place {
-    const broker = typeof of === "number" ? this.brokers.get(of) : undefined;
-    const address = broker ? `${broker.host}:${broker.port}` : of;
-    const place = this.world.places.get(`${address}`);
-    if (!place) throw new Error(`Cannot find a place: expected one, found ${of}`);
-    return place;
+  broker(nodeId: number): FakeBroker {
+    return this.brokers.get(nodeId)!;
   }
 
-  /** Ends a node's transports; who opens another one finds this. */
-  kill(of: number | string, manner: Manner = "refuses"): void {
-    const place = this.place(of);
-    place.manner = manner;
-    place.held.clear();
-    this.world.cut(place, this.now);
-    this.arrive();
+  /** Returns the listener of a node ID or of a `host:port`. */
+  listener(target: number | string): Listener {
+    if (typeof target === "string") return this.network.listeners.get(target)!;
+    return this.listener(`${this.broker(target).host}:${this.broker(target).port}`);
   }
 
-  /** Keeps the answers of a node to an API back. */
-  hold(of: number | string, apiName = "ListGroups"): void {
-    this.place(of).held.add(apiName);
+  /** Sets the mode of these listeners, or of all. Open sockets are not affected. */
+  setMode(mode: ListenerMode, ...targets: (number | string)[]): this {
+    for (const target of targets.length > 0 ? targets : this.network.listeners.keys()) {
+      this.listener(target).mode = mode;
+    }
+    return this;
   }
 
-  /** Lets the answers of a node go. */
-  release(of: number | string): void {
-    this.world.release(this.place(of), this.now);
+  /** Closes the sockets of a listener, and sets its mode for later connections. */
+  kill(target: number | string, mode: ListenerMode = "down"): this {
+    this.setMode(mode, target).listener(target).held.clear();
+    this.network.disconnect(this.listener(target), this.now);
+    return this.deliver();
   }
 
-  /** The error codes of a node's next answers to ListGroups and Heartbeat; the last one stays. */
-  script(nodeId: number, errorCodes: readonly number[]): void {
-    const left = [...errorCodes];
-    const next = () => left.length > 1 ? left.shift()! : left[0]!;
-    this.brokers.get(nodeId)!
-      .on(ListGroupsServer, () => ({ errorCode: next(), groups: [] }))
-      .on(HeartbeatServer, () => ({ errorCode: next() }));
+  /** Holds back the responses to an API at these listeners. */
+  hold(apiName: string, ...targets: (number | string)[]): this {
+    for (const target of targets) this.listener(target).held.add(apiName);
+    return this;
   }
 
-  /** What the peers were asked, as `time connection api`; with the metadata, without ApiVersions. */
-  asked(...apiNames: readonly string[]): string[] {
-    return this.world.seen
-      .filter(({ apiName }) =>
-        apiNames.length === 0 ? apiName !== "ApiVersions" : apiNames.includes(apiName)
-      )
-      .map(({ atMs, connection, apiName }) => `${atMs - this.#startMs} ${connection} ${apiName}`);
+  release(...targets: (number | string)[]): this {
+    for (const target of targets) this.network.release(this.listener(target), this.now);
+    return this;
   }
 
-  /** Makes controllers of the nodes: they answer for their kind alone. */
-  asControllers(activeId: number): this {
-    for (const broker of this.brokers.values()) {
-      broker.on(DescribeClusterServer, ({ endpointType }, { cluster }) => {
-        const isTheirs = endpointType === 2;
-        const brokers = cluster.liveNodes.map(({ nodeId, ...facts }) => ({
-          brokerId: nodeId,
-          ...facts,
-        }));
-        return {
-          throttleTimeMs: 0,
-          errorCode: isTheirs ? 0 : 114,
-          endpointType,
-          clusterId: isTheirs ? cluster.clusterId : "",
-          controllerId: isTheirs ? activeId : -1,
-          brokers: isTheirs ? brokers : [],
-        };
+  /** Sets the error codes of a node's next ListGroups responses. The last code repeats. */
+  respondWith(nodeId: number, ...errorCodes: number[]): this {
+    this.broker(nodeId).on(ListGroupsServer, () => ({
+      errorCode: errorCodes.length > 1 ? errorCodes.shift()! : errorCodes[0]!,
+      groups: [],
+    }));
+    return this;
+  }
+
+  /** Overrides fields in the Metadata responses of these nodes, or of all. */
+  patchMetadata(
+    patch: (response: MetadataResponseInit) => Partial<MetadataResponseInit> | false,
+    nodeIds: Iterable<number> = this.brokers.keys(),
+  ): this {
+    for (const nodeId of nodeIds) {
+      this.broker(nodeId).on(MetadataServer, (request, context) => {
+        const response = context.next(request)!;
+        return { ...response, ...patch(response) };
       });
     }
     return this;
   }
 
-  // ---- inputs ---------------------------------------------------------------------------------
-
-  /** Hands in an input and takes the effects. */
-  do(input: ClusterInput, nowMs: number = this.now): ClusterEffect[] {
-    this.answer(input, nowMs);
-    return this.take();
+  /** Sets the result of FindCoordinator on all nodes. */
+  patchCoordinator(find: () => { readonly nodeId?: number; readonly errorCode?: number }): this {
+    const defaults = { nodeId: -1, host: "", port: -1, errorCode: 0, errorMessage: null };
+    for (const broker of this.brokers.values()) {
+      broker.on(FindCoordinatorServer, ({ coordinatorKeys }) => ({
+        coordinators: coordinatorKeys.map((key) => ({ key, ...defaults, ...find() })),
+      }));
+    }
+    return this;
   }
 
-  /** Hands in an input; the effects stay. */
-  answer(input: ClusterInput, nowMs: number = this.now): CommandResult {
+  /** Changes the leader of the `LEADER` partition. The client learns it with its next refresh. */
+  setLeader(leaderId: number, leaderEpoch = 1): this {
+    Object.assign(this.fake.topic("t")!.partitions[0]!, { leaderId, leaderEpoch });
+    return this;
+  }
+
+  /** Advertises a node at a new address. It keeps listening on the old one too. */
+  moveNode(nodeId: number, host: string, port = 9092): this {
+    this.network.listen(host, port, this.broker(nodeId));
+    Object.assign(this.fake.nodes.get(nodeId)!, { host, port });
+    return this;
+  }
+
+  /** Makes all nodes respond to DescribeCluster as controllers. */
+  actAsControllers(controllerId: number): this {
+    for (const broker of this.brokers.values()) {
+      broker.on(DescribeClusterServer, ({ endpointType }, { cluster }) => ({
+        throttleTimeMs: 0,
+        errorCode: 0,
+        endpointType,
+        clusterId: cluster.clusterId,
+        controllerId,
+        brokers: cluster.liveNodes.map(({ nodeId, ...node }) => ({ brokerId: nodeId, ...node })),
+      }));
+    }
+    return this;
+  }
+
+  // Inputs
+
+  /** Passes an input to the machine without polling its effects. */
+  submit(input: ClusterInput, nowMs: number = this.now): CommandResult {
     this.now = Math.max(this.now, nowMs);
-    const answer = this.machine.handle(input, nowMs);
-    const { deadlineMs } = this.machine;
-    if (deadlineMs !== undefined && !(deadlineMs > this.now)) {
-      throw new Error(
-        `Cannot match M4: expected a deadline after ${this.now}, found ${deadlineMs}`,
-      );
-    }
-    if (answer.ok && input.type === "setRedirector") {
-      this.options = { ...this.options, redirector: input.redirector };
-    }
-    return answer;
-  }
-
-  /** Takes all effects, and performs the actions. */
-  take(): ClusterEffect[] {
-    const taken: ClusterEffect[] = [];
-    for (let effect; (effect = this.machine.poll()) !== undefined;) {
-      taken.push(effect);
-      this.#look(effect);
-    }
-    return taken;
-  }
-
-  #look(effect: ClusterEffect): void {
-    this.log.push({ atMs: this.now, effect });
-    if (this.#isClosed) throw new Error(`Cannot match M10: expected nothing, found ${effect.type}`);
-    if (effect.seq !== this.#seq++) {
-      throw new Error(`Cannot match M6: expected number ${this.#seq - 1}, found ${effect.seq}`);
-    }
-    if (isAction(effect)) return this.world.perform(effect, this.now);
-    if (effect.type === "stateChanged") this.states.set(effect.connection, effect.to);
-    if (effect.type === "closed" && effect.connection === undefined) this.#isClosed = true;
-    if (effect.type === "callCompleted" || effect.type === "callFailed") this.#settle(effect);
-  }
-
-  #settle(outcome: Outcome): void {
-    if (outcome.id > this.#calls || this.outcomes.has(outcome.id)) {
-      throw new Error(`Cannot match F32: expected one outcome of call ${outcome.id}`);
-    }
-    this.outcomes.set(outcome.id, outcome);
-  }
-
-  /** Calls ListGroups, or what is said instead; gives the id. */
-  call(route: Route, more: Partial<CallOptions> = {}): number {
-    const id = this.callQuietly(route, more);
-    this.take();
-    return id;
-  }
-
-  /** Calls with the id of a call that has its outcome. */
-  callAgain(id: number, route: Route, more: Partial<CallOptions> = {}): void {
-    this.outcomes.delete(id);
-    this.answer({ type: "call", id, api: ListGroups, message: {}, route, ...more });
-    this.take();
-  }
-
-  /** The same, and leaves the effects where they are. */
-  callQuietly(route: Route, more: Partial<CallOptions> = {}): number {
-    const id = ++this.#calls;
-    const answer = this.answer({ type: "call", id, api: ListGroups, message: {}, route, ...more });
-    if (!answer.ok) throw new Error(`Cannot call: expected ok, found ${answer.reason}`);
-    return id;
-  }
-
-  // ---- time -----------------------------------------------------------------------------------
-
-  /** Lets the next thing happen: something arrives, else the machine wakes. False: nothing will. */
-  step(atMostMs = Infinity): boolean {
+    const result = this.machine.handle(input, nowMs);
     const { deadlineMs = Infinity } = this.machine;
-    const arrivesMs = this.world.deadlineMs;
-    if (Math.min(deadlineMs, arrivesMs) > atMostMs) return false;
-    if (arrivesMs === Infinity && deadlineMs === Infinity) return false;
-    if (arrivesMs <= deadlineMs) this.do(this.world.next(), Math.max(this.now, arrivesMs));
-    else this.do({ type: "tick" }, deadlineMs);
+    if (!(deadlineMs > this.now)) throw new Error(`Deadline ${deadlineMs} is not in the future`);
+    return result;
+  }
+
+  /** Polls all effects, performs the actions among them, and returns them. */
+  poll(): ClusterEffect[] {
+    const effects: ClusterEffect[] = [];
+    for (let effect; (effect = this.machine.poll());) {
+      if (this.#isClosed) throw new Error(`Unexpected ${effect.type} after closed`);
+      if (effect.seq !== this.log.length) throw new Error(`Unexpected seq ${effect.seq}`);
+      effects.push(effect);
+      this.log.push({ atMs: this.now, effect });
+      this.network.perform(effect, this.now);
+      if (effect.type === "stateChanged") this.states.set(effect.connection, effect.to);
+      if (effect.type === "closed" && effect.connection === undefined) this.#isClosed = true;
+      if (effect.type === "callCompleted" || effect.type === "callFailed") {
+        if (this.results.has(effect.id)) throw new Error(`Call ${effect.id} ended twice`);
+        this.results.set(effect.id, effect);
+      }
+    }
+    return effects;
+  }
+
+  handle(input: ClusterInput, nowMs: number = this.now): this {
+    this.submit(input, nowMs);
+    this.poll();
+    return this;
+  }
+
+  /** Starts a call, by default of ListGroups, without polling. Returns its ID. */
+  submitCall(route: Route, options: CallOptions = {}): number {
+    const { id = ++this.#lastCallId } = options;
+    this.results.delete(id);
+    const result = this.submit({
+      type: "call",
+      id,
+      api: ListGroups,
+      message: {},
+      route,
+      ...options,
+    });
+    if (!result.ok) throw new Error(`The call was rejected: ${result.reason}`);
+    return id;
+  }
+
+  /** Starts a call, by default of ListGroups. Returns its ID. */
+  call(route: Route, options: CallOptions = {}): number {
+    const id = this.submitCall(route, options);
+    this.poll();
+    return id;
+  }
+
+  useTopics(topics: readonly string[] | null): this {
+    return this.handle({ type: "useTopics", topics });
+  }
+
+  requestRefresh(): this {
+    return this.handle({ type: "refreshMetadata" });
+  }
+
+  /** Requests metadata, and runs long enough for it to arrive. */
+  refresh(): this {
+    return this.requestRefresh().run(150);
+  }
+
+  /** Loads the first metadata, and waits until its backoff has passed. */
+  start(): this {
+    this.handle({ type: "tick" }).runUntil(() => this.view.generation > 0);
+    return this.run(200);
+  }
+
+  /** Opens the main connection to each node by completing a call on it. */
+  connect(...nodeIds: number[]): this {
+    for (const node of nodeIds) this.finish(this.call({ node }));
+    return this;
+  }
+
+  // Time
+
+  /** Handles the next report or timer, unless it is later than `limitMs`. Returns whether it did. */
+  step(limitMs: number): boolean {
+    const { deadlineMs = Infinity } = this.machine;
+    const reportMs = this.network.deadlineMs;
+    if (Math.min(deadlineMs, reportMs) > limitMs) return false;
+    if (reportMs > deadlineMs) this.handle({ type: "tick" }, deadlineMs);
+    else this.handle(this.network.takeReport(), Math.max(this.now, reportMs));
     return true;
   }
 
-  /** Lets everything happen up to then. */
   runTo(ms: number): this {
-    for (let i = 0; this.step(ms); i++) {
-      if (i > MOST_STEPS) throw new Error(`Cannot reach ${ms}: expected fewer steps`);
+    for (let steps = 0; this.step(ms); steps++) {
+      if (steps > MAX_STEPS) throw new Error(`The cluster is stuck in a loop at ${this.now}`);
     }
     this.now = Math.max(this.now, ms);
     return this;
   }
 
-  /** Lets so much time pass. */
   run(ms: number): this {
     return this.runTo(this.now + ms);
   }
 
-  /** Lets arrive what has arrived by now; no time passes. */
-  arrive(): this {
-    while (this.world.deadlineMs <= this.now) this.do(this.world.next());
+  /** Delivers the reports that are due, without advancing the clock. */
+  deliver(): this {
+    while (this.network.deadlineMs <= this.now) this.handle(this.network.takeReport());
     return this;
   }
 
-  /** Runs until something is so; gives the time. */
-  until(done: () => boolean, withinMs = 600_000): number {
-    const endMs = this.now + withinMs;
-    for (let i = 0; !done() && i < MOST_STEPS; i++) if (!this.step(endMs)) break;
-    if (done()) return this.now - this.#startMs;
-    throw new Error(
-      `Cannot match: expected it within ${withinMs} ms\n${this.story().slice(-40).join("\n")}`,
-    );
-  }
-
-  /** Runs until a call has its outcome; gives it without its number. */
-  outcome(id: number, withinMs = 600_000): Omit<Outcome, "seq"> {
-    this.until(() => this.outcomes.has(id), withinMs);
-    const { seq: _, ...outcome } = this.outcomes.get(id)!;
-    return outcome;
-  }
-
-  /** Runs until a call has its answer, and gives it in one line: `answered by 1 at 7`, or why it has none. */
-  result(id: number, withinMs = 600_000): string {
-    const outcome = this.outcome(id, withinMs);
-    const { atMs } = this.log.find(({ effect }) => effect === this.outcomes.get(id))!;
-    return outcomeText(outcome as Outcome, atMs - this.#startMs);
-  }
-
-  /** Runs until the first table is accepted and what follows has settled; then lets 200 ms pass, beyond every floor. */
-  begin(): this {
-    this.do({ type: "tick" });
-    this.until(() => this.told("nodesChanged").length > 0);
-    return this.run(200);
-  }
-
-  /** Makes the lanes of nodes ready, one after the other. */
-  ready(...nodeIds: readonly number[]): this {
-    for (const node of nodeIds) {
-      const id = this.call({ node });
-      this.until(() => this.outcomes.has(id));
+  runUntil(condition: () => boolean, timeoutMs = 600_000): this {
+    const limitMs = this.now + timeoutMs;
+    for (let steps = 0; !condition(); steps++) {
+      if (steps < MAX_STEPS && this.step(limitMs)) continue;
+      throw new Error(`Timed out at ${this.now} after:\n${this.timeline().slice(-30).join("\n")}`);
     }
     return this;
   }
 
-  // ---- what has happened ----------------------------------------------------------------------
+  /** Runs until the next effect of a type. */
+  runUntilNext(type: ClusterEffect["type"], timeoutMs?: number): this {
+    const count = this.effects(type).length;
+    return this.runUntil(() => this.effects(type).length > count, timeoutMs);
+  }
+
+  /** Runs until a call has ended, and returns its event without `seq`. */
+  finish(id: number, timeoutMs?: number): { readonly [field: string]: unknown } {
+    this.runUntil(() => this.results.has(id), timeoutMs);
+    const { seq: _, ...result } = this.results.get(id)!;
+    return result;
+  }
+
+  /** Runs until a call has ended. Returns "node 1 at 207", or "CALL_TIMEOUT, sent no, at 900". */
+  summarize(id: number, timeoutMs?: number): string {
+    this.finish(id, timeoutMs);
+    const result = this.results.get(id)!;
+    const { atMs } = this.log[result.seq]!;
+    if (result.type === "callCompleted") return `node ${result.nodeId} at ${atMs}`;
+    const reason = [result.reason, result.cause, result.errorCode].filter(Boolean).join(" ");
+    return `${reason}, sent ${result.sent}, at ${atMs}`;
+  }
+
+  /** Runs until a call has completed, and returns the node that responded. */
+  servedBy(id: number, timeoutMs?: number): number | null {
+    const summary = this.summarize(id, timeoutMs);
+    const result = this.results.get(id)!;
+    if (result.type === "callFailed") throw new Error(`Call failed: ${summary}: ${result.detail}`);
+    return result.nodeId;
+  }
+
+  /** Makes `count` calls in sequence, and returns the distinct nodes that responded. */
+  sampleNodes(route: Route, count: number): (number | null)[] {
+    return [...new Set(range(count).map(() => this.servedBy(this.call(route))))].sort();
+  }
+
+  // Observations
 
   get view(): ClusterView {
     return this.machine.view();
   }
 
-  /** All effects of these types so far, of the cluster itself and of lanes. */
-  effects<T extends ClusterEffect["type"]>(...types: readonly T[]): EffectOf<T>[] {
-    return this.log.flatMap(({ effect }) =>
-      types.includes(effect.type as T) ? effect as EffectOf<T> : []
-    );
+  get nodeIds(): number[] {
+    return this.view.nodes.map(({ nodeId }) => nodeId);
   }
 
-  /** The cluster's own events of a type, without their numbers. */
-  told<T extends ClusterEffect["type"]>(type: T): object[] {
-    return this.log.flatMap(({ effect }) => {
-      if (effect.type !== type || effect.connection !== undefined) return [];
-      const { seq: _, ...rest } = effect;
-      return rest;
-    });
+  /** The connections that are between the start of an attempt and `ready`. */
+  get connecting(): string[] {
+    return [...this.states.keys()].filter((id) => CONNECTING_STATES.includes(this.states.get(id)!));
   }
 
-  /** What has happened, a line each; all, or these types. */
-  story(...types: readonly ClusterEffect["type"][]): string[] {
-    return this.log.flatMap(({ atMs, effect }) =>
-      types.length === 0 || types.includes(effect.type) ? lineOf(effect, atMs - this.#startMs) : []
-    );
+  /** The disconnects so far, as "connection reason". */
+  get disconnects(): string[] {
+    return this.effects("disconnected").map(({ connection, reason }) => `${connection} ${reason}`);
   }
 
-  /** All that has happened, to be compared; times count from the beginning. */
-  trace(): string[] {
-    return this.log.map(({ atMs, effect }) =>
-      JSON.stringify([atMs - this.#startMs, effect], (name, value) => {
-        if (value instanceof Uint8Array) return [...value].join(" ");
-        return TIMES.has(name) && value !== null ? value - this.#startMs : value;
-      })
-    );
+  /** The sockets opened to nodes so far, as "connection host:port". */
+  get dials(): string[] {
+    return this.effects("open").filter(({ connection }) => !connection.startsWith("b:"))
+      .map(({ connection, host, port }) => `${connection} ${host}:${port}`);
   }
 
-  /** The response to a call. */
-  response<Res>(api: Parameters<typeof readResponse<never, Res>>[0], id: number): Res {
-    const outcome = this.outcomes.get(id);
-    if (outcome?.type !== "callCompleted") {
-      throw new Error(`Cannot read: expected an answer to ${id}`);
-    }
-    return readResponse(api, outcome);
-  }
-
-  /** The requests for metadata that peers have seen: when, by which lane, for which topics. */
+  /** The Metadata requests that brokers have received. */
   get refreshes(): { atMs: number; connection: string; topics: readonly string[] | null }[] {
-    return this.world.seen.filter(({ apiName }) => apiName === MetadataServer.name).map((seen) => {
-      const { topics } = seen.body as { topics: readonly { name: string }[] | null };
-      const names = topics?.map(({ name }) => name) ?? null;
-      return { atMs: seen.atMs - this.#startMs, connection: seen.connection, topics: names };
+    return this.requests("Metadata").map(({ atMs, connection, body }) => {
+      const { topics } = body as { topics: readonly { name: string }[] | null };
+      return { atMs, connection, topics: topics?.map(({ name }) => name) ?? null };
     });
   }
 
-  /** Lanes on their way to `ready`. */
-  get inSetup(): string[] {
-    return [...this.states].filter(([, state]) => SETUP.has(state)).map(([connection]) =>
-      connection
-    );
+  get refreshTimes(): number[] {
+    return this.refreshes.map(({ atMs }) => atMs);
+  }
+
+  requests(apiName: string): SeenRequest[] {
+    return this.network.requests.filter((request) => request.apiName === apiName);
+  }
+
+  /** Lists the requests that brokers have received as "time connection API", except ApiVersions. */
+  requestLog(): string[] {
+    return this.network.requests.filter(({ apiName }) => apiName !== "ApiVersions")
+      .map(({ atMs, connection, apiName }) => `${atMs} ${connection} ${apiName}`);
+  }
+
+  effects<Type extends ClusterEffect["type"]>(...types: Type[]): Effect<Type>[] {
+    return this.log.map(({ effect }) => effect as Effect<Type>)
+      .filter(({ type }) => types.includes(type as Type));
+  }
+
+  /** Returns the cluster's own events of a type, without `type` and `seq`. */
+  events(type: ClusterEffect["type"]): object[] {
+    return this.effects(type).filter(({ connection }) => connection === undefined)
+      .map(({ seq: _seq, type: _type, ...fields }) => fields);
+  }
+
+  /** Returns when effects of a type occurred, optionally only on one connection. */
+  times(type: ClusterEffect["type"], connection?: string): number[] {
+    return this.log.filter(({ effect }) =>
+      effect.type === type && (!connection || effect.connection === connection)
+    ).map(({ atMs }) => atMs);
+  }
+
+  /** Lists the effects of these types, or all, as "time connection type reason". */
+  timeline(...types: ClusterEffect["type"][]): string[] {
+    return this.log.filter(({ effect }) => types.length === 0 || types.includes(effect.type))
+      .map(({ atMs, effect }) => {
+        const { connection, type, reason, cause } = effect as { [field: string]: unknown };
+        return [`${atMs}`, connection, type, reason ?? cause].filter(Boolean).join(" ");
+      });
+  }
+
+  /** Returns the `connection` and `attempt` of a connection's latest socket, for a report. */
+  socketId(connection: string): SocketId {
+    const { attempt } = this.effects("open").findLast((open) => open.connection === connection)!;
+    return { connection, attempt };
   }
 }
 
-const TIMES = new Set(["backoffUntilMs", "untilMs"]);
-const SETUP = new Set(["redirecting", "resolving", "tcp", "tls", "sasl", "negotiating"]);
-
-/** Whether an effect is for a driver. */
-export function isAction(effect: ClusterEffect): effect is LaneAction {
-  return ACTIONS.has(effect.type) || effect.type === "close";
+/** Returns a started cluster that uses a topic "t", whose only partition the first node leads. */
+export function startCluster(
+  options: Partial<ClusterOptions> = {},
+  nodes: readonly NodeSpec[] = [1, 2],
+): ClusterHarness {
+  const replicas = nodes.map((node) => typeof node === "number" ? node : node.nodeId);
+  const setup = { nodes, topics: [{ name: "t", assignments: [replicas] }] };
+  return new ClusterHarness({ connectionsMaxIdleMs: -1, ...options }, setup).useTopics(["t"])
+    .start();
 }
 
-function outcomeText(outcome: Outcome, atMs: number): string {
-  if (outcome.type === "callCompleted") return `answered by ${outcome.nodeId} at ${atMs}`;
-  const { reason, sent, cause, errorCode } = outcome;
-  const why = [reason, cause, errorCode].filter((word) => word !== undefined).join(" ");
-  return `${why}, sent ${sent}, at ${atMs}`;
+/** Returns the integers from 1 to `count`. */
+export function range(count: number): number[] {
+  return Array.from({ length: count }, (_, index) => index + 1);
 }
 
-function lineOf(effect: ClusterEffect, atMs: number): string {
-  const words = [atMs, effect.connection, effect.type, ...detailsOf(effect)];
-  return words.filter((word) => word !== undefined && word !== null).join(" ");
+/** Returns the differences between consecutive times. */
+export function intervals(times: readonly number[]): number[] {
+  return times.slice(1).map((time, index) => time - times[index]!);
 }
-
-function detailsOf(effect: ClusterEffect): unknown[] {
-  switch (effect.type) {
-    case "resolve":
-      return [effect.host];
-    case "open":
-      return [`${effect.host}:${effect.port}`];
-    case "write":
-      return [nameOf(effect.bytes)];
-    case "stateChanged":
-      return [`${effect.from}>${effect.to}`];
-    case "disconnected":
-      return [effect.reason];
-    case "callCompleted":
-      return [effect.id, `by ${effect.nodeId}`];
-    case "callFailed":
-      return [effect.id, effect.reason];
-    case "nodesChanged":
-      return [effect.generation, `+${effect.added}`, `~${effect.moved}`, `-${effect.removed}`];
-    case "podChanged":
-      return [effect.nodeId, effect.pod ?? "none", effect.confidence];
-    case "redirectCollapse":
-      return [`${effect.target.host}:${effect.target.port}`, effect.nodeIds];
-    case "misrouteSuspected":
-      return [effect.nodeId, `${effect.dialled.host}:${effect.dialled.port}`, effect.sharedWith];
-    case "rebootstrapped":
-      return [effect.cause];
-    default:
-      return [];
-  }
-}
-
-function nameOf(bytes: Uint8Array): string {
-  const { apiKey } = peekRequestFrame(bytes);
-  return API_NAMES[apiKey] ?? `${apiKey}`;
-}
-
-const API_NAMES: { readonly [apiKey: number]: string } = Object.fromEntries(
-  [...APIS.map(({ key, name }) => [key, name]), [18, "ApiVersions"], [17, "SaslHandshake"]],
-);

@@ -1,4 +1,46 @@
-export { Random } from "./network/random.ts";
+/** A seeded random number generator that produces the same sequence on every runtime. */
+export class Random {
+  #state: number;
+
+  constructor(seed: number) {
+    this.#state = seed | 0;
+  }
+
+  /** Returns an integer from 0 to 2³² − 1. */
+  uint32(): number {
+    this.#state = (this.#state + 0x6d2b79f5) | 0;
+    let mixed = Math.imul(this.#state ^ (this.#state >>> 15), 0x2c1b3c6d);
+    mixed = Math.imul(mixed ^ (mixed >>> 12), 0x297a2d39);
+    return (mixed ^ (mixed >>> 15)) >>> 0;
+  }
+
+  /** Returns an integer from 0 to `n` − 1. */
+  below(n: number): number {
+    return Math.floor(this.uint32() / 4_294_967_296 * n);
+  }
+
+  /** Returns `true` with a probability of `percent` %. */
+  chance(percent: number): boolean {
+    return this.below(100) < percent;
+  }
+
+  /** Returns a random element. */
+  one<T>(choices: readonly T[]): T {
+    return choices[this.below(choices.length)]!;
+  }
+
+  /** Returns any signed 64-bit integer. */
+  int64(): bigint {
+    return BigInt.asIntN(64, BigInt(this.uint32()) << 32n | BigInt(this.uint32()));
+  }
+
+  /** Returns `n` random bytes. */
+  bytes(n: number): Uint8Array {
+    const bytes = new Uint8Array(n);
+    for (let i = 0; i < n; i++) bytes[i] = this.uint32();
+    return bytes;
+  }
+}
 
 /** A seed out of a text, so that a case does not depend on those before it. */
 export function seedOf(text: string): number {

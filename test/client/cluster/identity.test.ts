@@ -1,214 +1,142 @@
 import { describe, expect, it } from "vitest";
 import type { ClusterOptions } from "../../../codec/client/cluster/mod.ts";
-import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import { FakeCluster } from "../../../codec/testing/mod.ts";
-import { Bench, type WorldOptions } from "../../support/cluster_harness.ts";
+import {
+  BOOTSTRAP,
+  CLUSTER_ID,
+  type ClusterHarness,
+  COORDINATOR,
+  range,
+  startCluster,
+} from "../../support/cluster_harness.ts";
 
-const OURS = "ZmFrZS1jbHVzdGVyLTAwMQ";
-const OTHER = "b3RoZXItY2x1c3Rlci0wMQ";
-/** Brokers before KIP-1242: they do not look whom a client means. */
-const OLD = { ApiVersions: { max: 4 } };
+const OTHER_ID = "b3RoZXItY2x1c3Rlci0wMQ";
 
-/** A cluster of two, node 2 of which has given its address to node 2 of another cluster. */
-function mixed(options: Partial<ClusterOptions> = {}): Bench {
-  const nodes: WorldOptions["nodes"] = [{ nodeId: 1, versions: OLD }, { nodeId: 2, versions: OLD }];
-  const bench = new Bench({ connectionsMaxIdleMs: -1, ...options }, { nodes });
-  bench.begin().ready(1);
-  const cluster = new FakeCluster({ clusterId: OTHER });
-  bench.addBroker({ nodeId: 2, versions: OLD }, cluster);
-  bench.addBroker({ nodeId: 9, versions: OLD }, cluster);
-  return bench;
-}
+/** Returns a broker that is too old to verify its identity in ApiVersions. */
+const oldBroker = (nodeId: number) => ({ nodeId, versions: { ApiVersions: { max: 4 } } });
 
-/** Lets metadata be asked for where only node 2 is ready and has nothing to do. */
-function askNodeTwo(bench: Bench): void {
-  bench.ready(2);
-  bench.hold(1);
-  bench.call({ node: 1 }, { idempotent: true });
-  bench.do({ type: "refreshMetadata" });
-  bench.run(50);
-}
-
-describe("connection B.5: the right cluster", () => {
-  it("connection B.5: the first id is remembered, the same one accepted", () => {
-    const bench = new Bench().begin();
-    expect(bench.view.clusterId).toBe(OURS);
-    bench.do({ type: "refreshMetadata" });
-    bench.run(150);
-    expect([bench.view.clusterId, bench.view.generation]).toEqual([OURS, 2]);
-  });
-
-  it("connection F36: another id changes nothing; the lane fails and metadata is asked for elsewhere", () => {
-    const bench = mixed();
-    const { nodes, generation } = bench.view;
-    askNodeTwo(bench);
-    expect(bench.refreshes.at(-1)!.connection).toBe("n:2/main");
-    const view = bench.view;
-    expect([view.clusterId, view.nodes, view.generation]).toEqual([OURS, nodes, generation]);
-    const { reason, phase, detail } = bench.effects("disconnected").at(-1)!;
-    expect({ reason, phase }).toEqual({ reason: "CLUSTER_MISMATCH", phase: "ready" });
-    expect(detail.message).toContain(OTHER);
-    bench.release(1);
-    bench.run(500);
-    expect(bench.refreshes.at(-1)!.connection).toBe("n:1/main");
-    expect(bench.view.generation).toBe(generation + 1);
-  });
-
-  it("connection B.5: a node's other lane leads to the same stranger: it fails with the first", () => {
-    const bench = mixed({ coordinatorLane: "separate" });
-    const id = bench.call({ coordinator: "group", key: "g" });
-    bench.until(() => bench.effects("ready").some((e) => e.connection === "n:2/coordinator"));
-    bench.outcome(id);
-    askNodeTwo(bench);
-    const lost = bench.effects("disconnected").map((e) => `${e.connection} ${e.reason}`);
-    expect(lost).toEqual(["n:2/coordinator CLUSTER_MISMATCH", "n:2/main CLUSTER_MISMATCH"]);
-  });
-
-  it("connection B.5: with cluster.check = accept the other cluster is believed", () => {
-    const bench = mixed({ clusterCheck: "accept" });
-    askNodeTwo(bench);
-    expect(bench.view.clusterId).toBe(OTHER);
-    expect(bench.view.nodes.map(({ nodeId }) => nodeId)).toEqual([2, 9]);
-    expect(bench.effects("disconnected")).toEqual([]);
-  });
-
-  it("connection B.5: with cluster.check = rebootstrap the cluster begins anew", () => {
-    const bench = mixed({ clusterCheck: "rebootstrap" });
-    askNodeTwo(bench);
-    expect(bench.told("rebootstrapped")).toHaveLength(1);
-    expect(bench.view.clusterId).toBe(OURS);
-    expect(bench.view.nodes.map(({ nodeId }) => nodeId)).toEqual([1, 2]);
-    expect(bench.asked().at(-1)).toMatch(/b:-1\/main(\.\d)? Metadata$/);
-  });
-
-  it("connection B.5: null keeps the id that is known", () => {
-    const bench = new Bench({}, { nodes: [1] }).begin();
-    bench.brokers.get(1)!.on(MetadataServer, (request, context) => ({
-      ...context.next(request)!,
-      clusterId: null,
-    }));
-    bench.do({ type: "refreshMetadata" });
-    bench.run(150);
-    expect([bench.view.clusterId, bench.view.generation]).toEqual([OURS, 2]);
-  });
-});
-
-describe("connection B.5: KIP-1242", () => {
-  /** Whom a lane's ApiVersions says that it means. */
-  function meant(options: Partial<ClusterOptions>, connection = "n:2/main"): unknown {
-    const bench = new Bench(options).begin().ready(2);
-    const seen = bench.world.seen.filter(({ apiName }) => apiName === "ApiVersions");
-    const found = seen.find((one) => one.connection === connection)!;
-    const { clusterId, nodeId } = found.body as { clusterId: string | null; nodeId: number };
-    return { clusterId, nodeId };
-  }
-  const NOBODY = { clusterId: null, nodeId: -1 };
-
-  it("connection B.5: a node is asked whether it is the one, when the cluster is known", () => {
-    expect(meant({})).toEqual({ clusterId: OURS, nodeId: 2 });
-    expect(meant({}, "b:-1/main")).toEqual(NOBODY);
-  });
-
-  it("connection B.5: not with metadata.recovery.strategy = none", () => {
-    expect(meant({ metadataRecoveryStrategy: "none" })).toEqual(NOBODY);
-  });
-
-  it("connection B.5: not with metadata.cluster.check.enable = false", () => {
-    expect(meant({ metadataClusterCheckEnable: false })).toEqual(NOBODY);
-  });
-
-  it("connection B.5: a coordinator's own lane says the plain node id", () => {
-    const bench = new Bench({ coordinatorLane: "separate" }, { nodes: [1] }).begin();
-    const id = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.result(id)).toMatch(/^answered by 1 /);
-    const seen = bench.world.seen.filter(({ apiName }) => apiName === "ApiVersions");
-    const { body } = seen.find(({ connection }) => connection === "n:1/coordinator")!;
-    expect(body).toMatchObject({ clusterId: OURS, nodeId: 1 });
-  });
-
-  it("connection A.11, B.9: a node that is another one says 129, and the cluster begins anew", () => {
-    const bench = new Bench().begin();
-    bench.world.places.get("b2.test:9092")!.broker = bench.brokers.get(3)!; // the address has changed hands
-    const id = bench.call({ node: 2 }, { timeoutMs: 3_000 });
-    bench.run(20);
-    expect(bench.story("disconnected", "rebootstrapped").slice(0, 2)).toEqual([
-      "205 n:2/main disconnected CLUSTER_MISMATCH",
-      "205 rebootstrapped error-129",
-    ]);
-    bench.world.places.get("b2.test:9092")!.broker = bench.brokers.get(2)!;
-    expect(bench.result(id)).toMatch(/^answered by 2 /);
-  });
-});
-
-describe("connection B.5: misrouteSuspected", () => {
-  const topics = [{ name: "t", assignments: [[2], [2], [1]] }];
-  const nodes: WorldOptions["nodes"] = [1, 2, 3].map((nodeId) => ({ nodeId, versions: OLD }));
-
-  /** A tunnel that leads to broker 1 alone, whoever is meant; brokers say 6 for what they do not lead. */
-  function tunnel(rules: string): Bench {
-    const bench = new Bench({ redirector: parseRedirector(rules) }, { nodes, topics });
-    bench.world.listen("tunnel.test", 9092, bench.brokers.get(1)!);
-    bench.do({ type: "useTopics", topics: ["t"] });
-    return bench.begin();
+describe("Cluster with metadata from another cluster", () => {
+  /** Returns a cluster in which the address of node 2 now belongs to another cluster. */
+  function start(options: Partial<ClusterOptions> = {}): ClusterHarness {
+    const h = startCluster(options, [oldBroker(1), oldBroker(2)]).connect(1);
+    h.patchCoordinator(() => ({ nodeId: 2 }));
+    const other = new FakeCluster({ clusterId: OTHER_ID });
+    h.addBroker(oldBroker(2), other);
+    return h.connect(2);
   }
 
-  it("connection B.5, C10: three refusals in a row by a node that metadata still calls leader", () => {
-    const bench = tunnel("purpose:broker => tunnel.test:9092").ready(1, 3);
-    bench.script(1, [6]);
-    bench.call({ leader: "t", partition: 0 }, { idempotent: true, timeoutMs: 5_000 });
-    bench.until(() => bench.told("misrouteSuspected").length > 0);
-    const asked = bench.asked("ListGroups").filter((line) => line.includes("n:2/main"));
-    expect(asked).toHaveLength(3);
-    expect(bench.told("misrouteSuspected")).toEqual([{
-      type: "misrouteSuspected",
-      nodeId: 2,
-      dialled: { host: "tunnel.test", port: 9092 },
-      sharedWith: [1, 3],
-    }]);
-    bench.run(4_000);
-    expect(bench.told("misrouteSuspected")).toHaveLength(1);
-  });
+  function refreshFromNode2(h: ClusterHarness): ClusterHarness {
+    h.hold("ListGroups", 1).call({ node: 1 }, { idempotent: true });
+    return h.requestRefresh();
+  }
 
-  it("connection A.11, C10: a broker that knows KIP-1242 says so itself: the event names who shares the address", () => {
-    const rules = "purpose:broker => tunnel.test:9092";
-    const bench = new Bench({ redirector: parseRedirector(rules) }, { nodes: [1, 2, 3], topics });
-    bench.world.listen("tunnel.test", 9092, bench.brokers.get(1)!);
-    bench.begin().ready(1);
-    bench.call({ node: 2 }, { timeoutMs: 1_000 });
-    bench.until(() => bench.told("misrouteSuspected").length > 0);
-    expect(bench.told("misrouteSuspected")[0]).toEqual({
-      type: "misrouteSuspected",
-      nodeId: 2,
-      dialled: { host: "tunnel.test", port: 9092 },
-      sharedWith: [1],
-    });
-    expect(bench.story("disconnected")[0]).toMatch(/ n:2\/main disconnected CLUSTER_MISMATCH$/);
-  });
-
-  it("connection B.5: fewer, or with a success between them, are none", () => {
-    const bench = tunnel("node:2 => tunnel.test:9092");
-    bench.script(1, [6, 6, 0, 6, 6, 0]);
-    for (let i = 0; i < 2; i++) {
-      const id = bench.call({ leader: "t", partition: i }, { idempotent: true });
-      expect(bench.result(id)).toMatch(/^answered by 2 /);
-    }
-    bench.run(500);
-    expect(bench.told("misrouteSuspected")).toEqual([]);
-  });
-
-  it("connection B.5: refusals by a leader that has moved are none", () => {
-    const bench = new Bench({}, { nodes, topics });
-    bench.do({ type: "useTopics", topics: ["t"] });
-    bench.begin();
-    bench.script(2, [6]);
-    const ids = [0, 1].map((partition) =>
-      bench.call({ leader: "t", partition }, { idempotent: true })
+  it("ignores it, closes the connection and refreshes from another node", () => {
+    const h = refreshFromNode2(start()).run(50);
+    expect([h.view.clusterId, h.view.generation, h.disconnects]).toEqual([CLUSTER_ID, 1, [
+      "n:2/main CLUSTER_MISMATCH",
+    ]]);
+    expect(h.effects("disconnected")[0]!.detail.message).toContain(
+      `node 2 belongs to cluster ${OTHER_ID}`,
     );
-    for (const partition of bench.fake.topic("t")!.partitions) {
-      Object.assign(partition, { leaderId: 3, leaderEpoch: 1 });
-    }
-    for (const id of ids) expect(bench.result(id)).toMatch(/^answered by 3 /);
-    expect(bench.told("misrouteSuspected")).toEqual([]);
+    expect([h.release(1).run(500).view.generation, h.nodeIds]).toEqual([2, [1, 2]]);
+  });
+
+  it("also closes the coordinator connection to that node", () => {
+    const h = start();
+    h.servedBy(h.call(COORDINATOR));
+    expect(refreshFromNode2(h).run(50).disconnects)
+      .toEqual(["n:2/main CLUSTER_MISMATCH", "n:2/coordinator CLUSTER_MISMATCH"]);
+  });
+
+  it("also abandons a connection attempt to that node", () => {
+    const h = start().setMode("blackHole", 2);
+    h.call(COORDINATOR);
+    expect(refreshFromNode2(h.run(10)).run(50).disconnects.slice(0, 2))
+      .toEqual(["n:2/main CLUSTER_MISMATCH", "n:2/coordinator INVALIDATED"]);
+  });
+
+  it('uses it with clusterCheck "accept"', () => {
+    const h = refreshFromNode2(start({ clusterCheck: "accept" })).run(50);
+    expect([h.view.clusterId, h.nodeIds, h.disconnects]).toEqual([OTHER_ID, [2], []]);
+  });
+
+  it('returns to the bootstrap address with clusterCheck "rebootstrap"', () => {
+    const h = refreshFromNode2(start({ clusterCheck: "rebootstrap" })).run(50);
+    expect([h.events("rebootstrapped").length, h.view.clusterId, h.nodeIds]).toEqual([
+      1,
+      CLUSTER_ID,
+      [1, 2],
+    ]);
+  });
+
+  for (
+    const [clusterCheck, clusterId, nodeIds] of [["reject", CLUSTER_ID, []], [
+      "rebootstrap",
+      OTHER_ID,
+      [7],
+    ]] as const
+  ) {
+    it(`${nodeIds.length ? "uses" : "ignores"} it from the bootstrap address after an outage with clusterCheck "${clusterCheck}"`, () => {
+      const h = startCluster({ clusterCheck, reconnectBackoffMs: 5_000 }).setMode("down", 1, 2);
+      h.listener(BOOTSTRAP).broker = h.addBroker(7, new FakeCluster({ clusterId: OTHER_ID }));
+      h.requestRefresh().runUntilNext("rebootstrapped").run(500);
+      expect([h.view.clusterId, h.nodeIds]).toEqual([clusterId, nodeIds]);
+    });
+  }
+
+  for (
+    const [what, patch, cause] of [
+      ["a foreign cluster ID", { clusterId: OTHER_ID }, "CLUSTER_MISMATCH"],
+      ["REBOOTSTRAP_REQUIRED", { errorCode: 129 }, "INVALIDATED"],
+    ] as const
+  ) {
+    it(`discards responses that arrive in the same chunk after ${what}`, () => {
+      const h = startCluster().connect(1).patchMetadata(() => patch).requestRefresh().deliver();
+      const id = h.call({ node: 1 });
+      h.deliver();
+      const chunks = range(2).map(() => h.network.takeReport() as { bytes: Uint8Array });
+      const bytes = Uint8Array.from(chunks.flatMap(({ bytes }) => [...bytes]));
+      h.handle({ type: "received", ...h.socketId("n:1/main"), bytes });
+      expect(h.summarize(id)).toBe(`OUTCOME_UNKNOWN ${cause}, sent maybe, at 206`);
+    });
+  }
+
+  it("keeps the known cluster ID if a response has none", () => {
+    const h = startCluster().patchMetadata(() => ({ clusterId: null })).refresh();
+    expect(h.view).toMatchObject({ clusterId: CLUSTER_ID, generation: 2 });
+  });
+});
+
+describe("Cluster identity check in ApiVersions (KIP-1242)", () => {
+  const UNSET = { body: { clusterId: null, nodeId: -1 } };
+
+  it("sends the cluster ID and node ID to brokers, but not to bootstrap addresses", () => {
+    const h = startCluster({}, [0]);
+    h.servedBy(h.call(COORDINATOR));
+    const expected = { body: { clusterId: CLUSTER_ID, nodeId: 0 } };
+    expect(h.requests("ApiVersions")).toMatchObject([UNSET, expected, expected]);
+  });
+
+  for (
+    const options of [{ metadataRecoveryStrategy: "none" }, { metadataClusterCheckEnable: false }, {
+      clusterCheck: "accept",
+    }] as const
+  ) {
+    it(`is disabled by ${JSON.stringify(options)}`, () => {
+      expect(startCluster(options).connect(2).requests("ApiVersions")).toMatchObject([
+        UNSET,
+        UNSET,
+      ]);
+    });
+  }
+
+  it("rebootstraps if an address now belongs to another node", () => {
+    const h = startCluster();
+    h.listener(2).broker = h.broker(1);
+    const id = h.call({ node: 2 });
+    expect(h.run(20).timeline("disconnected", "rebootstrapped").slice(0, 2))
+      .toEqual(["205 n:2/main disconnected CLUSTER_MISMATCH", "205 rebootstrapped error-129"]);
+    h.listener(2).broker = h.broker(2);
+    expect(h.servedBy(id)).toBe(2);
   });
 });

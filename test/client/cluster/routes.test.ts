@@ -1,317 +1,204 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterOptions, Route } from "../../../codec/client/cluster/mod.ts";
-import { FindCoordinatorServer } from "../../../codec/protocol/messages/find-coordinator.ts";
-import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { APIS, Bench, detailOf } from "../../support/cluster_harness.ts";
+import {
+  BOOTSTRAP,
+  CLUSTER_ID,
+  ClusterHarness,
+  COORDINATOR,
+  intervals,
+  LEADER,
+  startCluster,
+} from "../../support/cluster_harness.ts";
 
-const TOPICS = [{ name: "t", assignments: [[1], [2], [3]] }];
-
-/** No coordinator, says FindCoordinator. */
-const NOBODY = { key: "g", nodeId: -1, host: "", port: -1, errorCode: 15, errorMessage: null };
-
-function begun(options: Partial<ClusterOptions> = {}): Bench {
-  const bench = new Bench({ connectionsMaxIdleMs: -1, ...options }, { topics: TOPICS });
-  bench.do({ type: "useTopics", topics: ["t"] });
-  return bench.begin();
-}
-
-/** Who has answered so many calls. */
-function answerers(bench: Bench, route: Route, count = 12): number[] {
-  const found = new Set<number>();
-  for (let i = 0; i < count; i++) {
-    const outcome = bench.outcome(bench.call(route));
-    found.add((outcome as { nodeId: number }).nodeId);
-  }
-  return [...found].sort();
-}
-
-describe("connection B.7: routes", () => {
-  it("connection B.7: any: whoever has least to do", () => {
-    const bench = begun().ready(1, 2, 3);
-    expect(answerers(bench, "any", 40)).toEqual([1, 2, 3]);
+describe("Cluster routes", () => {
+  it('"any" spreads calls over the connected nodes', () => {
+    expect(startCluster({}, [1, 2, 3]).connect(1, 2, 3).sampleNodes("any", 40)).toEqual([1, 2, 3]);
   });
 
-  it("connection B.7: node: this one", () => {
-    const bench = begun();
-    expect([3, 1, 2].map((node) => answerers(bench, { node }, 3))).toEqual([[3], [1], [2]]);
-  });
-
-  it("connection B.7: leader: that of the partition", () => {
-    const bench = begun();
-    const found = [0, 1, 2].map((partition) => answerers(bench, { leader: "t", partition }, 2));
-    expect(found).toEqual([[1], [2], [3]]);
-  });
-
-  it("connection B.7: bootstrap: an entry of the list, before and after the first table", () => {
-    const bench = new Bench();
-    const first = bench.call("bootstrap");
-    expect(bench.outcome(first)).toMatchObject({ type: "callCompleted", nodeId: null });
-    bench.run(500);
-    const second = bench.call("bootstrap");
-    expect(bench.outcome(second)).toMatchObject({ type: "callCompleted", nodeId: null });
-    expect(bench.asked("ListGroups").map((line) => line.split(" ")[1])).toEqual([
-      "b:-1/main",
-      "b:-1/main.2",
+  it('"bootstrap" uses a bootstrap address, before and after the first metadata', () => {
+    const h = new ClusterHarness();
+    expect([h.servedBy(h.call("bootstrap")), h.run(500).servedBy(h.call("bootstrap"))]).toEqual([
+      null,
+      null,
     ]);
-    expect(bench.view.nodes.map(({ nodeId }) => nodeId)).toEqual([1, 2, 3]);
+    expect(h.requests("ListGroups")).toMatchObject([{ connection: "b:-1/main" }, {
+      connection: "b:-1/main.2",
+    }]);
   });
 
-  it("connection B.7: a route that is none, or needs what there is not", () => {
-    const bench = begun({ apis: APIS.filter(({ name }) => name !== "FindCoordinator") });
-    const call = { type: "call", id: 99, apiKey: 16, message: {} } as const;
-    expect(bench.answer({ ...call, route: { coordinator: "group", key: "g" } }))
-      .toEqual({ ok: false, reason: "UNKNOWN_API" });
-    expect(bench.answer({ ...call, apiKey: 1, route: "any" }))
-      .toEqual({ ok: false, reason: "UNKNOWN_API" });
-    expect(bench.take()).toEqual([]);
-  });
-
-  it("connection B.7: a route that cannot be served fails at its end with what is known", () => {
-    const bench = begun();
-    const outcome = bench.outcome(bench.call("controllerQuorum", { timeoutMs: 1_000 }));
-    expect(outcome).toMatchObject({ type: "callFailed", sent: "no" });
-    expect(detailOf(outcome)).toMatch(/bootstrap\.controllers/);
-  });
-});
-
-describe("connection B.8: controller", () => {
-  it("connection B.8: the one that metadata names", () => {
-    const bench = begun();
-    bench.fake.controllerId = 3;
-    bench.do({ type: "refreshMetadata" });
-    bench.run(200);
-    expect(answerers(bench, "controller", 3)).toEqual([3]);
-  });
-
-  it("connection B.8: −1, as in an election, is waited for with backoff", () => {
-    const bench = begun();
-    bench.fake.controllerId = -1;
-    bench.do({ type: "refreshMetadata" });
-    bench.run(200);
-    const id = bench.call("controller");
-    const startMs = bench.now;
-    bench.run(350);
-    expect(bench.outcomes.has(id)).toBe(false);
-    const asked = bench.refreshes.filter(({ atMs }) => atMs >= startMs).map(({ atMs }) => atMs);
-    expect(asked.length).toBeGreaterThan(1);
-    asked.slice(1).forEach((atMs, i) => expect(atMs - asked[i]!).toBeGreaterThanOrEqual(100));
-    bench.fake.controllerId = 2;
-    expect(bench.result(id)).toMatch(/^answered by 2 /);
-  });
-
-  it("connection B.8: two answers may name two, and both are right", () => {
-    const bench = begun().ready(1, 2, 3);
-    for (const [nodeId, broker] of bench.brokers) {
-      broker.on(
-        MetadataServer,
-        (request, context) => ({ ...context.next(request)!, controllerId: nodeId }),
-      );
+  it('"controller" waits for an election, refreshing the metadata with backoff', () => {
+    for (const controllerId of [-1, 9]) {
+      const h = startCluster();
+      h.fake.controllerId = controllerId;
+      const id = h.refresh().call("controller");
+      expect(intervals(h.run(350).refreshTimes.slice(2))).toEqual([101, 101, 101]);
+      h.fake.controllerId = 2;
+      expect(h.servedBy(id)).toBe(2);
     }
-    const found: number[] = [];
-    for (let i = 0; i < 12; i++) {
-      bench.do({ type: "refreshMetadata" });
-      bench.run(300);
-      const { controllerId } = bench.view;
-      const outcome = bench.outcome(bench.call("controller"));
-      expect(outcome).toMatchObject({ type: "callCompleted", nodeId: controllerId });
-      found.push(controllerId);
-    }
-    expect(new Set(found).size).toBeGreaterThan(1);
   });
 
-  it("connection B.8: one that is no node of the table is asked for again", () => {
-    const bench = begun();
-    bench.fake.controllerId = 9;
-    bench.do({ type: "refreshMetadata" });
-    bench.run(200);
-    const id = bench.call("controller");
-    bench.run(200);
-    expect(bench.outcomes.has(id)).toBe(false);
-    bench.fake.controllerId = 1;
-    expect(bench.result(id)).toMatch(/^answered by 1 /);
-  });
-
-  it("connection B.8: with bootstrap.controllers DescribeCluster names the active one; any is controllerQuorum", () => {
-    const nodes = [100, 101, 102];
-    const bench = new Bench({ bootstrapControllers: "boot.test:9092", connectionsMaxIdleMs: -1 }, {
-      nodes,
-    });
-    bench.asControllers(101).begin();
-    expect(answerers(bench, "controller", 3)).toEqual([101]);
-    bench.ready(100, 102);
-    expect(answerers(bench, "controllerQuorum", 40)).toEqual(nodes);
-  });
-});
-
-describe("connection B.8: leaders", () => {
-  it("connection B.8: one that is unknown is waited for, and nobody else is asked", () => {
-    const bench = begun();
-    bench.fake.topic("t")!.partitions[0]!.leaderId = -1;
-    bench.do({ type: "refreshMetadata" });
-    bench.run(200);
-    expect(bench.view.partitionsOf("t")[0]).toMatchObject({ leaderId: -1 });
-    const id = bench.call({ leader: "t", partition: 0 });
-    bench.run(1_000);
-    expect(bench.asked("ListGroups")).toEqual([]);
-    const { length } = bench.refreshes;
-    expect(length).toBeGreaterThan(3);
-    Object.assign(bench.fake.topic("t")!.partitions[0]!, { leaderId: 3, leaderEpoch: 1 });
-    expect(bench.result(id)).toMatch(/^answered by 3 /);
-    expect(bench.asked("ListGroups")).toHaveLength(1);
-  });
-
-  it("connection B.8: so is a topic, and a partition, that there is not yet", () => {
-    const bench = begun();
-    const ids = [["u", 0], ["t", 3]].map(([leader, partition]) =>
-      bench.call({ leader: leader as string, partition: partition as number })
-    );
-    bench.run(1_000);
-    expect(bench.outcomes.size).toBe(0);
-    bench.fake.createTopic({ name: "u", assignments: [[2]] });
-    bench.fake.deleteTopic("t");
-    bench.fake.createTopic({ name: "t", assignments: [[1], [1], [1], [3]] });
-    expect(bench.result(ids[0]!)).toMatch(/^answered by 2 /);
-    expect(bench.result(ids[1]!)).toMatch(/^answered by 3 /);
-  });
-
-  it("connection B.8: its time ends the wait, with what is known of why", () => {
-    const bench = begun();
-    const outcome = bench.outcome(bench.call({ leader: "u", partition: 4 }, { timeoutMs: 2_000 }));
-    expect(outcome).toEqual({
-      type: "callFailed",
-      id: 1,
-      reason: "CALL_TIMEOUT",
-      sent: "no",
-      detail: expect.stringContaining("u"),
-    });
-    expect(bench.now).toBe(2_203);
-  });
-});
-
-describe("connection B.8: coordinators", () => {
-  const types = [["group", 0], ["transaction", 1], ["share", 2]] as const;
-  for (const [coordinator, keyType] of types) {
-    it(`connection B.8: ${coordinator}: found once with FindCoordinator, then remembered`, () => {
-      const bench = begun();
-      const route = { coordinator, key: "some-key" };
-      const who = bench.fake.findCoordinator("some-key")!.nodeId;
-      expect(answerers(bench, route, 3)).toEqual([who]);
-      const seen = bench.world.seen.filter(({ apiName }) => apiName === "FindCoordinator");
-      expect(seen.map(({ body }) => body)).toEqual([
-        { key: "", keyType, coordinatorKeys: ["some-key"] },
-      ]);
-    });
-  }
-
-  it("connection B.8: older brokers are asked for one key", () => {
-    const versions = { FindCoordinator: { max: 3 } };
-    const bench = new Bench({}, { nodes: [{ nodeId: 1, versions }, { nodeId: 2, versions }] })
-      .begin();
-    const who = bench.fake.findCoordinator("g")!.nodeId;
-    expect(answerers(bench, { coordinator: "group", key: "g" }, 2)).toEqual([who]);
-    const seen = bench.world.seen.filter(({ apiName }) => apiName === "FindCoordinator");
-    expect(seen.map(({ body }) => body)).toEqual([{ key: "g", keyType: 0, coordinatorKeys: [] }]);
-  });
-
-  it("connection B.8: many calls for one key are one search; each key has its own", () => {
-    const bench = begun();
-    const keys = ["g", "h", "g", "g", "h"];
-    const ids = keys.map((key) => bench.call({ coordinator: "group", key }));
-    const who = (key: string) => bench.fake.findCoordinator(key)!.nodeId;
-    ids.forEach((id, i) => expect(bench.outcome(id)).toMatchObject({ nodeId: who(keys[i]!) }));
-    expect(bench.asked("FindCoordinator")).toHaveLength(2);
-  });
-
-  it("connection B.8: a group and a transaction of one name are two", () => {
-    const bench = begun();
-    const ids = (["group", "transaction"] as const).map((coordinator) =>
-      bench.call({ coordinator, key: "g" })
-    );
-    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
-    expect(bench.asked("FindCoordinator")).toHaveLength(2);
-  });
-
-  it("connection B.8: 15 in the answer of FindCoordinator itself is tried again with backoff", () => {
-    const bench = begun();
-    let left = 2;
-    for (const broker of bench.brokers.values()) {
-      broker.on(FindCoordinatorServer, (request, context) => {
-        if (left-- <= 0) return context.next(request);
-        return { coordinators: [NOBODY] };
+  it('"controllerQuorum" fails without bootstrapControllers', () => {
+    const h = startCluster();
+    expect(h.finish(h.call("controllerQuorum"), 0))
+      .toMatchObject({
+        reason: "NODE_GONE",
+        detail: expect.stringContaining("bootstrapControllers"),
       });
-    }
-    const startMs = bench.now;
-    const id = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
-    expect(bench.now - startMs).toBeGreaterThanOrEqual(200);
-    expect(bench.asked("FindCoordinator")).toHaveLength(3);
   });
 
-  it("connection B.8: one that FindCoordinator cannot find ends with the call's time, and says so", () => {
-    const bench = begun();
-    for (const broker of bench.brokers.values()) {
-      broker.on(FindCoordinatorServer, () => ({ coordinators: [NOBODY] }));
+  it("node ID 0 and call ID 0 are not mistaken for a bootstrap address or an internal call", () => {
+    const h = startCluster({}, [0]);
+    for (const route of [{ node: 0 }, LEADER, COORDINATOR]) {
+      expect(h.servedBy(h.call(route, { id: 0 }))).toBe(0);
     }
-    const outcome = bench.outcome(
-      bench.call({ coordinator: "group", key: "g" }, { timeoutMs: 3_000 }),
-    );
-    expect(outcome).toMatchObject({ reason: "CALL_TIMEOUT", sent: "no" });
-    expect(bench.now).toBe(3_203);
+    expect(h.hold("ListGroups", 0).finish(h.call({ node: 0 }, { id: 0, timeoutMs: 9 })))
+      .toMatchObject({ type: "callFailed", id: 0, nodeId: 0 });
+  });
+});
+
+describe("A cluster call to a node ID", () => {
+  it("waits for the first metadata", () => {
+    const h = new ClusterHarness();
+    expect(h.summarize(h.call({ node: 3 }))).toBe("node 3 at 6");
   });
 
-  it("connection B.8: an error of FindCoordinator that does not pass ends the calls, with its code", () => {
-    const bench = begun();
-    for (const broker of bench.brokers.values()) {
-      broker.on(FindCoordinatorServer, () => ({ coordinators: [{ ...NOBODY, errorCode: 30 }] }));
-    }
-    const ids = [1, 2].map(() => bench.call({ coordinator: "group", key: "g" }));
-    for (const id of ids) {
-      const outcome = bench.outcome(id, 1_000);
-      expect(outcome).toMatchObject({ type: "callFailed", sent: "no", errorCode: 30 });
-      expect(detailOf(outcome)).toContain("FindCoordinator");
-    }
-    expect(bench.asked("FindCoordinator")).toHaveLength(1);
-  });
-
-  it("connection B.8: a search whose caller gives up early goes on for the others", () => {
-    const bench = begun().ready(1, 2, 3);
-    for (const node of [1, 2, 3]) bench.hold(node, "FindCoordinator");
-    const short = bench.call({ coordinator: "group", key: "g" }, { timeoutMs: 100 });
-    const long = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.outcome(short)).toMatchObject({ reason: "CALL_TIMEOUT", sent: "no" });
-    for (const node of [1, 2, 3]) bench.release(node);
-    expect(bench.outcome(long, 1_000)).toMatchObject({ type: "callCompleted" });
-  });
-
-  it("connection B.1, K9: shared: the calls travel on the node's own lane", () => {
-    const bench = begun();
-    const who = bench.fake.findCoordinator("g")!.nodeId;
-    bench.ready(who);
-    const id = bench.call({ coordinator: "group", key: "g" });
-    bench.until(() => bench.outcomes.has(id));
-    expect(bench.asked("ListGroups").map((line) => line.split(" ")[1])).toEqual([
-      `n:${who}/main`,
-      `n:${who}/main`,
+  it("fails with NODE_GONE if one refresh does not list the node", () => {
+    const h = startCluster().connect(1);
+    expect([h.summarize(h.call({ node: 9 })), h.refreshTimes]).toEqual([
+      "NODE_GONE, sent no, at 207",
+      [2, 206],
     ]);
   });
 
-  it("connection B.1, K9: separate: they do not wait behind what the main lane does", () => {
-    const bench = begun({ coordinatorLane: "separate" });
-    const who = bench.fake.findCoordinator("g")!.nodeId;
-    bench.ready(who);
-    const first = bench.call({ coordinator: "group", key: "g" });
-    bench.until(() => bench.outcomes.has(first));
-    bench.hold(who);
-    const main = bench.call({ node: who });
-    bench.place(who).held.clear(); // the main lane's answers go on waiting
-    const id = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: who, latencyMs: 1 });
-    expect(bench.outcomes.has(main)).toBe(false);
-    expect(bench.asked("ListGroups").map((line) => line.split(" ")[1])).toEqual([
-      `n:${who}/main`,
-      `n:${who}/coordinator`,
-      `n:${who}/main`,
-      `n:${who}/coordinator`,
+  it("reaches a node that has joined since the last refresh", () => {
+    const h = startCluster();
+    h.addBroker(9);
+    expect(h.servedBy(h.call({ node: 9 }))).toBe(9);
+  });
+
+  it("fails with NODE_GONE if the node leaves while the call is queued", () => {
+    const h = startCluster().connect(1).setMode("blackHole", 2);
+    const id = h.call({ node: 2 });
+    h.fake.nodes.delete(2);
+    expect(h.requestRefresh().summarize(id)).toBe("NODE_GONE, sent no, at 207");
+  });
+
+  it("keeps waiting for its node beyond requestTimeoutMs", () => {
+    const h = startCluster({ requestTimeoutMs: 2_000 }).setMode("blackHole", 1);
+    const id = h.call({ node: 1 });
+    expect(h.run(4_000).setMode("normal").servedBy(id)).toBe(1);
+  });
+
+  it("reconnects without waiting for a metadata refresh in flight", () => {
+    const h = startCluster().connect(1).hold("Metadata", 1).requestRefresh().setMode("down", 2);
+    const id = h.call({ node: 2 }, { timeoutMs: 1_000 });
+    expect([h.run(10).setMode("normal").servedBy(id), h.view.generation]).toEqual([2, 1]);
+  });
+});
+
+describe("A cluster call to a partition leader", () => {
+  it("goes to the leader of its partition", () => {
+    const h = new ClusterHarness({}, { topics: [{ name: "t", assignments: [[3], [1], [2]] }] });
+    expect([0, 1, 2].map((partition) => h.servedBy(h.call({ leader: "t", partition })))).toEqual([
+      3,
+      1,
+      2,
+    ]);
+  });
+
+  it("is not sent until the partition has a leader", () => {
+    const h = startCluster().setLeader(-1, 0).refresh();
+    const id = h.call(LEADER);
+    expect(h.run(1_000).requests("ListGroups")).toEqual([]);
+    expect(h.setLeader(2).servedBy(id)).toBe(2);
+  });
+
+  it("waits for its topic or partition to be created", () => {
+    const h = startCluster();
+    const ids = [h.call({ leader: "u", partition: 0 }), h.call({ leader: "t", partition: 1 })];
+    h.run(1_000).fake.createTopic({ name: "u", assignments: [[2]] });
+    h.fake.deleteTopic("t");
+    h.fake.createTopic({ name: "t", assignments: [[2], [1]] });
+    expect(ids.map((id) => h.servedBy(id))).toEqual([2, 1]);
+  });
+
+  it("moves to the new leader when a refresh arrives while it is queued", () => {
+    const h = startCluster().connect(2).setMode("blackHole", 1);
+    const ids = [h.call(LEADER), h.call(LEADER)];
+    h.run(50).setLeader(2).requestRefresh();
+    expect(ids.map((id) => h.summarize(id))).toEqual(["node 2 at 258", "node 2 at 258"]);
+  });
+
+  it("finds a new leader after one second, without waiting for the connect timeout", () => {
+    const h = startCluster().connect(2).setMode("blackHole", 1);
+    const id = h.call(LEADER);
+    expect(h.setLeader(2).summarize(id)).toBe("node 2 at 1208");
+  });
+
+  it("moves to the new leader when the old one leaves the cluster", () => {
+    const h = startCluster().connect(2).setMode("blackHole", 1);
+    const id = h.call(LEADER);
+    h.run(10).fake.nodes.delete(1);
+    expect(h.setLeader(2).requestRefresh().summarize(id)).toBe("node 2 at 218");
+  });
+});
+
+describe("Cluster with bootstrapControllers (KIP-919)", () => {
+  const OPTIONS = { bootstrapControllers: BOOTSTRAP };
+  const start = () =>
+    new ClusterHarness(OPTIONS, { nodes: [100, 101] }).actAsControllers(101).start();
+
+  it("loads the controllers with DescribeCluster", () => {
+    const h = start();
+    expect(h.requests("DescribeCluster")).toMatchObject([{
+      apiVersion: 2,
+      body: { endpointType: 2 },
+    }]);
+    expect([h.view.clusterId, h.view.controllerId, h.nodeIds]).toEqual([CLUSTER_ID, 101, [
+      100,
+      101,
+    ]]);
+  });
+
+  it('routes "controller" to the active controller and "controllerQuorum" to any', () => {
+    const h = start();
+    expect(h.sampleNodes("controller", 3)).toEqual([101]);
+    expect(h.connect(100).sampleNodes("controllerQuorum", 30)).toEqual([100, 101]);
+    expect(h.dials).toEqual(["c:101/main b101.test:9092", "c:100/main b100.test:9092"]);
+  });
+
+  it("fails routes to leaders, coordinators and pods without a refresh", () => {
+    const h = start();
+    for (const route of [LEADER, COORDINATOR, { pod: "p" }]) {
+      expect(h.finish(h.call(route), 0))
+        .toMatchObject({
+          reason: "NODE_GONE",
+          detail: expect.stringContaining("bootstrapServers"),
+        });
+    }
+    expect(h.run(1_000).requests("DescribeCluster")).toHaveLength(1);
+  });
+
+  for (const max of [0, 2]) {
+    it(`reports a broker with DescribeCluster v${max} in the bootstrap list as a mismatch`, () => {
+      const h = new ClusterHarness(OPTIONS, {
+        nodes: [{ nodeId: 1, versions: { DescribeCluster: { max } } }],
+      });
+      h.handle({ type: "tick" }).runUntilNext("allNodesDown", 100);
+      expect(h.effects("disconnected")).toMatchObject([{
+        reason: "CLUSTER_MISMATCH",
+        detail: { message: expect.stringContaining("list brokers in bootstrapServers") },
+      }]);
+    });
+  }
+
+  it("keeps the connection to a known node that returns MISMATCHED_ENDPOINT_TYPE", () => {
+    const h = new ClusterHarness(OPTIONS, { nodes: [0] }).actAsControllers(0).start();
+    h.addBroker(0);
+    h.connect(0).requestRefresh().run(50);
+    expect([h.requests("DescribeCluster").length, h.view.generation, h.disconnects]).toEqual([
+      2,
+      1,
+      [],
     ]);
   });
 });

@@ -1,291 +1,317 @@
-// A cluster, its owner, a network, and brokers that are stopped, moved and upgraded, in virtual time: one seed is one
-// run, and a failing seed is the report of a bug.
+// Runs a `Cluster` in virtual time while brokers stop, move and misbehave on an unreliable network.
+// A run has three phases: random calls and incidents; a recovery, after which every route must work
+// again; and a shutdown. The seed determines everything, so a failing seed reproduces its bug.
 
 import {
-  type ClusterEffect,
-  type ClusterOptions,
+  type CallCommand,
+  Cluster,
+  type ClusterInput,
   type Route,
 } from "../../../../codec/client/cluster/mod.ts";
-import { ClockFaultInjector } from "../../../support/network/mod.ts";
+import {
+  type ClusterSettings,
+  resolveClusterOptions,
+} from "../../../../codec/client/cluster/settings.ts";
+import { timerDelayMs } from "../../../../codec/client/machine/machine.ts";
+import { FaultyClock } from "../../../support/network/faulty_clock.ts";
 import { Random } from "../../../support/random.ts";
-import type { Ledger } from "./ledger.ts";
-import type { TraceHash } from "./trace_hash.ts";
-import { Caller } from "./caller.ts";
-import { GROUPS } from "./calls.ts";
-import { Oracle } from "./oracle.ts";
-import { Process } from "./process.ts";
-import type { Scenario } from "./scenario.ts";
-import { Troubles } from "./troubles.ts";
-import { World } from "./world.ts";
+import { INCIDENTS } from "./incidents.ts";
+import { InvariantChecker, STALL_GRACE_MS } from "./invariants.ts";
+import { createRequest } from "./messages.ts";
+import { type Check, Report } from "./report.ts";
+import { createScenario, PODS, type Scenario } from "./scenario.ts";
+import { NAMES, World } from "./world.ts";
 
-/** When trouble ends: after so many inputs, or at this time. */
-export interface End {
-  readonly inputs: number;
-  readonly nowMs: number;
-}
+const INPUTS_PER_SEED = 300;
+const MAX_INPUTS_TO_SETTLE = 30_000;
+const MAX_REBOOTSTRAP_BACKOFF_MS = 36_000;
+const DRAIN_TIMEOUT_MS = 400;
 
-/** What else is done in a run. */
-export interface RunSettings {
-  /** Takes every effect. */
-  readonly hash?: TraceHash;
-  /** After how many inputs a snapshot takes the place of the cluster; 0: never. Default 11, in every fifth seed. */
-  readonly restoresEvery?: number;
-}
-
-/** What there is to report of a run. */
-export interface Outcome {
-  readonly inputs: number;
-  readonly effects: number;
-  /** Virtual time. */
-  readonly elapsedMs: number;
-}
-
-const STALLS = [500, 1_500, 1_500, 60_000];
-const MOST_INPUTS_TO_SETTLE = 30_000;
-const MOST_BRAKE_MS = 36_000;
-const DRAIN_MS = 400;
-const PROBE_TIMEOUT_MS = 900_000;
-
-/** One run. */
-export class ClusterSimulation {
-  readonly #scenario: Scenario;
-  readonly #ledger: Ledger;
-  readonly #random: Random;
-  readonly #world: World;
-  readonly #clock: ClockFaultInjector;
-  readonly #caller: Caller;
-  readonly #troubles: Troubles;
-  readonly #oracle: Oracle;
-  readonly #process: Process;
-  readonly #hash: TraceHash | undefined;
-  readonly #options: ClusterOptions;
-  #now = 0;
-  #troubleMs: number;
-  #stalls: number; // percent
-  #effects = 0;
-  #seeing: ((effect: ClusterEffect) => void) | undefined;
-
-  constructor(scenario: Scenario, ledger: Ledger, settings: RunSettings = {}) {
-    const { seed, clock, startMs, lags, stalls } = scenario;
-    this.#scenario = scenario;
-    this.#ledger = ledger;
-    this.#hash = settings.hash;
-    this.#stalls = stalls;
-    this.#random = new Random(seed ^ 0x7f4a7c15);
-    this.#world = new World(scenario);
-    this.#options = { ...scenario.options, ...this.#bootstrap() };
-    this.#clock = new ClockFaultInjector({ seed: seed ^ 0x3c6ef372, startMs, ...clock });
-    this.#caller = new Caller(scenario, this.#world);
-    this.#troubles = this.#newTroubles();
-    this.#troubleMs = scenario.troubles.length > 0
-      ? this.#random.one(scenario.troublePaces)
-      : Infinity;
-    const { receptions, network } = this.#world;
-    const options = this.#options;
-    this.#oracle = new Oracle({ scenario, options, receptions, ledger });
-    this.#process = new Process({
-      options,
-      network,
-      clock: this.#clock,
-      oracle: this.#oracle,
-      ledger,
-      restoresEvery: settings.restoresEvery ?? (seed % 5 === 0 ? 11 : 0),
-      watch: (effect) => this.#watch(effect),
-    }, lags);
-  }
-
-  #bootstrap(): Pick<ClusterOptions, "bootstrapServers" | "bootstrapControllers"> {
-    const { bootstrapServers, bootstrapControllers } = this.#world.kafka;
-    return this.#scenario.controllers ? { bootstrapControllers } : { bootstrapServers };
-  }
-
-  #newTroubles(): Troubles {
-    return new Troubles({
-      scenario: this.#scenario,
-      world: this.#world,
-      random: new Random(this.#scenario.seed ^ 0x5bd1e995),
-      clock: this.#clock,
-      command: (command) => this.#process.hand(command, this.#now),
-    });
-  }
-
-  #watch(effect: ClusterEffect): void {
-    this.#effects++;
-    this.#caller.see(effect);
-    this.#seeing?.(effect);
-    this.#hash?.add(0, effect);
-    this.#ledger.saw("effect", effect.type);
-    if (effect.type === "disconnected") this.#ledger.saw("failure", effect.reason);
-  }
-
-  #note(id: string, holds: boolean, text: () => string): void {
-    const { seed } = this.#scenario;
-    this.#ledger.note(
-      id,
-      holds,
-      () => ({ seed, lane: 0, step: this.#oracle.inputs, text: text() }),
-    );
-  }
-
-  /** Runs to the end: troubles, then health, then the end of the cluster. */
-  run(end: End): Outcome {
-    this.#process.hand({ type: "tick" }, this.#now);
-    while (this.#now < end.nowMs && this.#oracle.inputs < end.inputs && this.#next());
-    this.#recover();
-    this.#settle();
-    this.#probe();
-    this.#finish();
-    this.#closeReasons();
-    return { inputs: this.#oracle.inputs, effects: this.#effects, elapsedMs: this.#now };
-  }
-
-  /** No trouble any more. */
-  #recover(): void {
-    this.#stalls = 0;
-    this.#troubleMs = Infinity;
-    this.#caller.nextMs = Infinity;
-    this.#process.lags = 0;
-    this.#clock.calm();
-    if (!this.#scenario.isHealthy) this.#world.heal(this.#now);
-    this.#process.hand({ type: "setRedirector", redirector: null }, this.#now);
-  }
-
-  /** Every call comes to its outcome. */
-  #settle(): void {
-    const comes = this.#until(() => this.#oracle.open === 0);
-    this.#note("F45", comes, () => `${this.#oracle.open} calls have no outcome`);
-  }
-
-  /** Whether the client can know by itself where its cluster is. */
-  #mustRecover(): boolean {
-    const { metadataRecoveryStrategy = "rebootstrap", clusterCheck } = this.#options;
-    const { clusterId, nodes } = this.#process.machine.view();
-    const isOurs = clusterId === null || clusterId === this.#world.kafka.clusterId;
-    const isFree = clusterCheck === "rebootstrap" && nodes.length === 0; // to find another cluster
-    return metadataRecoveryStrategy === "rebootstrap" && (isOurs || isFree);
-  }
-
-  /** connection F42, F43: in health every call is answered. */
-  #probe(): void {
-    this.#oracle.probing();
-    const routes = this.#scenario.controllers ? TO_CONTROLLERS : TO_BROKERS;
-    for (const route of routes) {
-      if (!this.#mustRecover()) break; // perhaps what was under way has told it of the other cluster
-      const call = this.#caller.on(route);
-      const probe = { ...call, idempotent: true, timeoutMs: undefined };
-      let outcome: ClusterEffect | undefined;
-      this.#seeing = (effect) => {
-        const isIts = effect.type === "callCompleted" || effect.type === "callFailed";
-        if (isIts && effect.id === call.id) outcome = effect;
-      };
-      const startMs = this.#now;
-      this.#process.hand(probe, this.#now);
-      this.#until(() => outcome !== undefined);
-      const isAnswered = outcome?.type === "callCompleted";
-      const tookMs = this.#now - startMs;
-      this.#note("F43", tookMs <= this.#patienceMs, () => `${JSON.stringify(route)}: ${tookMs} ms`);
-      const what = () => `${JSON.stringify(route)} since ${startMs}: ${JSON.stringify(outcome)}`;
-      this.#note("F42", isAnswered || !this.#mustRecover(), what);
-      if (!isAnswered) break;
-    }
-    this.#seeing = undefined;
-  }
-
-  /** What is left of the trouble: a question that is never answered, an attempt, and the brake of rebootstraps. */
-  get #patienceMs(): number {
-    const { requestTimeoutMs = 30_000, socketConnectionSetupTimeoutMaxMs = 30_000 } = this.#options;
-    return requestTimeoutMs + 1.2 * socketConnectionSetupTimeoutMaxMs + MOST_BRAKE_MS;
-  }
-
-  #finish(): void {
-    const { seed } = this.#scenario;
-    if (seed % 2 === 0) this.#drain(seed % 4 === 0);
-    else this.#process.hand({ type: "close" }, this.#now);
-    this.#note("F29", this.#oracle.isClosed, () => `open after its end`);
-    this.#process.hand({ type: "tick" }, this.#now + 1_000_000);
-    this.#process.hand(this.#caller.on("any"), this.#now);
-    this.#process.hand({ type: "refreshMetadata" }, this.#now);
-    this.#until(() => this.#world.network.deadlineMs === undefined);
-    this.#oracle.end();
-  }
-
-  /** connection F29: calls are waited for, but not for ever. */
-  #drain(inSilence: boolean): void {
-    if (inSilence) {
-      this.#oracle.isHealthy = false;
-      this.#world.network.handle({ type: "partition" }, this.#now);
-    }
-    for (let calls = 0; calls < 3; calls++) this.#process.hand(this.#caller.on("any"), this.#now);
-    const startMs = this.#now;
-    this.#process.hand({ type: "drain", timeoutMs: DRAIN_MS }, this.#now);
-    this.#until(() => this.#oracle.isClosed);
-    const tookMs = this.#now - startMs;
-    const { stallForgiveness = true, stallGraceMs = 50 } = this.#options;
-    const mostMs = DRAIN_MS + 1 + (stallForgiveness ? stallGraceMs : 0);
-    this.#note("F29", tookMs <= mostMs, () => `${tookMs} ms to drain`);
-  }
-
-  /** Clients never say what brokers cannot read. */
-  #closeReasons(): void {
-    for (const { host, closeReasons } of this.#world.everybody) {
-      this.#note("brokers", closeReasons.length === 0, () => `${host}: ${closeReasons[0]}`);
-    }
-  }
-
-  // ---- time -------------------------------------------------------------------------------------
-
-  /** Goes on until something is so; false if it is not after very many inputs. */
-  #until(isSo: () => boolean): boolean {
-    const last = this.#oracle.inputs + MOST_INPUTS_TO_SETTLE;
-    while (!isSo() && this.#oracle.inputs < last && this.#next());
-    return isSo();
-  }
-
-  /** The next thing that happens; false if nothing ever will. */
-  #next(): boolean {
-    const { wakeMs, takeMs } = this.#process;
-    const networkMs = this.#world.network.deadlineMs ?? Infinity;
-    const at = Math.min(networkMs, wakeMs, takeMs, this.#caller.nextMs, this.#troubleMs);
-    if (at === Infinity) return false;
-    this.#now = Math.max(this.#now, at);
-    if (this.#random.chance(this.#stalls)) this.#now += this.#random.one(STALLS);
-    this.#random.one(this.#due())();
-    return true;
-  }
-
-  /** What may happen at this moment. */
-  #due(): (() => void)[] {
-    const now = this.#now;
-    const process = this.#process;
-    const due: (() => void)[] = [];
-    if ((this.#world.network.deadlineMs ?? Infinity) <= now) due.push(() => this.#deliver());
-    if (process.wakeMs <= now) due.push(() => process.wake(now));
-    if (process.takeMs <= now) due.push(() => process.take(now));
-    if (this.#caller.nextMs <= now) due.push(() => process.hand(this.#caller.next(now), now));
-    if (this.#troubleMs <= now) due.push(() => this.#trouble());
-    return due;
-  }
-
-  #deliver(): void {
-    const { network } = this.#world;
-    network.handle({ type: "tick" }, this.#now);
-    const report = network.poll();
-    if (report) this.#process.hand(report, this.#now);
-  }
-
-  #trouble(): void {
-    const trouble = this.#troubles.next(this.#now);
-    if (trouble) this.#ledger.saw("trouble", trouble);
-    this.#troubleMs = this.#now + this.#random.one(this.#scenario.troublePaces);
-  }
-}
-
-const TO_CONTROLLERS: readonly Route[] = ["any", "controllerQuorum", "controller"];
-const TO_BROKERS: readonly Route[] = [
+const CONTROLLER_ROUTES: readonly Route[] = ["any", "controllerQuorum", "controller", {
+  node: 100,
+}];
+const BROKER_ROUTES: readonly Route[] = [
   "any",
   "bootstrap",
   "controller",
-  ...[0, 1, 2, 3].map((partition) => ({ leader: "orders", partition })),
-  ...GROUPS.map((key) => ({ coordinator: "group", key }) as const),
   { node: 1 },
+  ...[0, 1, 2, 3].map((partition) => ({ leader: "orders", partition })),
+  ...["g1", "g2", "g3"].map((key) => ({ coordinator: "group", key }) as const),
 ];
+
+/** Runs a short simulation for each seed from `first` to `last`, inclusive. */
+export function simulateSeeds(first: number, last: number, report: Report = new Report()): Report {
+  for (let seed = first; seed <= last; seed++) {
+    new Simulation(createScenario(seed), report).run(INPUTS_PER_SEED, Infinity);
+  }
+  return report;
+}
+
+/** Simulates hours of operation with the default timeouts. */
+export function simulateHours(seed: number, hours: number): Report {
+  const report = new Report();
+  new Simulation(createScenario(seed, true), report).run(Infinity, hours * 3_600_000);
+  return report;
+}
+
+class Simulation {
+  readonly #scenario: Scenario;
+  readonly #report: Report;
+  readonly #check: Check;
+  readonly #random: Random;
+  readonly #world: World;
+  readonly #clock: FaultyClock;
+  readonly #settings: ClusterSettings;
+  readonly #machine: Cluster;
+  readonly #checker: InvariantChecker;
+  /** The incidents of this run. More likely ones are listed several times. */
+  readonly #incidents: readonly string[];
+  /** Whether each call that has ended succeeded, by ID. A pending call has `undefined`. */
+  readonly #results = new Map<number, boolean | undefined>();
+  #isRecovered = false;
+  #inputCount = 0;
+  #lastToken = 0;
+  #nowMs = 0;
+  #timerMs = Infinity;
+  #pollMs = Infinity;
+  #commandMs = 0;
+  #incidentMs: number;
+
+  constructor(scenario: Scenario, report: Report) {
+    const { seed } = scenario;
+    const random = this.#random = new Random(seed ^ 0x7f4a7c15);
+    const world = this.#world = new World(scenario);
+    const { bootstrapServers, bootstrapControllers } = world.kafka;
+    const options = {
+      ...scenario.options,
+      ...scenario.usesControllers ? { bootstrapControllers } : { bootstrapServers },
+    };
+    this.#scenario = scenario;
+    this.#report = report;
+    this.#check = report.createCheck(seed);
+    this.#clock = new FaultyClock(seed ^ 0x3c6ef372, scenario.startMs, scenario.clockFaults);
+    this.#machine = new Cluster(options);
+    this.#settings = resolveClusterOptions(options);
+    this.#checker = new InvariantChecker(scenario, this.#settings, world, this.#check);
+    this.#incidents = [...Object.keys(INCIDENTS), "startNode", "healNetwork"]
+      .flatMap((name) => random.chance(60) ? Array(1 + random.below(4)).fill(name) : []);
+    this.#incidentMs = scenario.isHealthy ? Infinity : random.one(scenario.incidentIntervals);
+  }
+
+  run(maxInputs: number, endMs: number): void {
+    this.#world.network.advance(0);
+    this.#handle({ type: "tick" });
+    while (this.#nowMs < endMs && this.#inputCount < maxInputs) this.#step();
+    this.#recover();
+    this.#probeRoutes();
+    this.#shutDown();
+  }
+
+  #recover(): void {
+    this.#isRecovered = true;
+    this.#commandMs = this.#incidentMs = Infinity;
+    this.#clock.repair();
+    if (!this.#scenario.isHealthy) this.#world.repair();
+    this.#handle({ type: "setRedirector", redirector: null });
+    const haveEnded = this.#runUntil(() => this.#checker.pendingCount === 0);
+    this.#check("a call ends exactly once", haveEnded, () => "calls are still pending");
+  }
+
+  /** Checks that every route works again within one lost request, one attempt and one backoff. */
+  #probeRoutes(): void {
+    const { requestTimeoutMs, socketConnectionSetupTimeoutMaxMs } = this.#settings;
+    const limitMs = requestTimeoutMs + 1.2 * socketConnectionSetupTimeoutMaxMs +
+      MAX_REBOOTSTRAP_BACKOFF_MS;
+    this.#checker.usesAnyNodeOnly = false;
+    for (const route of this.#scenario.usesControllers ? CONTROLLER_ROUTES : BROKER_ROUTES) {
+      const endMs = this.#nowMs + limitMs;
+      let succeeded = false;
+      while (!succeeded && this.#nowMs <= endMs) {
+        if (!this.#canRecover()) return;
+        const call = { ...this.#createCall(route), idempotent: true };
+        this.#handle(call);
+        if (!this.#runUntil(() => this.#results.get(call.id) !== undefined)) break;
+        succeeded = this.#results.get(call.id)!;
+        // A call that fails instantly would otherwise be repeated without time advancing.
+        if (!succeeded && !this.#step()) break;
+      }
+      const isInTime = succeeded && this.#nowMs <= endMs;
+      this.#check(
+        "calls succeed in a healthy cluster, and soon after a recovery",
+        isInTime,
+        () => JSON.stringify(route),
+      );
+      if (!isInTime) return;
+    }
+  }
+
+  /** Returns whether the options allow the client to find its way back to its cluster. */
+  #canRecover(): boolean {
+    const { metadataRecoveryStrategy, clusterCheck } = this.#settings;
+    const { clusterId, nodes } = this.#machine.view();
+    const isOwnCluster = clusterId === null || clusterId === this.#world.kafka.clusterId;
+    const acceptsAnyCluster = clusterCheck === "rebootstrap" && nodes.length === 0;
+    return metadataRecoveryStrategy === "rebootstrap" && (isOwnCluster || acceptsAnyCluster);
+  }
+
+  #shutDown(): void {
+    const { seed } = this.#scenario;
+    const { network } = this.#world;
+    const startMs = this.#nowMs;
+    this.#checker.isHealthy = false;
+    if (seed % 4 === 0) network.addCondition({ type: "partition", hosts: Object.keys(NAMES) });
+    for (let i = 0; i < 3; i++) this.#handle(this.#createCall("any"));
+    this.#handle(
+      seed % 2 === 0 ? { type: "drain", timeoutMs: DRAIN_TIMEOUT_MS } : { type: "close" },
+    );
+    const limitMs = seed % 2 === 0 ? DRAIN_TIMEOUT_MS + 1 + STALL_GRACE_MS : 0;
+    const isInTime = this.#runUntil(() => this.#checker.isClosed) &&
+      this.#nowMs - startMs <= limitMs;
+    this.#check("drain and close finish in time", isInTime, () => `${this.#nowMs - startMs} ms`);
+    for (
+      const input of [
+        { type: "tick" },
+        { type: "refreshMetadata" },
+        this.#createCall("any"),
+      ] as const
+    ) this.#handle(input);
+    this.#runUntil(() => network.deadlineMs === Infinity);
+    this.#checker.checkEnd();
+  }
+
+  // The application
+
+  /** Reuses the lowest free ID, so that a late response could be mistaken for another call's. */
+  #createCall(route: Route): CallCommand {
+    let id = 0;
+    while (this.#results.has(id) && this.#results.get(id) === undefined) id++;
+    this.#results.set(id, undefined);
+    return {
+      type: "call",
+      id,
+      route,
+      ...createRequest(route, ++this.#lastToken, this.#world.kafka),
+    };
+  }
+
+  #createCommand(): ClusterInput {
+    const random = this.#random;
+    if (random.chance(7)) {
+      return random.one<ClusterInput>([
+        { type: "useTopics", topics: random.one([null, [], ["trades"], ["missing"]]) },
+        { type: "abortCall", id: random.below(3) },
+        { type: "refreshMetadata" },
+        { type: "refreshMetadata", id: this.#inputCount },
+      ]);
+    }
+    return {
+      ...this.#createCall(this.#pickRoute()),
+      idempotent: random.chance(50),
+      ...random.chance(10) && { retries: random.below(4) },
+      ...random.chance(20) && { timeoutMs: random.one([1, 20, 300, 2_000, 60_000]) },
+    };
+  }
+
+  #pickRoute(): Route {
+    const random = this.#random;
+    if (this.#scenario.usesControllers) return random.one(CONTROLLER_ROUTES);
+    if (this.#scenario.usesAnyNodeOnly) return random.one<Route>(["any", "any", "bootstrap"]);
+    // The last three may have no destination.
+    return random.one<Route>([
+      ...BROKER_ROUTES,
+      { node: 1 + random.below(6) },
+      { leader: "trades", partition: random.below(2) },
+      { pod: random.one(PODS) ?? "missing", podless: random.one(["exclude", "include"] as const) },
+    ]);
+  }
+
+  // The driver
+
+  #handle(input: ClusterInput): void {
+    this.#inputCount++;
+    const clockMs = this.#clock.read(this.#nowMs);
+    this.#checker.recordInput(input, clockMs, this.#machine.handle(input, clockMs), this.#machine);
+    this.#poll();
+    const { deadlineMs } = this.#machine;
+    this.#timerMs = deadlineMs === undefined
+      ? Infinity
+      : this.#clock.schedule(this.#nowMs, timerDelayMs(deadlineMs, this.#clock.read(this.#nowMs)));
+  }
+
+  /** Polls all effects, or sometimes only a few of them. */
+  #poll(): void {
+    const isLazy = !this.#isRecovered && this.#random.chance(this.#scenario.lazyPolls);
+    for (let left = isLazy ? this.#random.below(4) : Infinity; left > 0; left--) {
+      const effect = this.#machine.poll();
+      if (!effect) {
+        this.#pollMs = Infinity;
+        return this.#checker.checkState();
+      }
+      this.#checker.recordEffect(effect);
+      this.#world.network.perform(effect);
+      this.#report.seen.add(effect.type);
+      if (effect.type === "rebootstrapped") this.#report.seen.add(effect.cause);
+      if (effect.type === "disconnected" || effect.type === "callFailed") {
+        this.#report.seen.add(effect.reason);
+      }
+      if (effect.type === "callCompleted" || effect.type === "callFailed") {
+        this.#results.set(effect.id, effect.type === "callCompleted");
+      }
+    }
+    this.#checker.isCaughtUp = false;
+    this.#pollMs = this.#nowMs + this.#random.below(30);
+  }
+
+  #runUntil(condition: () => boolean): boolean {
+    const limit = this.#inputCount + MAX_INPUTS_TO_SETTLE;
+    while (!condition() && this.#inputCount < limit && this.#step()) continue;
+    return condition();
+  }
+
+  /** Advances to the next event and handles it. Returns `false` if there is none. */
+  #step(): boolean {
+    const random = this.#random;
+    const { network } = this.#world;
+    const events: readonly (readonly [atMs: number, handle: () => void])[] = [
+      [network.deadlineMs, () => this.#receive()],
+      [this.#timerMs, () => this.#wake()],
+      [this.#pollMs, () => this.#poll()],
+      [this.#commandMs, () => this.#sendCommand()],
+      [this.#incidentMs, () => this.#causeIncident()],
+    ];
+    const nextMs = Math.min(...events.map(([atMs]) => atMs));
+    if (nextMs === Infinity) return false;
+    const isPaused = !this.#isRecovered && random.chance(this.#scenario.pauses);
+    this.#nowMs = Math.max(this.#nowMs, nextMs) +
+      (isPaused ? random.one([500, 1_500, 1_500, 60_000]) : 0);
+    network.advance(this.#nowMs);
+    random.one(events.filter(([atMs]) => atMs <= this.#nowMs))[1]();
+    return true;
+  }
+
+  #receive(): void {
+    const report = this.#world.network.poll();
+    if (report) this.#handle(report);
+  }
+
+  #wake(): void {
+    this.#checker.recordWake(this.#nowMs);
+    this.#handle({ type: "tick" });
+    if (this.#clock.firesTwice()) this.#timerMs = Math.min(this.#timerMs, this.#nowMs + 1);
+  }
+
+  #sendCommand(): void {
+    this.#commandMs = this.#nowMs + this.#random.one(this.#scenario.commandIntervals);
+    this.#handle(this.#createCommand());
+  }
+
+  #causeIncident(): void {
+    this.#incidentMs = this.#nowMs + this.#random.one(this.#scenario.incidentIntervals);
+    const name = this.#random.one(this.#incidents);
+    this.#report.seen.add(name);
+    INCIDENTS[name]!(this.#world, this.#random, {
+      clock: this.#clock,
+      handle: (input) => this.#handle(input),
+    });
+  }
+}

@@ -1,110 +1,173 @@
-// The cluster that a client means, another one, and the network in between.
+import { ErrorCode } from "../../../../codec/protocol/catalog/constants.ts";
+import { CreateTopicsServer } from "../../../../codec/protocol/messages/create-topics.ts";
+import { DescribeConfigsServer } from "../../../../codec/protocol/messages/describe-configs.ts";
+import { HeartbeatServer } from "../../../../codec/protocol/messages/heartbeat.ts";
+import { MetadataServer } from "../../../../codec/protocol/messages/metadata.ts";
+import { ProduceServer } from "../../../../codec/protocol/messages/produce.ts";
+import type { ServerApi } from "../../../../codec/protocol/wire/mod.ts";
+import {
+  type FakeBroker,
+  FakeCluster,
+  FakeController,
+  type Fault,
+  type RequestContext,
+} from "../../../../codec/testing/mod.ts";
+import { range } from "../../../support/cluster_harness.ts";
+import { NetworkEmulator } from "../../../support/network/network_emulator.ts";
+import { provesNoEffect, readResult, readToken } from "./messages.ts";
+import { CREDENTIALS, type Scenario } from "./scenario.ts";
 
-import { type FakeBroker, FakeCluster, type Fault } from "../../../../codec/testing/mod.ts";
-import { type LocatedPeer, NetworkEmulator } from "../../../support/network/mod.ts";
-import { Receptions } from "./receptions.ts";
-import { ADA, type Scenario } from "./scenario.ts";
+const MAX_BROKERS = 12;
+const FOREIGN_TOPIC_IDS = ["Zm9yZWlnbi10b3BpYy0wMQ", "Zm9yZWlnbi10b3BpYy0wMg"];
 
-const MOST = 12; // brokers
-const FOREIGN = 2;
-const FOREIGN_TOPICS = ["Zm9yZWlnbi10b3BpYy0wMQ", "Zm9yZWlnbi10b3BpYy0wMg"];
-const CONTROLLERS = 3;
-const SESSION_MS = 2_000;
+/** DNS. `tunnel-n` is an alias of `broker-n`. `other-n` is where it can move, with one dead address. */
+export const NAMES: { readonly [host: string]: readonly string[] } = Object.fromEntries([
+  ...range(MAX_BROKERS).flatMap((n) => [
+    [`broker-${n}`, [`10.0.0.${n}`]],
+    [`tunnel-${n}`, [`10.0.0.${n}`]],
+    [`other-${n}`, [`10.0.3.${n}`, `10.9.9.${n}`]],
+  ]),
+  ...range(2).map((n) => [`foreign-${n}`, [`10.0.1.${n}`]]),
+  ...range(3).map((n) => [`controller-${99 + n}`, [`10.0.2.${n}`]]),
+]);
 
-/** What there is. */
+/** The client's Kafka cluster, a foreign one with the same node IDs, and the network. */
 export class World {
   readonly kafka: FakeCluster;
-  /** Another cluster, whose brokers have the same ids. */
-  readonly foreign: FakeCluster;
   readonly network: NetworkEmulator;
-  readonly receptions: Receptions;
-  readonly #peers: LocatedPeer[] = [];
-  readonly #faults: (() => void)[] = []; // what takes them back
+  /** Brokers that report outdated leaders, by "topic partition". */
+  readonly laggingBrokers: Map<FakeBroker, Map<string, { leaderId: number; leaderEpoch: number }>> =
+    new Map();
+  /** Brokers whose next Metadata response is REBOOTSTRAP_REQUIRED. */
+  readonly rebootstrapSenders: Set<FakeBroker> = new Set();
+  /** The error codes of the next Heartbeat responses. */
+  readonly coordinatorErrors: number[] = [];
+  readonly #foreign: FakeCluster;
+  readonly #usesControllers: boolean;
+  readonly #faultRemovers: (() => void)[] = [];
+  readonly #receipts = new Map<number, boolean[]>();
 
-  constructor({ seed, brokers, controllers, faults, options, isHealthy }: Scenario) {
-    this.receptions = new Receptions(controllers);
-    const users = { [ADA.username]: ADA.password };
-    const sasl = options.sasl && { sasl: { users, sessionLifetimeMs: SESSION_MS } };
+  constructor({ seed, brokers, usesControllers, networkFaults, options, isHealthy }: Scenario) {
+    const users = { [CREDENTIALS.username]: CREDENTIALS.password };
+    const sasl = options.sasl && { sasl: { users, sessionLifetimeMs: 2_000 } };
     const topics = [{ name: "orders", partitions: 4 }, { name: "trades", partitions: 1 }];
+    this.#usesControllers = usesControllers;
     this.kafka = new FakeCluster({
       brokers,
-      controllers: controllers ? CONTROLLERS : 1,
+      controllers: usesControllers ? 3 : 1,
       topics,
       ...sasl,
     });
-    this.foreign = new FakeCluster({
-      brokers: Array.from({ length: FOREIGN }, (_, i) => ({ host: `foreign-${i + 1}` })),
+    this.#foreign = new FakeCluster({
+      brokers: range(2).map((n) => ({ host: `foreign-${n}` })),
       clusterId: "Zm9yZWlnbi1jbHVzdGVyMQ",
-      topics: topics.map((topic, i) => ({ ...topic, topicId: FOREIGN_TOPICS[i]! })),
+      topics: topics.map((topic, i) => ({ ...topic, topicId: FOREIGN_TOPIC_IDS[i]! })),
       ...sasl,
     });
-    const all = [...this.kafka.brokers, ...this.kafka.controllers, ...this.foreign.brokers];
-    for (const broker of all) this.#meet(broker);
+    for (const node of this.allNodes) this.#addHandlers(node);
     this.network = new NetworkEmulator({
       seed: seed ^ 0x1b873593,
       names: NAMES,
-      peers: this.#peers,
-      faults,
-      ...isHealthy && { latencies: [0, 0, 1, 1, 2, 5, 20] }, // with which no request takes too long
+      listBrokers: () => this.allNodes,
+      faults: networkFaults,
+      latencies: isHealthy ? [0, 0, 1, 1, 2, 5, 20] : [0, 0, 0, 1, 1, 2, 5, 20, 80],
     });
   }
 
-  #meet(broker: FakeBroker): void {
-    this.#peers.push(broker);
-    this.receptions.watch(broker);
+  get allNodes(): readonly FakeBroker[] {
+    return [...this.kafka.brokers, ...this.kafka.controllers, ...this.#foreign.brokers];
   }
 
-  /** One more broker, if there are not too many. */
-  add(): void {
-    if (this.kafka.brokers.length < MOST) this.#meet(this.kafka.addBroker());
+  /** Returns, for each time a broker received a call, whether it may have had an effect. */
+  listReceipts(token: number): readonly boolean[] {
+    return this.#receipts.get(token) ?? [];
   }
 
-  /** Something goes wrong with a broker. */
-  spoil(broker: FakeBroker, fault: Fault): void {
-    this.#faults.push(broker.injectFault(fault));
+  addBroker(): void {
+    if (this.kafka.brokers.length < MAX_BROKERS) this.#addHandlers(this.kafka.addBroker());
   }
 
-  /** All brokers and controllers. */
-  get everybody(): readonly FakeBroker[] {
-    return [...this.kafka.brokers, ...this.kafka.controllers, ...this.foreign.brokers];
+  injectFault(broker: FakeBroker, fault: Fault): void {
+    this.#faultRemovers.push(broker.injectFault(fault));
   }
 
-  /** Everything as it should be. */
-  heal(nowMs: number): void {
-    const { kafka, foreign, network, receptions } = this;
-    network.handle({ type: "calm" }, nowMs);
-    network.handle({ type: "lose", how: "reset" }, nowMs); // who has been swapped is no more where he was
-    receptions.lagging.clear();
-    receptions.confused.clear();
-    receptions.moods.length = 0;
-    for (const takeBack of this.#faults.splice(0)) takeBack();
-    for (const one of [kafka, foreign]) {
-      for (const broker of [...one.controllers, ...one.brokers]) {
-        broker.throttleTimeMs = 0;
-        if (!one.isUp(broker.node.nodeId)) one.start(broker.node.nodeId);
-      }
+  /** Ends all faults, and restarts every broker at its original address. */
+  repair(): void {
+    const { kafka, network } = this;
+    network.repair();
+    // Open sockets may still lead to a swapped address.
+    network.breakSockets("reset");
+    this.laggingBrokers.clear();
+    this.rebootstrapSenders.clear();
+    this.coordinatorErrors.length = 0;
+    for (const remove of this.#faultRemovers.splice(0)) remove();
+    for (const broker of [...kafka.controllers, ...kafka.brokers]) {
+      broker.throttleTimeMs = 0;
+      if (!kafka.isUp(broker.node.nodeId)) kafka.start(broker.node.nodeId);
     }
     for (const broker of kafka.brokers) {
-      const home = { host: `broker-${broker.node.nodeId}`, port: 9092 }; // where clients begin
-      Object.assign(broker, home);
-      Object.assign(broker.node, home);
+      const address = { host: `broker-${broker.node.nodeId}`, port: 9092 };
+      Object.assign(broker, address);
+      Object.assign(broker.node, address);
       kafka.controller.register(broker);
     }
     kafka.electController(kafka.brokers[0]!.node.nodeId);
   }
-}
 
-/** The addresses of names: of brokers there are two, and a tunnel to each. */
-export const NAMES: { readonly [host: string]: readonly string[] } = Object.fromEntries([
-  ...numbered(MOST).flatMap((n) => [
-    [`broker-${n}`, [`10.0.0.${n}`]],
-    [`tunnel-${n}`, [`10.0.0.${n}`]],
-    [`other-${n}`, [`10.0.3.${n}`, `10.9.9.${n}`]], // nobody is at the second
-  ]),
-  ...numbered(FOREIGN).map((n) => [`foreign-${n}`, [`10.0.1.${n}`]]),
-  ...numbered(CONTROLLERS).map((n) => [`controller-${99 + n}`, [`10.0.2.${n}`]]),
-]);
+  #addHandlers(broker: FakeBroker): void {
+    const isController = broker instanceof FakeController;
+    this.#record(broker, DescribeConfigsServer, ({ resources }) => ({
+      throttleTimeMs: 0,
+      results: resources.map(({ resourceType, resourceName }) => (
+        { errorCode: 0, errorMessage: null, resourceType, resourceName, configs: [] }
+      )),
+    }));
+    this.#record(broker, CreateTopicsServer, ({ topics }, { cluster, node }) => {
+      const isActive = isController ? broker.isActive : cluster.controllerId === node.nodeId;
+      const errorCode = isActive ? 0 : ErrorCode.NOT_CONTROLLER;
+      return { topics: topics.map(({ name }) => ({ name, errorCode })) };
+    });
+    if (isController) return;
+    this.#record(broker, HeartbeatServer, ({ groupId }, { cluster, node }) => {
+      const isCoordinator = cluster.findCoordinator(groupId)?.nodeId === node.nodeId;
+      return {
+        errorCode: isCoordinator ? this.coordinatorErrors.shift() ?? 0 : ErrorCode.NOT_COORDINATOR,
+      };
+    });
+    this.#record(broker, ProduceServer, (request, context) => context.next(request)!);
+    broker.on(MetadataServer, (request, context) => {
+      // Version 13 added the top-level error code.
+      if (context.apiVersion >= 13 && this.rebootstrapSenders.delete(broker)) {
+        return { errorCode: ErrorCode.REBOOTSTRAP_REQUIRED, brokers: [], topics: [] };
+      }
+      const response = context.next(request)!;
+      const oldLeaders = this.laggingBrokers.get(broker);
+      const topics = response.topics.map((topic) => ({
+        ...topic,
+        partitions: topic.partitions.map((partition) => ({
+          ...partition,
+          ...oldLeaders?.get(`${topic.name} ${partition.partitionIndex}`),
+        })),
+      }));
+      return { ...response, topics };
+    });
+  }
 
-function numbered(n: number): number[] {
-  return Array.from({ length: n }, (_, i) => i + 1);
+  #record<Request, Response>(
+    broker: FakeBroker,
+    api: ServerApi<Request, Response>,
+    handle: (request: Request, context: RequestContext<Request, Response>) => Response,
+  ): void {
+    broker.on(api, (request, context) => {
+      const response = handle(request, context);
+      const token = readToken(api.key, request);
+      const hadNoEffect = provesNoEffect(
+        api.key,
+        readResult(api.key, response).errorCode,
+        this.#usesControllers,
+      );
+      this.#receipts.set(token, [...this.listReceipts(token), !hadNoEffect]);
+      return response;
+    });
+  }
 }

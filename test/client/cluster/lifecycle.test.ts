@@ -1,0 +1,223 @@
+import { describe, expect, it } from "vitest";
+import type { Route } from "../../../codec/client/cluster/mod.ts";
+import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
+import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
+import {
+  ClusterHarness,
+  COORDINATOR,
+  FAILURE_MODES,
+  LEADER,
+  startCluster,
+} from "../../support/cluster_harness.ts";
+
+const ROUTES: readonly Route[] = [
+  "any",
+  "bootstrap",
+  "controller",
+  { node: 3 },
+  { node: 9 },
+  LEADER,
+  COORDINATOR,
+  { pod: "blue" },
+];
+
+/** Runs a cluster through failures, redirects and a drain. Returns its effects with relative times. */
+function traceLifetime(seed: number, startMs = 0, Harness = ClusterHarness): string[] {
+  const h = new Harness(
+    { seed, reconnectBackoffMaxMs: 1_000, retryBackoffMaxMs: 1_000, requestTimeoutMs: 3_000 },
+    {
+      nodes: [{ nodeId: 1, pod: "blue" }, 2, 3],
+      topics: [{ name: "t", assignments: [[2]] }],
+      startMs,
+    },
+  );
+  const callAll = (idempotent: boolean) => ROUTES.forEach((route) => h.call(route, { idempotent }));
+  for (const mode of ["normal", ...FAILURE_MODES] as const) {
+    h.kill(2, mode);
+    callAll(mode !== "silent");
+    h.requestRefresh().run(1_000);
+  }
+  h.handle({ type: "setRedirector", redirector: parseRedirector("node:1-2 => b3.test:9092") });
+  callAll(true);
+  h.run(1_000).handle({ type: "setRedirector", redirector: null });
+  h.kill(1).kill(3).run(4_000).setMode("normal").run(4_000).hold("ListGroups", 1);
+  callAll(false);
+  h.handle({ type: "drain", timeoutMs: 1_500 }).run(5_000);
+  expect([h.results.size, h.events("closed").length]).toEqual([7 * ROUTES.length, 1]);
+  expect([h.network.openSockets, h.machine.deadlineMs]).toEqual([[], undefined]);
+  expect(h.effects("response" as never, "requestFailed" as never, "hint" as never)).toEqual([]);
+  return h.log.map(({ atMs, effect }) => `${atMs - startMs} ${effect.connection} ${effect.type}`);
+}
+
+describe("Cluster as a state machine", () => {
+  let baseline: string[] | undefined;
+  const getBaseline = () => baseline ??= traceLifetime(1);
+
+  it("produces the same effects for the same seed, and others for another seed", () => {
+    expect(traceLifetime(1)).toEqual(getBaseline());
+    expect(traceLifetime(2)).not.toEqual(getBaseline());
+  });
+
+  it("does not depend on the origin of the clock", () => {
+    expect(traceLifetime(1, Number.MIN_SAFE_INTEGER)).toEqual(getBaseline());
+  });
+
+  it("is not affected by ticks that are early or in the past", () => {
+    class ExtraTicks extends ClusterHarness {
+      override step(limitMs: number): boolean {
+        const nextMs = Math.min(
+          this.machine.deadlineMs ?? Infinity,
+          this.network.deadlineMs,
+          limitMs,
+        );
+        this.handle({ type: "tick" }, this.now - 1_000);
+        this.handle({ type: "tick" }, Math.max(this.now, nextMs - 1));
+        return super.step(limitMs);
+      }
+    }
+    expect(traceLifetime(1, 0, ExtraTicks)).toEqual(getBaseline());
+  });
+});
+
+describe("Cluster timers", () => {
+  it("deadlineMs is the earliest deadline of the cluster and its connections", () => {
+    const h = startCluster({ connectTimeoutMs: 700 }).setMode("blackHole", 1);
+    h.call({ node: 1 }, { timeoutMs: 300 });
+    expect(h.deliver().machine.deadlineMs).toBe(503);
+    expect(h.runTo(503).machine.deadlineMs).toBe(903);
+  });
+
+  it("a call times out exactly at its deadline", () => {
+    const h = startCluster().connect(1).hold("ListGroups", 1);
+    const id = h.call({ node: 1 }, { timeoutMs: 500 });
+    expect(h.handle({ type: "tick" }, 705).results.has(id)).toBe(false);
+    expect(h.handle({ type: "tick" }, 706).results.get(id)).toMatchObject({
+      reason: "CALL_TIMEOUT",
+    });
+  });
+
+  it("a response that arrives exactly at the deadline completes the call", () => {
+    const h = startCluster().connect(1);
+    h.listener(1).latencyMs = 500;
+    expect(h.summarize(h.call({ node: 1 }, { timeoutMs: 500 }))).toBe("node 1 at 706");
+  });
+
+  it("timers with equal deadlines fire for connections in creation order, then for calls", () => {
+    const h = startCluster({}, [1, 2, 3]).connect(1).setMode("blackHole", 2, 3);
+    for (const node of [3, 2]) h.call({ node }, { timeoutMs: 5_000 });
+    expect(h.run(5_000).timeline("disconnected", "callFailed")).toEqual([
+      "5206 n:3/main disconnected CONNECT_TIMEOUT",
+      "5206 n:2/main disconnected CONNECT_TIMEOUT",
+      "5206 callFailed CALL_TIMEOUT",
+      "5206 callFailed CALL_TIMEOUT",
+    ]);
+  });
+
+  for (const responds of [true, false]) {
+    it(`after the process was paused, a call ${responds ? "can still complete" : "fails after 50 ms"}`, () => {
+      const h = startCluster({ requestTimeoutMs: 5_000 }).connect(1).hold("ListGroups", 1);
+      const id = h.call({ node: 1 }, { timeoutMs: 4_000 });
+      h.deliver().handle({ type: "tick" }, 30_000);
+      if (responds) h.release(1);
+      expect(h.summarize(id)).toContain(responds ? "node 1 at 30001" : "sent maybe, at 30050");
+    });
+  }
+
+  it("an idle cluster wakes only to refresh its metadata", () => {
+    const h = startCluster({ connectionsMaxIdleMs: 10_000 }).connect(1).run(20_000);
+    expect(h.machine.deadlineMs).toBe(300_003);
+  });
+
+  it("a connection that no call waits for any more causes no wake-ups", () => {
+    const h = startCluster({ reconnectBackoffMs: 20_000 }).connect(2).setMode("down", 1).hold(
+      "Metadata",
+      2,
+    );
+    h.finish(h.call(LEADER, { timeoutMs: 100 }));
+    expect(h.machine.deadlineMs).toBeGreaterThan(h.now + 15_000);
+  });
+
+  for (const mode of FAILURE_MODES) {
+    it(`the cluster does not spin while all brokers are in mode "${mode}"`, () => {
+      const h = startCluster({ reconnectBackoffMaxMs: 1_000 }).setMode(mode);
+      for (const route of ROUTES) h.call(route, { timeoutMs: 3_600_000 });
+      let steps = 0;
+      while (h.step(60_000)) steps++;
+      expect(steps).toBeLessThan(60 * 40);
+    });
+  }
+
+  it("time advances even if backoffs are 0 and connections fail instantly", () => {
+    const h = startCluster({
+      metadataRecoveryStrategy: "none",
+      reconnectBackoffMs: 0,
+      retryBackoffMs: 0,
+    });
+    for (const node of [1, 2]) Object.assign(h.listener(node), { mode: "down", latencyMs: 0 });
+    const ids = ROUTES.slice(2, 6).map((route) => h.call(route, { timeoutMs: 50 }));
+    for (const id of ids) expect(h.summarize(id)).toBe("CALL_TIMEOUT, sent no, at 253");
+  });
+});
+
+describe("Cluster shutdown", () => {
+  const CALL = { type: "call", id: 99, api: ListGroups, message: {}, route: "any" } as const;
+
+  it("drain rejects new calls, waits for pending ones and then closes", () => {
+    const h = startCluster().connect(1).hold("ListGroups", 1);
+    const id = h.call({ node: 1 }, { id: 0 });
+    expect(h.handle({ type: "drain" }).submit(CALL)).toEqual({ ok: false, reason: "DRAINING" });
+    expect(h.run(1_000).release(1).summarize(id)).toBe("node 1 at 1207");
+    expect(h.timeline("drained", "close", "abort", "closed").slice(-5)).toEqual([
+      "1207 drained",
+      "1207 n:1/main close",
+      "1207 n:1/main drained",
+      "1207 n:1/main closed",
+      "1207 closed",
+    ]);
+  });
+
+  for (const [timeoutMs, endMs] of [[700, 906], [undefined, 5_206]] as const) {
+    it(`drain fails pending calls after ${timeoutMs ? "its own timeout" : "drainTimeoutMs"}`, () => {
+      const h = startCluster({ drainTimeoutMs: 5_000 }).connect(1).hold("ListGroups", 1);
+      const id = h.call({ node: 1 });
+      h.handle({ type: "drain", ...(timeoutMs && { timeoutMs }) }).run(10).handle({
+        type: "drain",
+      });
+      expect(h.summarize(id)).toBe(`CLOSED LOCAL_CLOSE, sent maybe, at ${endMs}`);
+      expect([h.events("closed").length, h.network.openSockets]).toEqual([1, []]);
+    });
+  }
+
+  it("close fails all calls immediately, even during a drain", () => {
+    const h = startCluster().connect(1).hold("ListGroups", 1);
+    const ids = [h.call({ node: 1 }), h.call({ leader: "u", partition: 0 })];
+    h.handle({ type: "drain" }).handle({ type: "close" });
+    expect(ids.map((id) => h.summarize(id)))
+      .toEqual(["CLOSED LOCAL_CLOSE, sent maybe, at 206", "CLOSED, sent no, at 206"]);
+    expect([h.timeline().at(-1), h.network.openSockets]).toEqual(["206 closed", []]);
+  });
+
+  it("a closed cluster rejects commands, and ignores reports and ticks", () => {
+    const h = startCluster().connect(1).handle({ type: "close" });
+    for (
+      const command of [CALL, { type: "refreshMetadata" }, { type: "drain" }, {
+        type: "close",
+      }] as const
+    ) {
+      expect(h.submit(command)).toEqual({ ok: false, reason: "CLOSED" });
+    }
+    expect(h.submit({ type: "tick" }, 1e9)).toEqual({ ok: true });
+    expect(h.submit({ type: "peerClosed", connection: "n:1/main", attempt: 1 })).toEqual({
+      ok: true,
+    });
+    expect([h.poll(), h.machine.deadlineMs]).toEqual([[], undefined]);
+  });
+
+  it("close or drain as the first input opens no connection", () => {
+    expect(new ClusterHarness().handle({ type: "close" }).timeline()).toEqual(["0 closed"]);
+    expect(new ClusterHarness().handle({ type: "drain" }).timeline()).toEqual([
+      "0 drained",
+      "0 closed",
+    ]);
+  });
+});

@@ -1,0 +1,262 @@
+import { describe, expect, it } from "vitest";
+import type { ClusterOptions } from "../../../codec/client/cluster/mod.ts";
+import {
+  ClusterHarness,
+  COORDINATOR,
+  intervals,
+  LEADER,
+  range,
+  startCluster,
+} from "../../support/cluster_harness.ts";
+
+/** Checks that the delays between refreshes follow the backoff from 100 ms up to 1000 ms. */
+function expectBackoff(times: readonly number[], count: number): void {
+  // Each response takes 1 ms, and the backoff starts after it.
+  const delays = intervals(times).slice(0, count).map((interval) => interval - 1);
+  expect(delays).toHaveLength(count);
+  delays.forEach((delay, attempt) => {
+    const base = Math.min(100 * 2 ** attempt, 1_000);
+    expect(delay).toBeGreaterThanOrEqual(0.8 * base);
+    expect(delay).toBeLessThanOrEqual(Math.min(1.2 * base, 1_000));
+  });
+}
+
+/** Returns a cluster that is connected to its only broker, which has the unused topics t and u. */
+function connectToOne(options: Partial<ClusterOptions> = {}): ClusterHarness {
+  const setup = { nodes: [1], topics: [{ name: "t" }, { name: "u" }] };
+  return new ClusterHarness({ connectionsMaxIdleMs: -1, ...options }, setup).start().connect(1);
+}
+
+const listTopics = (h: ClusterHarness) => h.refreshes.slice(1).map(({ topics }) => topics);
+
+describe("Cluster refreshes its metadata", () => {
+  it("before it sends the first call", () => {
+    const h = new ClusterHarness();
+    h.servedBy(h.call("any"));
+    expect(h.requestLog()[0]).toBe("2 b:-1/main Metadata");
+  });
+
+  it("every metadataMaxAgeMs, from a known node rather than the bootstrap address", () => {
+    const h = startCluster({ metadataMaxAgeMs: 10_000 }, [1]).runTo(30_100);
+    expect(h.requestLog()).toEqual([
+      "2 b:-1/main Metadata",
+      "10005 n:1/main Metadata",
+      "20006 n:1/main Metadata",
+      "30007 n:1/main Metadata",
+    ]);
+  });
+
+  it("by age without a growing backoff, even if nothing changes", () => {
+    const h = startCluster({ metadataMaxAgeMs: 200, retryBackoffMaxMs: 1_000 }).run(4_000);
+    expect(Math.max(...intervals(h.refreshTimes.slice(1)))).toBe(201);
+  });
+
+  it("on request, but not sooner than retryBackoffMs after the previous refresh", () => {
+    expect(connectToOne().requestRefresh().run(1).requestRefresh().run(500).refreshTimes).toEqual([
+      2,
+      206,
+      307,
+    ]);
+  });
+
+  it("with a growing backoff while refreshes fail, which a success resets", () => {
+    for (const seed of range(5)) {
+      let failures = 6;
+      const h = connectToOne({ seed, retryBackoffMaxMs: 1_000 });
+      h.patchMetadata(() => failures-- > 0 && { brokers: [] }).requestRefresh().run(1_000);
+      expect([h.view.generation, h.nodeIds]).toEqual([1, [1]]);
+      expectBackoff(h.run(5_000).refreshTimes.slice(1), 6);
+      expectBackoff(h.requestRefresh().run(1).requestRefresh().run(400).refreshTimes.slice(8), 1);
+    }
+  });
+
+  it("with a growing backoff while responses contain nothing new, which a change resets", () => {
+    const h = startCluster({ retryBackoffMaxMs: 1_000 }).connect(1);
+    h.call({ leader: "t", partition: 7 });
+    expectBackoff(h.run(3_000).refreshTimes.slice(1), 5);
+    h.setLeader(2).runUntil(() => h.view.partitionsOf("t")[0]!.leaderId === 2).run(130);
+    expectBackoff(h.refreshTimes.slice(-2), 1);
+  });
+
+  it("once more, however often it is requested while a refresh is in flight", () => {
+    const h = connectToOne().hold("Metadata", 1).requestRefresh();
+    for (const _ of range(20)) h.requestRefresh().run(10);
+    expect(h.release(1).run(5_000).refreshTimes).toEqual([2, 206, 507]);
+  });
+
+  it("again on request, even if the refresh in flight returns something new", () => {
+    const h = startCluster().connect(1).setLeader(2).requestRefresh().requestRefresh();
+    expect(h.run(5_000).refreshTimes).toEqual([2, 206, 307]);
+  });
+
+  for (const [epoch, count] of [[0, 2], [1, 1]] as const) {
+    it(`${count > 1 ? "again" : "only once"} if a connection fails during a refresh with ${epoch ? "a" : "no"} new leader epoch`, () => {
+      const h = startCluster().connect(1, 2).setLeader(1, epoch).hold("Metadata", 1).hold(
+        "ListGroups",
+        2,
+      );
+      h.call({ node: 2 });
+      h.deliver().requestRefresh().kill(2).release(1).run(5_000);
+      expect(h.refreshes.slice(1)).toHaveLength(count);
+    });
+  }
+
+  it("until a topic that has no leader gets one", () => {
+    let errorCode = 5;
+    const h = connectToOne().patchMetadata(({ topics }) => ({
+      topics: [{ ...topics[0]!, errorCode }],
+    }));
+    expect(h.useTopics(["t"]).run(1_000).view.topics).toEqual([]);
+    errorCode = 0;
+    const count = h.run(200).refreshes.length;
+    expect([h.view.topics, h.run(5_000).refreshes.length]).toEqual([["t"], count]);
+  });
+
+  it("from another node if the connection fails or the request times out", () => {
+    const start = () =>
+      startCluster({ requestTimeoutMs: 2_000 }).connect(1).hold("Metadata", 1).requestRefresh();
+    expect(start().run(10).kill(1).run(300).requestLog().at(-1)).toBe("318 n:2/main Metadata");
+    expect(start().run(2_500).requestLog().at(-1)).toBe("2308 n:2/main Metadata");
+  });
+
+  it("again after a response that cannot be decoded, and closes that connection", () => {
+    const h = startCluster().connect(1).requestRefresh();
+    const bytes = Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 2, 0, 0, 0, 0, 0);
+    h.handle({ type: "received", ...h.socketId("n:1/main"), bytes }).run(300);
+    expect([h.disconnects, h.view.generation]).toEqual([["n:1/main PROTOCOL_ERROR"], 2]);
+  });
+
+  it("again if the request is too large for a frame", () => {
+    const h = connectToOne({ receiveMaxFrameBytes: 1_000 }).useTopics(["x".repeat(1_000)]).run(50);
+    expect(h.useTopics([]).run(100).refreshTimes).toEqual([2, 306]);
+  });
+
+  it("from the least loaded node", () => {
+    for (const seed of range(8)) {
+      const h = startCluster({ seed }, [1, 2, 3]).connect(1, 2, 3).hold("ListGroups", 1, 3);
+      for (const node of [1, 3]) h.call({ node });
+      expect(h.deliver().requestRefresh().refreshes.at(-1)!.connection).toBe("n:2/main");
+    }
+  });
+
+  it("from another bootstrap address if one lacks the Metadata API or lists no brokers", () => {
+    for (const seed of range(8)) {
+      const options = { seed, bootstrapServers: "b1.test:9092,b2.test:9092,b3.test:9092" };
+      const h = new ClusterHarness(options, {
+        nodes: [{ nodeId: 1, versions: { Metadata: null } }, 2, 3],
+      });
+      h.patchMetadata(() => ({ brokers: [] }), [2]).handle({ type: "tick" }).run(1_000);
+      expect(h.nodeIds).toEqual([1, 2, 3]);
+    }
+  });
+
+  it("before it sends calls, but delays them by at most requestTimeoutMs", () => {
+    const h = startCluster({ metadataRecoveryStrategy: "none", requestTimeoutMs: 3_000 }, [1]);
+    h.servedBy(h.call(COORDINATOR));
+    // The coordinator connection stays ready, but metadata needs the main one.
+    h.setMode("blackHole", 1).run(1_000).handle({ type: "peerClosed", ...h.socketId("n:1/main") });
+    h.run(60).requestRefresh();
+    expect(h.finish(h.call(COORDINATOR))).toMatchObject({ nodeId: 1, latencyMs: 3_001 });
+  });
+});
+
+describe("The metadataRefreshed event", () => {
+  it("follows a refresh that was sent after the command, and names the latest command", () => {
+    const h = connectToOne();
+    for (const id of [1, 2, 3]) h.handle({ type: "refreshMetadata", id });
+    h.run(500).refresh();
+    expect([h.times("metadataRefreshed"), h.events("metadataRefreshed")])
+      .toEqual([[207, 308], [{ id: 1 }, { id: 3 }]]);
+  });
+
+  it("is emitted only after a refresh succeeds, even across a rebootstrap", () => {
+    const failures = [{ brokers: [] }, { errorCode: 129 }];
+    const h = connectToOne().patchMetadata(() => failures.shift() ?? {});
+    h.handle({ type: "refreshMetadata", id: 0 }).run(1_000);
+    expect(h.timeline("rebootstrapped", "metadataRefreshed"))
+      .toEqual(["308 rebootstrapped error-129", "311 metadataRefreshed"]);
+  });
+});
+
+describe("A cluster's Metadata request", () => {
+  it("lists the topics of useTopics: none, some or all", () => {
+    const h = connectToOne();
+    expect(h.useTopics(null).run(300).useTopics(null).view.topics).toEqual(["t", "u"]);
+    expect(h.useTopics(["u", "u"]).refresh().view.topics).toEqual(["u"]);
+    expect(h.useTopics([]).refresh().view.topics).toEqual([]);
+    expect(listTopics(h)).toEqual([null, ["u"], []]);
+  });
+
+  it("lists only a new topic, and skips the backoff for it", () => {
+    const h = connectToOne().requestRefresh().run(2).useTopics(["t"]).run(2);
+    h.call({ leader: "u", partition: 0 });
+    expect([h.run(5).refreshTimes, listTopics(h)]).toEqual([[2, 206, 208, 210], [[], ["t"], [
+      "u",
+    ]]]);
+    expect(h.view.topics).toEqual(["t", "u"]);
+  });
+
+  it("is sent once for a new topic, however often the topic is used", () => {
+    const h = connectToOne();
+    h.listener(1).latencyMs = 10;
+    for (const _ of range(10)) h.run(3).call(LEADER);
+    expect(listTopics(h.useTopics(["t"]).run(2_000))).toEqual([["t"]]);
+  });
+
+  it("lists a topic that was added during a refresh in the next one", () => {
+    const h = connectToOne().hold("Metadata", 1).requestRefresh().useTopics(["t"]).run(50).release(
+      1,
+    );
+    expect([h.run(5_000).refreshTimes, listTopics(h)]).toEqual([[2, 206, 357], [[], ["t"]]]);
+  });
+
+  it("lists all topics in use if a full refresh was also requested", () => {
+    const h = connectToOne().useTopics(["t"]).run(500).requestRefresh().requestRefresh();
+    h.servedBy(h.call({ leader: "u", partition: 0 }));
+    expect(listTopics(h)).toEqual([["t"], ["t"], ["t", "u"]]);
+  });
+
+  it("lists all topics in use if the metadata expires just as a topic is added", () => {
+    const h = startCluster({ metadataMaxAgeMs: 2_000 }).connect(1);
+    h.now = 2_003;
+    h.call({ leader: "u", partition: 0 });
+    expect(h.refreshes[1]).toMatchObject({ atMs: 2_003, topics: ["t", "u"] });
+  });
+
+  for (const [idleMs, topics] of [[999, ["t"]], [1_000, []]] as const) {
+    it(`${topics.length ? "keeps" : "drops"} a topic ${idleMs} ms after its last call if metadataMaxIdleMs is 1000`, () => {
+      const h = connectToOne({ metadataMaxIdleMs: 1_000 });
+      h.servedBy(h.call(LEADER));
+      h.run(200).call(LEADER);
+      expect(listTopics(h.run(500).refresh().run(idleMs - 650).refresh()).at(-1)).toEqual(topics);
+    });
+  }
+
+  it("keeps the topic of a pending call beyond metadataMaxIdleMs", () => {
+    const h = connectToOne({ metadataMaxIdleMs: 1_000 });
+    h.servedBy(h.call(LEADER));
+    h.hold("ListGroups", 1).call("any");
+    h.call(LEADER);
+    expect(listTopics(h.run(2_500).refresh()).at(-1)).toEqual(["t"]);
+  });
+
+  for (const [max, allowAutoTopicCreation] of [[3, true], [4, false]] as const) {
+    it(`has allowAutoTopicCreation=${allowAutoTopicCreation} in version ${max}`, () => {
+      const h = startCluster({}, [{ nodeId: 1, versions: { Metadata: { max } } }]);
+      expect(h.requests("Metadata")).toMatchObject([{
+        apiVersion: max,
+        body: { allowAutoTopicCreation },
+      }]);
+    });
+  }
+
+  it("uses an empty list for all topics in version 0", () => {
+    const setup = {
+      nodes: [{ nodeId: 1, versions: { Metadata: { max: 0 } } }],
+      topics: [{ name: "t" }],
+    };
+    const h = new ClusterHarness({}, setup).useTopics(null).start();
+    expect(h.refreshes).toMatchObject([{ topics: [] }]);
+    expect(h.view).toMatchObject({ topics: ["t"], clusterId: null, controllerId: -1 });
+  });
+});

@@ -1,0 +1,130 @@
+import { describe, expect, it } from "vitest";
+import { type ClusterHarness, range, startCluster } from "../../support/cluster_harness.ts";
+
+const SEEDS = range(8);
+
+/** Prevents further metadata refreshes, which would open connections of their own. */
+const NO_REFRESH = {
+  metadataRecoveryStrategy: "none",
+  retryBackoffMs: 3_600_000,
+  retryBackoffMaxMs: 3_600_000,
+} as const;
+
+const withInFlight = (count: number) => (h: ClusterHarness, node: number) => {
+  h.connect(node).hold("ListGroups", node);
+  for (const _ of range(count)) h.call({ node });
+};
+
+/** Each function puts a node into a state. */
+const STATES = {
+  "untried": () => {},
+  "idle": withInFlight(0),
+  "1 in flight": withInFlight(1),
+  "3 in flight": withInFlight(3),
+  "full": withInFlight(5),
+  "still writing": (h: ClusterHarness, node: number) => {
+    h.connect(node).hold("ListGroups", node).listener(node).flushes = false;
+    h.call({ node });
+  },
+  "throttled": (h: ClusterHarness, node: number) => {
+    h.broker(node).injectFault({ kind: "throttle", throttleTimeMs: 60_000, api: "ListGroups" });
+    h.connect(node);
+  },
+  "connecting": (h: ClusterHarness, node: number) =>
+    void h.setMode("blackHole", node).call({ node }),
+  "in backoff": (h: ClusterHarness, node: number) => {
+    h.setMode("down", node).call({ node }, { timeoutMs: 2 });
+    h.run(3);
+  },
+  "failed earlier": (h: ClusterHarness, node: number) => {
+    STATES["in backoff"](h, node);
+    h.run(60);
+  },
+};
+
+describe('A cluster call for "any" node', () => {
+  for (
+    const [first, second, expected] of [
+      ["idle", "idle", [1, 2]],
+      ["3 in flight", "1 in flight", [2]],
+      ["3 in flight", "3 in flight", [1, 2]],
+      ["3 in flight", "untried", [1]],
+      ["idle", "connecting", [1]],
+      ["full", "untried", [2]],
+      ["full", "failed earlier", [2]],
+      ["still writing", "untried", [2]],
+      ["untried", "untried", [1, 2]],
+      ["failed earlier", "untried", [2]],
+      ["failed earlier", "failed earlier", [1]],
+      ["connecting", "untried", []],
+      ["in backoff", "in backoff", []],
+      ["throttled", "in backoff", []],
+    ] as const
+  ) {
+    const action = expected.length > 0 ? `uses node ${expected.join(" or ")}` : "waits";
+    it(`${action} when the states of nodes 1 and 2 are "${first}" and "${second}"`, () => {
+      const chosen = SEEDS.flatMap((seed) => {
+        const h = startCluster({ ...NO_REFRESH, seed });
+        STATES[first](h, 1);
+        STATES[second](h, 2);
+        h.deliver().submitCall("any");
+        return h.poll().filter(({ type }) => type === "write" || type === "resolve");
+      });
+      expect([...new Set(chosen.map(({ connection }) => connection))].sort())
+        .toEqual(expected.map((node) => `n:${node}/main`));
+    });
+  }
+
+  it("tries every node once before it tries any node again", () => {
+    for (const seed of SEEDS) {
+      const h = startCluster({ ...NO_REFRESH, seed }, range(4)).setMode("down");
+      h.call("any");
+      const { dials } = h.run(200);
+      expect([new Set(dials.slice(0, 4)).size, dials.slice(4, 8)]).toEqual([4, dials.slice(0, 4)]);
+    }
+  });
+
+  for (
+    const [mode, options, latencies] of [
+      ["down", {}, [3, 4]],
+      ["hangUp", {}, [3, 4]],
+      ["blackHole", {}, [3, 5_003]],
+      ["blackHole", { connectTimeoutMs: 1_000 }, [3, 1_003]],
+      ["blackHole", { requestTimeoutMs: 2_000 }, [3, 2_003]],
+      ["silent", {}, [3, 30_003]],
+    ] as const
+  ) {
+    const setting = Object.keys(options).map((name) => ` set by ${name}`).join();
+    it(`fails over from a node in mode "${mode}" within ${latencies[1]} ms${setting}, without using a retry`, () => {
+      const results = SEEDS.map((seed) => {
+        const h = startCluster({ ...options, seed }).setMode(mode, 1);
+        return h.summarize(h.call("any", { retries: 0 }));
+      });
+      expect(new Set(results)).toEqual(new Set(latencies.map((ms) => `node 2 at ${203 + ms}`)));
+    });
+  }
+
+  it("reaches a live node after at most one connect timeout per unreachable node", () => {
+    for (const seed of range(12)) {
+      const h = startCluster({ seed }, range(5)).setMode("blackHole", 1, 4).setMode("down", 2);
+      h.network.names.set("b5.test", null);
+      expect(h.servedBy(h.call("any"), 2 * 5_000 + 4)).toBe(3);
+      expect(new Set(h.dials).size).toBe(h.dials.length);
+    }
+  });
+
+  it("never has more than connectConcurrentMax attempts running", () => {
+    for (const connectConcurrentMax of [1, 2, 3]) {
+      const h = startCluster(
+        { ...NO_REFRESH, requestTimeoutMs: 500, connectConcurrentMax },
+        range(5),
+      );
+      h.setMode("blackHole");
+      const counts = range(40).map(() => {
+        h.call("any");
+        return h.run(100).connecting.length;
+      });
+      expect(Math.max(...counts)).toBe(connectConcurrentMax);
+    }
+  });
+});

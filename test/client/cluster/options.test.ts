@@ -1,0 +1,216 @@
+import { describe, expect, it } from "vitest";
+import { parseBootstrapList } from "../../../codec/client/cluster/bootstrap.ts";
+import {
+  Cluster,
+  type ClusterOptions,
+  parseClusterProperties,
+} from "../../../codec/client/cluster/mod.ts";
+import { resolveClusterOptions } from "../../../codec/client/cluster/settings.ts";
+import { parseConnectionProperties } from "../../../codec/client/connection/properties.ts";
+import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
+import { type OptionIssue, OptionsError } from "../../../codec/protocol/options/options_error.ts";
+
+const MAX = 2_147_483_647;
+const BASE: ClusterOptions = { bootstrapServers: "b1:9092", seed: 1 };
+
+function findIssues(action: () => unknown): readonly OptionIssue[] {
+  try {
+    action();
+  } catch (error) {
+    if (error instanceof OptionsError) return error.issues;
+    throw error;
+  }
+  return [];
+}
+
+/** Returns the issues of the options as "setting CODE". */
+function check(options: object): string[] {
+  return findIssues(() => new Cluster({ ...BASE, ...options }))
+    .map(({ setting, code }) => `${setting} ${code}`);
+}
+
+describe("Cluster options", () => {
+  const NOT_A_COUNT = [null, -1, 1.5, NaN, Infinity, "1", MAX + 1];
+  for (
+    const [option, property, defaultValue, valid, invalid] of [
+      ["metadataMaxAgeMs", "metadata.max.age.ms", 300_000, [0, MAX], NOT_A_COUNT],
+      ["metadataMaxIdleMs", "metadata.max.idle.ms", 300_000, [0, MAX], NOT_A_COUNT],
+      ["metadataRecoveryStrategy", "metadata.recovery.strategy", "rebootstrap", ["none"], ["NONE"]],
+      [
+        "metadataRecoveryRebootstrapTriggerMs",
+        "metadata.recovery.rebootstrap.trigger.ms",
+        300_000,
+        [0, MAX],
+        NOT_A_COUNT,
+      ],
+      ["metadataClusterCheckEnable", "metadata.cluster.check.enable", true, [false], [0, "true"]],
+      ["clusterCheck", "cluster.check", "reject", ["rebootstrap", "accept"], ["none", null]],
+      ["retryBackoffMs", "retry.backoff.ms", 100, [0, MAX], NOT_A_COUNT],
+      ["retryBackoffMaxMs", "retry.backoff.max.ms", 1_000, [0, MAX], NOT_A_COUNT],
+      ["defaultApiTimeoutMs", "default.api.timeout.ms", 60_000, [1, MAX], [0, ...NOT_A_COUNT]],
+      ["connectConcurrentMax", "connect.concurrent.max", 2, [1, MAX], [0, ...NOT_A_COUNT]],
+      ["requestTimeoutMs", "request.timeout.ms", 30_000, [1, MAX], [0, ...NOT_A_COUNT]],
+    ] as const
+  ) {
+    it(`${option} defaults to ${defaultValue}, is validated, and is parsed from ${property}`, () => {
+      expect(resolveClusterOptions(BASE)[option]).toBe(defaultValue);
+      for (const value of valid) {
+        expect(resolveClusterOptions({ ...BASE, [option]: value })[option]).toBe(value);
+        expect(parseClusterProperties({ [property]: ` ${value} ` })).toEqual({ [option]: value });
+      }
+      for (const value of invalid) expect(check({ [option]: value })).toEqual([`${option} RANGE`]);
+    });
+  }
+
+  it("the default of retryBackoffMaxMs is never below retryBackoffMs", () => {
+    const resolve = (options: object) =>
+      resolveClusterOptions({ ...BASE, ...options }).retryBackoffMaxMs;
+    expect(resolve({ retryBackoffMs: 2_000 })).toBe(2_000);
+    expect(resolve({ retryBackoffMs: 50 })).toBe(1_000);
+    expect(resolve({ retryBackoffMs: 2_000, retryBackoffMaxMs: 500 })).toBe(500);
+  });
+
+  it("Cluster requires exactly one of bootstrapServers and bootstrapControllers", () => {
+    expect(() => new Cluster({ seed: 1 })).toThrow("set either bootstrapServers or");
+    expect(() => new Cluster({ ...BASE, bootstrapControllers: "c1:9093" })).toThrow("set only one");
+    expect(resolveClusterOptions({ seed: 1, bootstrapControllers: ["c1:9093"] })).toMatchObject({
+      usesControllers: true,
+      bootstrapAddresses: [{ host: "c1", port: 9093 }],
+    });
+  });
+
+  it("Cluster rejects options that are not an object, and a bootstrap list that is not text", () => {
+    expect(() => new Cluster(null as never)).toThrow(OptionsError);
+    for (const bootstrapServers of [7, null, ["b1:1", { host: "b2" }]]) {
+      expect(check({ bootstrapServers })).toEqual(["bootstrapServers RANGE"]);
+    }
+  });
+
+  it("Cluster rejects unknown options, including those that identify one broker", () => {
+    expect(() => new Cluster({ ...BASE, retryBackofMs: 1 } as never)).toThrow('"retryBackoffMs"?');
+    expect(check({ expectNodeId: 5, host: "b1" })).toEqual([
+      "expectNodeId UNKNOWN",
+      "host UNKNOWN",
+    ]);
+  });
+
+  it("Cluster rejects redirect rules that its transport cannot apply before it connects", () => {
+    const options = {
+      redirector: parseRedirector("b1 => proxy.example"),
+      transport: { tlsNames: false },
+    };
+    expect(check(options)).toEqual([]);
+    expect(check({ ...options, securityProtocol: "SSL" }).join()).toContain(
+      "TLS_NAMES_UNSUPPORTED",
+    );
+  });
+
+  it("Cluster reports all invalid options in one error", () => {
+    const options = {
+      bootstrapServers: "b1, b2:0",
+      metadataMaxAgeMs: -1,
+      seed: "s",
+      securityProtocol: "SASL_SSL",
+    };
+    expect(check(options)).toEqual([
+      "metadataMaxAgeMs RANGE",
+      "seed RANGE",
+      "bootstrapServers NO_PORT",
+      "bootstrapServers BAD_PORT",
+      "sasl.mechanism REQUIRED",
+    ]);
+  });
+});
+
+describe("parseClusterProperties", () => {
+  it("reads the SASL, redirect and timeout properties of a connection", () => {
+    const properties = {
+      "security.protocol": "sasl_ssl",
+      "sasl.mechanism": "PLAIN",
+      "sasl.username": "alice",
+      "sasl.password": "alice-secret",
+      "client.id": "shop",
+      "connect.timeout.ms": "null",
+    };
+    expect(parseClusterProperties(properties)).toEqual(parseConnectionProperties(properties));
+    const { redirector } = parseClusterProperties({ "broker.redirector": "* => keep" });
+    expect(redirector).toMatchObject({ rules: [{ to: "keep" }] });
+  });
+
+  it("ignores unrelated and inherited properties, and those that identify one broker", () => {
+    expect(parseClusterProperties({ acks: "all", seed: "x", "expect.node.id": "x" })).toEqual({});
+    expect(parseClusterProperties(Object.create({ "bootstrap.servers": "b1" }))).toEqual({});
+  });
+
+  it("converts values that are not strings", () => {
+    const properties = { "bootstrap.controllers": ["c1:1", "c2:2"], "retry.backoff.ms": 50 };
+    expect(parseClusterProperties(properties as never))
+      .toEqual({ bootstrapControllers: "c1:1,c2:2", retryBackoffMs: 50 });
+  });
+
+  it("reports all invalid values under their property names", () => {
+    const properties = {
+      "bootstrap.servers": "b1:9092,b2",
+      "bootstrap.controllers": "",
+      "metadata.max.age.ms": "5m",
+      "request.timeout.ms": "",
+      "broker.redirector": "* => b:0",
+    };
+    expect(findIssues(() => parseClusterProperties(properties)).map(({ setting }) => setting))
+      .toEqual(Object.keys(properties));
+  });
+});
+
+describe("parseBootstrapList", () => {
+  const parse = (list: string | readonly string[]) => {
+    const { addresses, issues } = parseBootstrapList(list, "bootstrap.servers");
+    return { addresses: addresses.map(({ host, port }) => `${host} ${port}`), issues };
+  };
+
+  for (
+    const [list, ...addresses] of [
+      ["b1.internal.:9092", "b1.internal. 9092"],
+      ["B1.Internal:1", "B1.Internal 1"],
+      ["my_broker-1:65535", "my_broker-1 65535"],
+      ["bücher.example:9092", "xn--bcher-kva.example 9092"],
+      ["10.0.0.1:09092", "10.0.0.1 9092"],
+      ["[2001:DB8::1]:9092", "2001:DB8::1 9092"],
+      ["[::ffff:10.0.0.1]:9092", "::ffff:10.0.0.1 9092"],
+      ["SASL_SSL://[::1]:9092", "::1 9092"],
+      ["EXTERNAL-1.a://b1:9092", "b1 9092"],
+      [" b1:9092 ,,\n\t[::1]:9093 ,", "b1 9092", "::1 9093"],
+      [["b1:9092", " [::1]:9093", "b3:1,b4:2"], "b1 9092", "::1 9093", "b3 1", "b4 2"],
+      ["b1:9092,b2:9092,b1:9092,B1:9092,b1:9093", "B1 9092", "b2 9092", "b1 9093"],
+      ["[fe80::1%a]:1,[fe80::1%b]:1", "fe80::1%a 1", "fe80::1%b 1"],
+    ] as const
+  ) {
+    it(`accepts ${JSON.stringify(list)}`, () =>
+      expect(parse(list)).toEqual({ addresses, issues: [] }));
+  }
+
+  for (
+    const [code, lists] of Object.entries({
+      NO_PORT: ["b1", "PLAINTEXT://b1", "[::1]", "::1:9092", "[::1:9092", "b1:9092:9093"],
+      BAD_PORT: ["b1:", "b1:0", "b1:65536", "b1:-1", "b1: 9092", "b1:9092/", "b1:kafka"],
+      EMPTY_HOST: [":9092"],
+      BAD_HOST: ["[]:9092", "[b1]:9092", "[1::2::3]:9092", "b 1:9092", "b..1:9092", "b1;b2:9092"],
+      BAD_IPV4: ["256.0.0.1:9092", "10.1:9092"],
+      REQUIRED: ["", " , ,", []],
+    })
+  ) {
+    it(`reports ${code} for lists such as ${JSON.stringify(lists[0])}`, () => {
+      for (const list of lists) {
+        expect(parse(list)).toMatchObject({ addresses: [], issues: [{ code }] });
+      }
+    });
+  }
+
+  it("names each invalid entry, without credentials and cut to 99 characters", () => {
+    const { issues } = parse(["b1:1,b2:0", "sasl://alice:secret@b3:9092", "x".repeat(500)]);
+    expect(issues.map(({ message }) => message)).toEqual([
+      'entry 1, "b2:0", needs a port from 1 to 65535',
+      'entry 2, "…@b3:9092", has no valid host name',
+      `entry 3, "${"x".repeat(99)}", is not of the form host:port or [IPv6 address]:port`,
+    ]);
+  });
+});

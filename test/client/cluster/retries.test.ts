@@ -1,0 +1,195 @@
+import { describe, expect, it } from "vitest";
+import {
+  collectErrorCodes,
+  isRetriableResponse,
+} from "../../../codec/client/cluster/error_codes.ts";
+import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
+import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
+import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
+import { Produce } from "../../../codec/protocol/messages/produce.ts";
+import { intervals, LEADER, range, startCluster } from "../../support/cluster_harness.ts";
+
+describe("Cluster retries after a connection failure", () => {
+  it("a request that was not written yet is sent again without using a retry", () => {
+    const h = startCluster().connect(1);
+    const id = h.submitCall({ node: 1 }, { retries: 0 });
+    h.handle({ type: "peerClosed", ...h.socketId("n:1/main") });
+    expect(h.summarize(id)).toBe("node 1 at 259");
+    expect(h.requests("ListGroups").slice(1)).toMatchObject([{ atMs: 258 }]);
+  });
+
+  it('an unwritten request for "any" moves to another node immediately', () => {
+    const h = startCluster().connect(1);
+    const id = h.submitCall("any", { retries: 0 });
+    expect(h.handle({ type: "peerClosed", ...h.socketId("n:1/main") }).summarize(id)).toBe(
+      "node 2 at 209",
+    );
+  });
+
+  it("an idempotent call is retried after retryBackoffMs", () => {
+    const h = startCluster().connect(1).hold("ListGroups", 1);
+    const id = h.call({ node: 1 }, { idempotent: true });
+    // The connection is lost at 226, the backoff ends at 326, and reconnecting takes 2 ms.
+    expect(h.run(20).kill(1, "normal").summarize(id)).toBe("node 1 at 329");
+  });
+
+  it("the retry backoff doubles, with a jitter of 20 %", () => {
+    const h = startCluster({ retryBackoffMaxMs: 1_000 }, [1]);
+    h.broker(1).injectFault({ kind: "close", api: "ListGroups", times: 4 });
+    h.servedBy(h.call("any", { idempotent: true }));
+    const delays = intervals(h.requests("ListGroups").map(({ atMs }) => atMs));
+    expect(delays).toHaveLength(4);
+    delays.forEach((delay, i) =>
+      expect(Math.abs(delay - 100 * 2 ** i)).toBeLessThanOrEqual(20 * 2 ** i + 3)
+    );
+  });
+
+  it("a call to a leader refreshes the metadata before its retry", () => {
+    const h = startCluster().connect(1, 2).hold("ListGroups", 1);
+    const id = h.call(LEADER, { idempotent: true });
+    h.run(1).setLeader(2).kill(1).finish(id);
+    expect(h.requestLog().slice(-3))
+      .toEqual(["209 n:1/main ListGroups", "210 n:2/main Metadata", "310 n:2/main ListGroups"]);
+  });
+
+  it("calls that are not idempotent fail with OUTCOME_UNKNOWN and are not sent again", () => {
+    const h = startCluster().connect(1).hold("ListGroups", 1);
+    const ids = range(3).map(() => h.call({ node: 1 }));
+    h.deliver().kill(1, "normal").run(5_000);
+    for (const id of ids) {
+      expect(h.summarize(id)).toBe("OUTCOME_UNKNOWN PEER_CLOSED, sent maybe, at 206");
+      expect(h.finish(id)).toMatchObject({
+        nodeId: 1,
+        connectionFailure: { message: h.finish(id)["detail"] },
+      });
+    }
+    expect(h.requests("ListGroups")).toHaveLength(1 + 3);
+  });
+
+  it("a response with the wrong correlation ID is not delivered to any call", () => {
+    const h = startCluster().connect(1);
+    h.broker(1).injectFault({ kind: "wrongCorrelationId", api: "ListGroups" });
+    const [plain, idempotent] = [h.call({ node: 1 }), h.call({ node: 1 }, { idempotent: true })];
+    expect(h.summarize(plain)).toBe("OUTCOME_UNKNOWN CONNECTION_LOST, sent maybe, at 207");
+    expect(h.servedBy(idempotent)).toBe(1);
+  });
+
+  for (const retries of [0, 1, 3]) {
+    it(`a call with retries=${retries} fails with RETRIES_EXHAUSTED after ${retries + 1} attempts`, () => {
+      const closing = startCluster();
+      closing.broker(1).injectFault({ kind: "close", api: "ListGroups", times: Infinity });
+      for (
+        const [h, cause] of [[closing, "PEER_CLOSED"], [
+          startCluster().respondWith(1, 6),
+          6,
+        ]] as const
+      ) {
+        expect(h.summarize(h.call(LEADER, { idempotent: true, retries })))
+          .toContain(`RETRIES_EXHAUSTED ${cause}, sent maybe`);
+        expect(h.requests("ListGroups")).toHaveLength(retries + 1);
+      }
+    });
+  }
+
+  it("a failure that is not retriable fails only the calls that wait for that node", () => {
+    const h = startCluster({ redirector: parseRedirector("node:2 => :+60000") }, [1, 2, 3]);
+    const other = h.setMode("blackHole", 3).call({ node: 3 });
+    expect(h.summarize(h.call({ node: 2 }))).toBe(
+      "RETRIES_EXHAUSTED REDIRECT_INVALID, sent no, at 203",
+    );
+    expect(h.results.has(other)).toBe(false);
+  });
+
+  it('a call for "any" fails once every node has had a failure that is not retriable', () => {
+    const redirector = parseRedirector("purpose:broker => :+60000");
+    const h = startCluster({ redirector, metadataRecoveryStrategy: "none" });
+    expect(h.summarize(h.call("any"), 10_000)).toContain(
+      "RETRIES_EXHAUSTED REDIRECT_INVALID, sent no",
+    );
+  });
+});
+
+describe("Cluster retries after an error code", () => {
+  // The codes of Kafka's InvalidMetadataException, without 13 and 56.
+  for (const code of [3, 5, 6, 9, 72, 74, 80, 83, 84, 100, 103]) {
+    it(`error ${code} from a leader refreshes the metadata and retries any call`, () => {
+      const h = startCluster().connect(1, 2).respondWith(1, code, 0);
+      expect([h.summarize(h.call(LEADER)), h.refreshTimes]).toEqual(["node 1 at 311", [2, 210]]);
+    });
+  }
+
+  for (const code of [13, 56]) {
+    it(`error ${code} may follow a write, so only idempotent calls are retried`, () => {
+      for (const [idempotent, errorCode] of [[true, 0], [false, code]] as const) {
+        const h = startCluster().connect(1).respondWith(1, code, 0);
+        expect(h.finish(h.call(LEADER, { idempotent }))).toMatchObject({ response: { errorCode } });
+        expect(h.refreshTimes).toEqual([2, 207]);
+      }
+    });
+  }
+
+  it("NOT_LEADER_OR_FOLLOWER for Produce is returned unless the call is idempotent", () => {
+    const api = { ...ListGroups, key: Produce.key };
+    const retries = (idempotent: boolean) =>
+      isRetriableResponse({ api, route: LEADER, idempotent, retryCount: 0 }, [6], false);
+    expect([retries(false), retries(true)]).toEqual([false, true]);
+  });
+
+  it("a response is not retried if any of its parts succeeded", () => {
+    const codes = collectErrorCodes({
+      errorCode: 0,
+      partitions: [{ errorCode: 6 }, { errorCode: 0 }],
+    });
+    const call = { api: ListGroups, route: LEADER, idempotent: true, retryCount: 0 };
+    expect([codes, isRetriableResponse(call, codes, false)]).toEqual([[6, 0], false]);
+  });
+
+  it("a partition's error leads to a retry although the top-level error code is 0", () => {
+    const h = startCluster(
+      {},
+      [1, 2].map((nodeId) => ({ nodeId, versions: { Fetch: { max: 12 } } })),
+    );
+    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1_000 }];
+    const message = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] };
+    expect(h.setLeader(2).servedBy(h.call(LEADER, { api: Fetch, message }))).toBe(2);
+  });
+
+  it("UNKNOWN_TOPIC_ID is returned after five retries", () => {
+    const h = startCluster().respondWith(1, 100);
+    expect(h.finish(h.call(LEADER), 10_000)).toMatchObject({ response: { errorCode: 100 } });
+    expect(h.requests("ListGroups")).toHaveLength(6);
+  });
+
+  it("a leadership error on another kind of route is returned, and refreshes the metadata", () => {
+    for (const route of ["any", { node: 1 }] as const) {
+      const h = startCluster().connect(1).respondWith(1, 6, 0);
+      expect(h.finish(h.call(route))).toMatchObject({ response: { errorCode: 6 } });
+      expect(h.refreshTimes).toEqual([2, 207]);
+    }
+  });
+
+  it("a leadership error refreshes the metadata even if its call has timed out", () => {
+    const h = startCluster().connect(1).respondWith(1, 6);
+    h.listener(1).latencyMs = 1_000;
+    h.call(LEADER, { timeoutMs: 500 });
+    expect(h.run(5_000).refreshTimes).toEqual([2, 1_206]);
+  });
+
+  it("other error codes are returned without a retry or a refresh", () => {
+    const h = startCluster();
+    for (const errorCode of [1, 7, 22, 25, 35, 42, 87, 129]) {
+      expect(h.respondWith(1, errorCode).finish(h.call(LEADER))).toMatchObject({
+        response: { errorCode },
+      });
+    }
+    expect(h.run(1_000).refreshTimes).toEqual([2]);
+  });
+
+  it("NOT_CONTROLLER clears the cached controller and retries at the new one", () => {
+    const h = startCluster().connect(1, 2).respondWith(1, 41);
+    const id = h.call("controller");
+    h.fake.controllerId = 2;
+    expect(h.run(1).view.controllerId).toBe(-1);
+    expect(h.summarize(id)).toBe("node 2 at 311");
+  });
+});

@@ -1,0 +1,136 @@
+import { describe, expect, it } from "vitest";
+import { CLUSTER_ID, ClusterHarness, startCluster } from "../../support/cluster_harness.ts";
+
+describe("Cluster.view", () => {
+  it("is empty at first, and then contains the nodes sorted by ID", () => {
+    const h = new ClusterHarness({}, {
+      nodes: [{ nodeId: 2, rack: "a", pod: "blue" }, { nodeId: 1, port: 9095 }],
+    });
+    expect(h.view).toMatchObject({
+      clusterId: null,
+      controllerId: -1,
+      generation: 0,
+      nodes: [],
+      topics: [],
+    });
+    expect(h.start().view).toMatchObject({ clusterId: CLUSTER_ID, controllerId: 1, generation: 1 });
+    expect(h.view.nodes).toEqual([
+      { nodeId: 1, host: "b1.test", port: 9095, rack: null, pod: null },
+      { nodeId: 2, host: "b2.test", port: 9092, rack: "a", pod: "blue" },
+    ]);
+  });
+
+  it("contains the partitions and the ID of each topic", () => {
+    const { view, fake } = startCluster();
+    expect(view.partitionsOf("t")).toEqual([{
+      partition: 0,
+      leaderId: 1,
+      leaderEpoch: 0,
+      replicas: [1, 2],
+      isr: [1, 2],
+    }]);
+    expect(view.topicIdOf("t")).toBe(fake.topic("t")!.topicId);
+    expect([view.partitionsOf("u"), view.topicIdOf("u")]).toEqual([[], undefined]);
+  });
+
+  it("returns a copy that later refreshes do not change", () => {
+    const h = startCluster();
+    const { view } = h;
+    h.moveNode(1, "new.test").setLeader(2).refresh();
+    expect([view.generation, view.nodes[0]!.host, view.partitionsOf("t")[0]!.leaderId]).toEqual([
+      1,
+      "b1.test",
+      1,
+    ]);
+  });
+
+  it("omits nodes that cannot be connected to, and duplicates", () => {
+    const extra = [[2, "x", 0], [3, "x", 1], [4, "x", 65_535], [5, "x", 65_536], [6, "", 1], [
+      -1,
+      "x",
+      1,
+    ], [3, "y", 2]] as const;
+    const h = new ClusterHarness({}, { nodes: [1] }).patchMetadata(({ brokers }) => ({
+      brokers: [...brokers, ...extra.map(([nodeId, host, port]) => ({ nodeId, host, port }))],
+    }));
+    expect(h.start().nodeIds).toEqual([1, 3, 4]);
+  });
+
+  it("drops a deleted topic after a full refresh", () => {
+    const h = startCluster().useTopics(null).run(150);
+    h.fake.deleteTopic("t");
+    expect(h.refresh().view.topics).toEqual([]);
+  });
+
+  it("takes the nodes from a partial refresh, but changes only the topics that it lists", () => {
+    const h = new ClusterHarness({}, { topics: [{ name: "a" }, { name: "b" }] }).useTopics([
+      "a",
+      "b",
+    ]).start();
+    h.addBroker(4);
+    h.fake.deleteTopic("b");
+    h.useTopics(["a"]).useTopics(["a", "b"]).run(20);
+    expect([h.refreshes.at(-1)!.topics, h.view.topics, h.nodeIds]).toEqual([["b"], ["a"], [
+      1,
+      2,
+      3,
+      4,
+    ]]);
+  });
+});
+
+describe("The nodesChanged event", () => {
+  it("is emitted only when nodes are added, moved or removed", () => {
+    const h = new ClusterHarness().start().refresh();
+    h.addBroker(4);
+    h.fake.nodes.delete(2);
+    expect(h.moveNode(3, "new.test").refresh().events("nodesChanged")).toEqual([
+      { generation: 1, added: [1, 2, 3], moved: [], removed: [] },
+      { generation: 3, added: [4], moved: [3], removed: [2] },
+    ]);
+  });
+
+  it("is not emitted for a new rack or pod, or another spelling of the host", () => {
+    const h = startCluster().connect(1);
+    Object.assign(h.fake.nodes.get(1)!, { host: "B1.Test.", rack: "b", pod: "green" });
+    expect(h.refresh().connect(1).view.nodes[0]).toMatchObject({ rack: "b", pod: "green" });
+    expect([h.events("nodesChanged").length, h.dials.length]).toEqual([1, 1]);
+  });
+});
+
+describe("Leader epochs in cluster metadata (KIP-320)", () => {
+  const getLeader = (h: ClusterHarness) => h.view.partitionsOf("t")[0]?.leaderId;
+
+  it("an older epoch is ignored, and an equal, newer or unknown one is accepted", () => {
+    const h = startCluster({}, [1, 2, 3]);
+    const updates = [[2, 1], [3, 0], [3, 1], [1, 2], [2, -1]] as const;
+    expect(updates.map(([id, epoch]) => getLeader(h.setLeader(id, epoch).refresh()))).toEqual([
+      2,
+      2,
+      3,
+      1,
+      2,
+    ]);
+  });
+
+  it("a recreated topic starts again from any epoch", () => {
+    const h = startCluster().setLeader(1, 5).refresh();
+    h.fake.deleteTopic("t");
+    h.fake.createTopic({ name: "t", assignments: [[2]] });
+    expect(getLeader(h.refresh())).toBe(2);
+  });
+
+  for (const [staysInUse, leader] of [[true, 1], [false, 2]] as const) {
+    it(`an error for a topic ${staysInUse ? "does not reset its epoch" : "that is no longer used resets its epoch"}`, () => {
+      let errorCode = 3;
+      const h = startCluster().setLeader(1, 5).refresh();
+      h.patchMetadata(({ topics }) => ({
+        topics: topics.map((topic) => ({ ...topic, errorCode })),
+      }));
+      expect(getLeader(h.refresh())).toBe(undefined);
+      if (!staysInUse) h.useTopics([]).refresh().useTopics(["t"]);
+      errorCode = 0;
+      expect(getLeader(h.setLeader(2, 4).refresh())).toBe(leader);
+    });
+  }
+});
