@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import { decodeDescribeConfigsResponse } from "../../codec/protocol/messages/describe-configs.ts";
 import { decodeMetadataResponse } from "../../codec/protocol/messages/metadata.ts";
 import { type Case, cases, faultOf, findCase, type metadata } from "./data.ts";
-import { dirty } from "./dirty.ts";
+import { dirty } from "./variants.ts";
 import { encodeDescribeConfigsNaively, encodeMetadataNaively } from "./naive.ts";
-import { decodeYardstick } from "./yardstick.ts";
+import { decodeYardstick } from "./baseline.ts";
 
 /** All but the 100,000 partitions of L, which `npm run bench` checks. */
 const tested = cases.filter(({ name }) => name !== "Metadata L v12");

@@ -6,12 +6,12 @@ import type { MetadataResponse } from "../../codec/protocol/messages/metadata.ts
 import { EncodeError } from "../../codec/protocol/wire/mod.ts";
 import { bodyOf, same } from "./bodies.ts";
 import { type Case, findCase } from "./data.ts";
-import { dirty } from "./dirty.ts";
+import { dirty } from "./variants.ts";
 import { type Effort, type Timing, timingOf } from "./measure.ts";
 import { encodeDescribeConfigsNaively, encodeMetadataNaively } from "./naive.ts";
 import { errorOf } from "./hostile.ts";
 import { spoiled } from "./spoiled.ts";
-import { decodeYardstick } from "./yardstick.ts";
+import { decodeYardstick } from "./baseline.ts";
 
 /** Decodes the body of a case, with the library or the yardstick. */
 export async function decode(who: string, name: string, effort: string): Promise<Timing> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { flipAll } from "../hostile/flips.ts";
 import { prefixFailures } from "../hostile/prefixes.ts";
-import { withoutStacks } from "../hostile/verdict.ts";
+import { withoutStacks } from "../hostile/oracle.ts";
 import { bodyVectors, type Vector } from "../../support/vectors.ts";
 
 // The other files are in npm test.

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { shortInputs, siteInputs } from "../hostile/inputs.ts";
 import { mutateAll } from "../hostile/mutations.ts";
 import { nameOf, parts } from "../hostile/round_trip.ts";
-import { withoutStacks } from "../hostile/verdict.ts";
+import { withoutStacks } from "../hostile/oracle.ts";
 import { allMessageVersions } from "../../support/plan.ts";
 
 describe("reliability R-07, R-08, deep: a hostile input", () => {

@@ -8,9 +8,9 @@ import { findTag, type MessageVersion } from "../../support/plan.ts";
 import { type Message, sameBytes } from "../../support/same.ts";
 import { isUtf8, scan } from "../../support/scan.ts";
 import type { Accepted, Answer } from "./kafka.ts";
-import { decoded, LENIENT, type Reading, readMended } from "./mend.ts";
+import { decoded, LENIENT, type Reading, readMended } from "./normalize.ts";
 import { hasPod, podSites, shapeWithoutPod } from "./pod.ts";
-import { type Row, ROWS, Unexplained } from "./rows.ts";
+import { type Row, ROWS, Unexplained } from "./differences.ts";
 import { endOfTag, type Unknowns, unknownsOf } from "./wire.ts";
 
 /** Who read the bytes, and the rows that explain what differs; none where nothing does. */

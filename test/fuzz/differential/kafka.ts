@@ -34,7 +34,7 @@ export class Kafka {
       ...OPTIONS,
       "-cp",
       join(jars(), "*"),
-      resolve("test/fuzz/differential/Answers.java"),
+      resolve("test/fuzz/differential/KafkaDecoder.java"),
     ];
     this.#java = spawn(javaCommand(), args, { stdio: ["pipe", "pipe", "inherit"] });
     this.#java.stdin.on("error", () => {}); // `ask` tells of a process that has ended

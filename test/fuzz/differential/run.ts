@@ -1,13 +1,13 @@
 // reliability R-04: the cases of many versions against Kafka's classes, counted.
 
-import { withoutStacks } from "../hostile/verdict.ts";
+import { withoutStacks } from "../hostile/oracle.ts";
 import { toHex } from "../../support/hex.ts";
 import type { MessageVersion } from "../../support/plan.ts";
 import { Progress } from "../../support/progress.ts";
 import { casesOf } from "./cases.ts";
 import { compare } from "./compare.ts";
 import type { Answer, Kafka } from "./kafka.ts";
-import { ROWS, Unexplained } from "./rows.ts";
+import { ROWS, Unexplained } from "./differences.ts";
 
 const MOST_FAILURES = 10;
 

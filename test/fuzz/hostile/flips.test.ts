@@ -4,7 +4,7 @@ import { bodyVectors, frameVectors, recordVectors, type Vector } from "../../sup
 import { flipAll } from "./flips.ts";
 import { fullBody } from "./inputs.ts";
 import { parts } from "./round_trip.ts";
-import { withoutStacks } from "./verdict.ts";
+import { withoutStacks } from "./oracle.ts";
 
 const files: Record<string, readonly Vector[]> = {
   "kafka-3.9": await bodyVectors("kafka-3.9"),

@@ -3,7 +3,7 @@
 import { Progress } from "../../support/progress.ts";
 import type { Form } from "../../support/scan.ts";
 import type { Vector } from "../../support/vectors.ts";
-import { verdictOn } from "./verdict.ts";
+import { verdictOn } from "./oracle.ts";
 
 /** What came of all flips. */
 export interface FlipReport {

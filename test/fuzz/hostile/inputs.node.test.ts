@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { allMessageVersions } from "../../support/plan.ts";
 import { FOCUS, shortInputs } from "./inputs.ts";
-import { withoutStacks } from "./verdict.ts";
+import { withoutStacks } from "./oracle.ts";
 
 const focus = allMessageVersions().filter(({ name }) => FOCUS.test(name));
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
 import { FOCUS, shortInputs, siteInputs } from "./inputs.ts";
-import { withoutStacks } from "./verdict.ts";
+import { withoutStacks } from "./oracle.ts";
 
 const places = allMessageVersions();
 const focus = places.filter(({ name }) => FOCUS.test(name));

@@ -10,7 +10,7 @@ import type { Message } from "../../support/same.ts";
 import { type Scan, scan, type Site } from "../../support/scan.ts";
 import { createFullMessage } from "../../support/values.ts";
 import { varint } from "../../support/varint.ts";
-import { verdictOn } from "./verdict.ts";
+import { verdictOn } from "./oracle.ts";
 
 /** The messages that matter most. */
 export const FOCUS: RegExp =

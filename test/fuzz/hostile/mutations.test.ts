@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
 import { mutateAll } from "./mutations.ts";
-import { withoutStacks } from "./verdict.ts";
+import { withoutStacks } from "./oracle.ts";
 
 describe("reliability R-08: a damaged message", () => {
   it("is refused, or read and explained", () => {

@@ -6,7 +6,7 @@ import { Random, seedOf } from "../../support/random.ts";
 import { scan, type Site } from "../../support/scan.ts";
 import { createRandomMessage } from "../../support/values.ts";
 import { formsOf } from "./inputs.ts";
-import { verdictOn } from "./verdict.ts";
+import { verdictOn } from "./oracle.ts";
 
 const GUARD_MS = 1000;
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { goldenFrames } from "../../support/golden.ts";
 import { bodyVectors, recordVectors, type Vector } from "../../support/vectors.ts";
 import { framePrefixFailures, prefixFailures, sizedPrefixFailures } from "./prefixes.ts";
-import { withoutStacks } from "./verdict.ts";
+import { withoutStacks } from "./oracle.ts";
 
 const files: Record<string, readonly Vector[]> = {
   "kafka-4.4": await bodyVectors("kafka-4.4"),

@@ -4,7 +4,7 @@ import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import type { FrameLine } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
 import { createFrameDecoder, type Vector } from "../../support/vectors.ts";
-import { verdictOn } from "./verdict.ts";
+import { verdictOn } from "./oracle.ts";
 
 /** What is wrong with the proper prefixes of these vectors; at most ten things. */
 export function prefixFailures(vectors: readonly Vector[]): string[] {

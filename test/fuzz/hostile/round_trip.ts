@@ -5,7 +5,7 @@ import type { MessageVersion } from "../../support/plan.ts";
 import { Progress } from "../../support/progress.ts";
 import { difference, type Message } from "../../support/same.ts";
 import { createRandomMessage } from "../../support/values.ts";
-import { verdictOn } from "./verdict.ts";
+import { verdictOn } from "./oracle.ts";
 
 /** What is wrong with values `from` to `to` − 1 of each of these versions; at most ten things. */
 export function roundTripFailures(

@@ -12,7 +12,7 @@ import {
 } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { DecodeError, formatPath } from "../../../codec/protocol/wire/mod.ts";
-import { withoutStacks } from "../../fuzz/hostile/verdict.ts";
+import { withoutStacks } from "../../fuzz/hostile/oracle.ts";
 import { type FrameLine, goldenFrames } from "../../support/golden.ts";
 import { fromHex } from "../../support/hex.ts";
 import { getClientApi, getServerApi } from "../../support/vectors.ts";

@@ -24,7 +24,7 @@ import {
   readPresence,
   runDecode,
 } from "../../../codec/protocol/wire/mod.ts";
-import { withoutStacks } from "../../fuzz/hostile/verdict.ts";
+import { withoutStacks } from "../../fuzz/hostile/oracle.ts";
 import { fromHex } from "../../support/hex.ts";
 import { AllTagsCodec, encodeAllTags } from "../../support/synthetic/all_tags.ts";
 import { NullableTaggedCodec } from "../../support/synthetic/nullable_tagged.ts";

@@ -15,9 +15,9 @@ import { DescribeQuorum } from "../../../../codec/protocol/messages/describe-quo
 import { Metadata } from "../../../../codec/protocol/messages/metadata.ts";
 import { Cluster } from "../../../interop/broker.ts";
 import { storedIn } from "../../../interop/cluster/stored.ts";
-import { headLine, linesOf, type Row, rowOf, type Times } from "./judge.ts";
+import { headLine, linesOf, type Row, rowOf, type Times } from "./results.ts";
 import { producers } from "./producers.ts";
-import type { Task } from "./write_on.ts";
+import type { Task } from "./producer_process.ts";
 import { Writer } from "./writer.ts";
 
 const ROUNDS = given("rounds", 4);

@@ -1,7 +1,7 @@
 // A producer in a process of its own.
 
 import { fork } from "node:child_process";
-import type { Task, Told } from "./write_on.ts";
+import type { Task, Told } from "./producer_process.ts";
 
 type Child = ReturnType<typeof fork>;
 

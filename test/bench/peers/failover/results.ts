@@ -1,6 +1,6 @@
 // What a stopped leader has cost: figures of one producer.
 
-import type { Told } from "./write_on.ts";
+import type { Told } from "./producer_process.ts";
 
 /** When what happened, in milliseconds since 1970. */
 export interface Times {

@@ -21,7 +21,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageUtil;
 
-public class Answers {
+public class KafkaDecoder {
   static final List<String> PACKAGES = List.of(
       "common.message", "common.metadata", "coordinator.group.generated", "coordinator.share.generated",
       "coordinator.transaction.generated", "raft.generated", "server.log.remote.metadata.storage.generated");
@@ -34,7 +34,7 @@ public class Answers {
     Map<String, Kind> kinds = new HashMap<>();
     for (String line; (line = in.readLine()) != null; ) {
       String[] parts = line.split("\t", -1);
-      Kind kind = kinds.computeIfAbsent(parts[0], Answers::kindOf);
+      Kind kind = kinds.computeIfAbsent(parts[0], KafkaDecoder::kindOf);
       out.write(answer(kind, Short.parseShort(parts[1]), Base64.getDecoder().decode(parts[2])) + "\n");
       if (!in.ready()) out.flush();
     }

@@ -8,7 +8,7 @@ import type { MessageVersion, Plan, PlannedField } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
 import { varintAt } from "../../support/varint.ts";
 import { podSites } from "./pod.ts";
-import { type Row, ROWS, Unexplained } from "./rows.ts";
+import { type Row, ROWS, Unexplained } from "./differences.ts";
 import { endOfTag, sitesOf, withVarint } from "./wire.ts";
 
 /** What the library has read, and what it took. */
