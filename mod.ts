@@ -73,21 +73,15 @@ export {
 
 // Connection and redirect rules
 export {
-  type AddressOutcome,
   type Endpoint,
   explainRedirect,
-  type InvalidDecision,
   parseRedirector,
-  type Purpose,
   type RedirectDecision,
   type RedirectInput,
-  type RedirectInvalidCode,
   type Redirector,
+  type RedirectResult,
   type RedirectRule,
   type RedirectRules,
   type RedirectTarget,
-  type RuleOutcome,
-  type TlsPolicy,
-  type TransportFacts,
 } from "./codec/client/redirect/mod.ts";
 export * from "./codec/client/connection/mod.ts";

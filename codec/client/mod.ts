@@ -7,4 +7,3 @@ export * from "./cluster/mod.ts";
 export * from "./connection/mod.ts";
 export * from "./promises/mod.ts";
 export * from "./redirect/mod.ts";
-export type { DialTarget } from "./dialers/dialer.ts";

@@ -10,7 +10,8 @@ import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/fr
 import { Fetch, FetchServer } from "../../codec/protocol/messages/fetch.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
-import { type Endpoint, OptionsError } from "../../codec/client/redirect/mod.ts";
+import type { Endpoint } from "../../codec/client/redirect/mod.ts";
+import { OptionsError } from "../../codec/protocol/options/options_error.ts";
 import {
   type KafkaProxy,
   type ProxyEvent,

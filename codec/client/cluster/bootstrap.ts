@@ -1,8 +1,7 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { settingError } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/decision.ts";
-import { canonicalHost } from "../redirect/host.ts";
-import { isPort, splitHostPort } from "../redirect/host_port.ts";
+import { isPort, parseHost, splitHostPort } from "../redirect/host.ts";
 
 const MAX_SHOWN_LENGTH = 99;
 
@@ -46,7 +45,7 @@ function parseAddress(entry: string): Endpoint | { code: string; problem: string
   if (!/^\d+$/.test(port) || !isPort(Number(port))) {
     return { code: "BAD_PORT", problem: "needs a port from 1 to 65535" };
   }
-  const parsed = canonicalHost(host);
+  const parsed = parseHost(host);
   if (typeof parsed !== "string") return { host: parsed.dial, port: Number(port) };
   const kind = parsed === "BAD_IPV4" ? "IPv4 address" : "host name";
   return { code: parsed, problem: `has no valid ${kind}` };

@@ -1,7 +1,7 @@
 import type { Api } from "../../protocol/wire/mod.ts";
 import { createSendCommand } from "../connection/calls.ts";
 import { Connection } from "../connection/connection.ts";
-import type { Purpose, Redirector } from "../redirect/decision.ts";
+import type { RedirectInput, Redirector } from "../redirect/decision.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
@@ -109,7 +109,7 @@ export class ConnectionPool {
     const settings = this.#settings;
     const cache = this.#cache;
     const isBootstrap = node.id < 0;
-    let purpose: Purpose = kind === "main" ? "broker" : "coordinator";
+    let purpose: RedirectInput["purpose"] = kind === "main" ? "broker" : "coordinator";
     if (isBootstrap) purpose = "bootstrap";
     else if (settings.usesControllers) purpose = "controller";
     // Brokers reject a wrong ID with REBOOTSTRAP_REQUIRED (KIP-1242), so only send the IDs if the

@@ -1,5 +1,5 @@
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { canonicalHost } from "../redirect/host.ts";
+import { parseHost } from "../redirect/host.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { Route } from "./inputs.ts";
@@ -285,7 +285,7 @@ function findPartition(
 /** Ignores differences in spelling, such as case or a trailing dot. */
 function isSameHost(first: string, second: string): boolean {
   const normalize = (host: string) => {
-    const parsed = canonicalHost(host);
+    const parsed = parseHost(host);
     return typeof parsed === "string" ? host : parsed.canonical;
   };
   return first === second || normalize(first) === normalize(second);

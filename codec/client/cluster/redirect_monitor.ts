@@ -1,6 +1,5 @@
 import type { Endpoint, RedirectInput } from "../redirect/decision.ts";
-import { advertisedHost } from "../redirect/host.ts";
-import { judgeDecision } from "../redirect/judge.ts";
+import { describeHost } from "../redirect/host.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { Route } from "./inputs.ts";
@@ -65,17 +64,15 @@ export class RedirectMonitor {
     if (typeof redirector !== "object") return this.#pool.find(node.id)?.dialled ?? undefined;
     const input: RedirectInput = {
       ...node.toClusterNode(),
-      ...advertisedHost(node.host),
+      ...describeHost(node.host),
       purpose: this.#settings.usesControllers ? "controller" : "broker",
       clusterId: this.#cache.clusterId,
       attempt: 0,
       setupFailures: 0,
       generation: 0,
     };
-    const { decision, rule } = redirector.evaluate(input);
-    if (rule === "none") return undefined;
-    const result = judgeDecision(decision, input);
-    return result.type === "dial" ? result.targets[0] : undefined;
+    const { rule, targets } = redirector.evaluate(input);
+    return rule === "none" ? undefined : targets[0];
   }
 
   /** Records the address of a connection's new attempt. */

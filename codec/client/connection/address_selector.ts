@@ -1,13 +1,11 @@
+import { type Candidate, type ResolvedDecision, resolveDecision } from "../redirect/candidates.ts";
 import type {
-  DialTarget,
   Endpoint,
-  Judged,
   RedirectDecision,
   RedirectInput,
   Redirector,
 } from "../redirect/decision.ts";
-import { advertisedHost } from "../redirect/host.ts";
-import { judgeDecision } from "../redirect/judge.ts";
+import { describeHost } from "../redirect/host.ts";
 import type { AttemptHistory } from "./attempt_history.ts";
 import type { FailureDetail } from "./effects.ts";
 import type { Failure } from "./failure.ts";
@@ -21,7 +19,7 @@ export interface AdvertisedNode extends Endpoint {
 }
 
 /** The outcome of redirection. `source` is absent if no redirector made a valid decision. */
-export type Redirection = Judged & {
+export type Redirection = ResolvedDecision & {
   readonly source?: {
     readonly decision: RedirectDecision;
     readonly rule: number | "function" | "none";
@@ -48,7 +46,7 @@ export class AddressSelector {
   private node: AdvertisedNode;
   /** The number of `retarget` commands so far. */
   private generation = 0;
-  private candidates: readonly DialTarget[] = [];
+  private candidates: readonly Candidate[] = [];
   private candidateIndex = 0;
   private addresses: readonly SocketAddress[] = [];
   private addressIndex = 0;
@@ -74,7 +72,7 @@ export class AddressSelector {
   }
 
   /** The candidate that the current attempt connects to. */
-  get target(): DialTarget {
+  get target(): Candidate {
     return this.candidates[this.candidateIndex]!;
   }
 
@@ -96,11 +94,11 @@ export class AddressSelector {
     const { redirector } = this;
     if (redirector === "ask-driver") return undefined;
     const input = this.redirectInput(node);
-    if (redirector === null) return judgeDecision(KEEP, input);
+    if (redirector === null) return resolveDecision(KEEP, input);
     if (typeof redirector === "object") {
       const { decision, rule, invalid } = redirector.evaluate(input);
       if (invalid) return { type: "invalid", ...invalid };
-      return { ...judgeDecision(decision, input), source: { decision, rule } };
+      return { ...resolveDecision(decision, input), source: { decision, rule } };
     }
     try {
       return this.validateDecision(redirector(input), input);
@@ -116,7 +114,7 @@ export class AddressSelector {
     input: RedirectInput = this.redirectInput(),
   ): Redirection {
     const source = { decision: decision ?? KEEP, rule: "function" } as const;
-    return { ...judgeDecision(decision, input), source };
+    return { ...resolveDecision(decision, input), source };
   }
 
   redirectInput({ host, port, rack, pod }: AdvertisedNode = this.node): RedirectInput {
@@ -125,7 +123,7 @@ export class AddressSelector {
     return {
       purpose: options.purpose,
       nodeId: options.nodeId,
-      ...advertisedHost(host),
+      ...describeHost(host),
       port,
       rack,
       pod,
@@ -144,12 +142,12 @@ export class AddressSelector {
     return !this.hasCandidates(redirection.type === "dial" ? redirection.targets : []);
   }
 
-  private hasCandidates(candidates: readonly DialTarget[]): boolean {
+  private hasCandidates(candidates: readonly Candidate[]): boolean {
     return JSON.stringify(candidates) === JSON.stringify(this.candidates);
   }
 
   /** Sets the attempt's candidates, and returns its next step. A changed list starts over. */
-  useCandidates(candidates: readonly DialTarget[]): "open" | "resolve" | "reject" {
+  useCandidates(candidates: readonly Candidate[]): "open" | "resolve" | "reject" {
     if (!this.hasCandidates(candidates)) {
       this.candidates = candidates;
       this.candidateIndex = 0;
@@ -157,8 +155,8 @@ export class AddressSelector {
     }
     if (this.addresses.length > 0) return "open";
     this.excludedCount = 0;
-    const { host, port, literal } = this.target;
-    if (literal) return this.useAddresses([host]) ? "open" : "reject";
+    const { host, port, isIpAddress } = this.target;
+    if (isIpAddress) return this.useAddresses([host]) ? "open" : "reject";
     if (this.options.transport?.resolve !== false) return "resolve";
     this.addresses = [{ address: null, port }];
     return "open";
@@ -183,8 +181,9 @@ export class AddressSelector {
     const { redirector, target: { host, port } } = this;
     this.addresses = ips.flatMap((address): readonly SocketAddress[] => {
       if (typeof redirector !== "object" || redirector === null) return [{ address, port }];
-      const outcome = redirector.evaluateAddress({ ...this.redirectInput(), port }, address);
-      return outcome.rule === "none" ? [{ address, port }] : outcome.addresses;
+      const result = redirector.evaluateAddress({ ...this.redirectInput(), port }, address);
+      if (result.rule === "none") return [{ address, port }];
+      return result.targets.map((target) => ({ address: target.host, port: target.port }));
     });
     // After resolving again, avoid the address that was tried last (KAFKA-15817).
     const [first, second] = this.addresses;

@@ -28,7 +28,7 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
 import { Engine, OK } from "../machine/engine.ts";
 import type { CommandResult, Machine, RejectionReason } from "../machine/machine.ts";
-import type { DialTarget } from "../redirect/decision.ts";
+import type { Candidate } from "../redirect/candidates.ts";
 import {
   AddressSelector,
   type AdvertisedNode,
@@ -446,7 +446,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   }
 
   /** Emits `redirectDecided` if a redirector took part. */
-  private emitDecision({ source }: Redirection, target: DialTarget | undefined): void {
+  private emitDecision({ source }: Redirection, target: Candidate | undefined): void {
     if (!source) return;
     this.engine.emit({
       type: "redirectDecided",

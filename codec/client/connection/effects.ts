@@ -1,5 +1,5 @@
 import type { FailureReason } from "../machine/failure.ts";
-import type { Endpoint, Purpose, RedirectDecision, RedirectInput } from "../redirect/decision.ts";
+import type { Endpoint, RedirectDecision, RedirectInput } from "../redirect/decision.ts";
 
 /** The state of a connection. See docs/reference/state_connection.md for the transitions. */
 export type ConnectionState =
@@ -180,7 +180,7 @@ export type ConnectionEvent =
       | {
         readonly type: "redirectDecided";
         readonly nodeId: number | null;
-        readonly purpose: Purpose;
+        readonly purpose: RedirectInput["purpose"];
         readonly from: Endpoint;
         readonly decision: RedirectDecision;
         /** The index of the matching rule, `"none"` if no rule matched, or `"function"`. */

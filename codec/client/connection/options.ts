@@ -1,4 +1,4 @@
-import type { Purpose, Redirector } from "../redirect/decision.ts";
+import type { RedirectInput, Redirector } from "../redirect/decision.ts";
 import type { AddressFamily, VersionTable } from "./effects.ts";
 
 /**
@@ -58,7 +58,7 @@ export interface ConnectionOptions extends ConnectionSettings {
   /** The broker's node ID, or `null` (the default) if it is unknown, as for bootstrap servers. */
   readonly nodeId?: number | null;
   /** What the connection is used for, for redirect rules. Default `"broker"`. */
-  readonly purpose?: Purpose;
+  readonly purpose?: RedirectInput["purpose"];
   /** The broker's rack, for redirect rules. */
   readonly rack?: string | null;
   /** The broker's pod (KIP-1095), for redirect rules. */

@@ -1,205 +1,178 @@
-// The words of redirection: what is asked, what is answered, and the rules that answer.
+// The public types of redirection: a redirector's input, its decision, and rules.
 
-import type { FailureReason } from "../machine/failure.ts";
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import type { FailureReason } from "../machine/failure.ts";
 
-/** What a connection is for. `bootstrap`: an entry of `bootstrap.servers`, before node ids are known. */
-export type Purpose = "bootstrap" | "broker" | "coordinator" | "controller";
-
-/** A place to dial. */
+/** A host and a TCP port. */
 export interface Endpoint {
-  /** A name or an IP address, without brackets. */
+  /** A host name or an IP address, without brackets. */
   readonly host: string;
-  /** 1 to 65,535. */
+  /** The port, from 1 to 65535. */
   readonly port: number;
-}
-
-/** What a redirector is asked, once per connection attempt and before any name is resolved. */
-export interface RedirectInput {
-  /** What the connection is for. */
-  readonly purpose: Purpose;
-  /** The node's id; null for bootstrap entries. */
-  readonly nodeId: number | null;
-  /** The host as the cluster advertises it, unchanged. */
-  readonly host: string;
-  /** The advertised port. */
-  readonly port: number;
-  /** What `host` is. */
-  readonly hostKind: "name" | "ipv4" | "ipv6";
-  /** `host` in the form in which hosts are compared; `host` itself where it has none. */
-  readonly canonicalHost: string;
-  /** The node's rack, if the cluster names one. */
-  readonly rack: string | null;
-  /** The node's pod, if the cluster names one. */
-  readonly pod: string | null;
-  /** The cluster's id, once it is known. */
-  readonly clusterId: string | null;
-  /** Number of this connection attempt. */
-  readonly attempt: number;
-  /** Attempts in a row that have failed before the connection was set up. */
-  readonly setupFailures: number;
-  /** Why the last attempt failed, if it did. */
-  readonly lastFailure?: FailureReason;
-  /** How often the connection was given another advertised address. */
-  readonly generation: number;
-}
-
-/** Where to dial instead. */
-export interface RedirectTarget {
-  /** A name or an IP address; the advertised host if absent. */
-  readonly host?: string;
-  /** 1 to 65,535; the advertised port if absent. */
-  readonly port?: number;
-  /** Which names TLS uses; `original` if absent. */
-  readonly tls?: TlsPolicy;
 }
 
 /**
- * Which names TLS uses for SNI and for the check of the certificate.
+ * The value of the `redirector` option, which chooses the address for each connection attempt. It is
+ * one of:
  *
- * `original`: the advertised host. `target`: the host that is dialled. Or names of your own;
- * one that is absent is the advertised host.
- */
-export type TlsPolicy =
-  | "original"
-  | "target"
-  | { readonly serverName?: string; readonly verifyName?: string };
-
-/** What a redirector answers: keep the advertised target, dial another, one of several, or none. */
-export type RedirectDecision =
-  | { readonly type: "keep" }
-  | ({ readonly type: "to" } & RedirectTarget)
-  /** 1 to 16, tried in order. */
-  | { readonly type: "candidates"; readonly candidates: readonly RedirectTarget[] }
-  | { readonly type: "reject"; readonly message: string };
-
-/**
- * Where decisions come from: rules; a pure function, called inside the machine; or `"ask-driver"`,
- * which makes the machine ask with the action `redirect`. `null` and `undefined` mean keep.
+ * - the rules that `parseRedirector` returns;
+ * - a synchronous function, which may return `null` or `undefined` to keep the advertised address;
+ * - `"ask-driver"`, for asynchronous decisions. A client then calls its `decide` option, and a state
+ *   machine emits a `redirect` action.
  */
 export type Redirector =
   | RedirectRules
   | ((input: RedirectInput) => RedirectDecision | null | undefined)
   | "ask-driver";
 
-/** One rule, as data. */
+/** The connection attempt that a redirector decides on. The host has not been resolved yet. */
+export interface RedirectInput {
+  /** What the connection is for. It is `bootstrap` for an entry of `bootstrap.servers`. */
+  readonly purpose: "bootstrap" | "broker" | "coordinator" | "controller";
+  /** The node ID, or `null` for a bootstrap server. */
+  readonly nodeId: number | null;
+  /** The host, exactly as it is advertised. */
+  readonly host: string;
+  /** The advertised port. */
+  readonly port: number;
+  /** Whether `host` is a name or an IP address. An invalid host counts as a name. */
+  readonly hostKind: "name" | "ipv4" | "ipv6";
+  /**
+   * `host` normalized for comparison: in lower case, and without brackets, IPv6 zone or trailing
+   * dot. An invalid host is left unchanged.
+   */
+  readonly canonicalHost: string;
+  /** The node's rack, or `null` if it has none. */
+  readonly rack: string | null;
+  /** The node's pod (KIP-1095), or `null` if it has none. */
+  readonly pod: string | null;
+  /** The cluster ID, or `null` if it is not known yet. */
+  readonly clusterId: string | null;
+  /** The number of this connection attempt, counted from 1. */
+  readonly attempt: number;
+  /** The number of consecutive attempts that failed before the connection was ready. */
+  readonly setupFailures: number;
+  /** Why the previous attempt failed, if it did. */
+  readonly lastFailure?: FailureReason;
+  /**
+   * For a single connection, the number of `retarget` commands so far. In a cluster, the generation
+   * of the cached metadata.
+   */
+  readonly generation: number;
+}
+
+/**
+ * A redirector's decision: keep the advertised address, connect to another one, try 1 to 16
+ * candidates in turn, or fail the attempt with `REDIRECT_REJECTED`.
+ */
+export type RedirectDecision =
+  | { readonly type: "keep" }
+  | ({ readonly type: "to" } & RedirectTarget)
+  | { readonly type: "candidates"; readonly candidates: readonly RedirectTarget[] }
+  | { readonly type: "reject"; readonly message: string };
+
+/** An address to connect to instead of the advertised one. */
+export interface RedirectTarget {
+  /** A host name or an IP address. Defaults to the advertised host. */
+  readonly host?: string;
+  /** The port, from 1 to 65535. Defaults to the advertised port. */
+  readonly port?: number;
+  /**
+   * The host name that TLS sends as SNI and verifies the certificate against. `"original"`, the
+   * default, is the advertised host, and `"target"` is the host connected to. An object sets the
+   * two names separately; each defaults to the advertised host.
+   */
+  readonly tls?:
+    | "original"
+    | "target"
+    | { readonly serverName?: string; readonly verifyName?: string };
+}
+
+/** A redirect rule in object form. */
 export interface RedirectRule {
-  /** One key per selector; all that are given must match. */
+  /** The selectors. The rule applies if all of them match. */
   readonly match: {
-    /** Host and port, such as `b1.internal:9092`. */
+    /** A host and port, such as `b1.internal:9092`. */
     readonly exact?: string;
-    /** A host on any port. */
+    /** A host, on any port. */
     readonly host?: string;
-    /** The last labels of a name, with a dot before them: `.svc.cluster.local`. */
+    /** A domain, such as `.svc.cluster.local`. It matches the names below that domain. */
     readonly suffix?: string;
-    /** A name in which `*` is anything within a label and `**` one or more labels. */
+    /** A name pattern. `*` matches within one label, and `**` matches one or more labels. */
     readonly glob?: string;
     /** A block of IP addresses, such as `10.0.0.0/8`. */
     readonly cidr?: string;
-    /** Node ids: `3`, `1-3`, `1,4-6`. */
+    /** Node IDs and ranges of them, such as `3` or `1,4-6`. */
     readonly node?: string;
-    /** The exact rack. */
+    /** The node's rack. */
     readonly rack?: string;
-    /** The exact pod. */
+    /** The node's pod. */
     readonly pod?: string;
     /** What the connection is for. */
-    readonly purpose?: Purpose;
-    /** Matches everything. */
+    readonly purpose?: RedirectInput["purpose"];
+    /** Matches every connection. */
     readonly all?: true;
-    /** `address`: the rule sees each resolved address instead of the name. Default `name`. */
+    /**
+     * `name`, the default, applies the rule to the advertised host. `address` applies it to each IP
+     * address after DNS resolution.
+     */
     readonly stage?: "name" | "address";
   };
-  /** A target, a list of them (candidates), `"keep"`, or a refusal with its message. */
+  /** A target such as `localhost:+10000`, a list of candidates, `"keep"`, or a rejection. */
   readonly to: string | readonly string[] | { readonly reject: string };
-  /** Which names TLS uses. Default `original`. */
-  readonly tls?: TlsPolicy;
+  /** The names that TLS uses for the targets. Default `"original"`, the advertised host. */
+  readonly tls?: RedirectTarget["tls"];
 }
 
-/** Rules that `parseRedirector` has read, checked and compiled. */
+/** Validated rules, as returned by `parseRedirector`. Pass them as the `redirector` option. */
 export interface RedirectRules {
-  /** The rules as data, in order. */
+  /** The rules in object form, in order. */
   readonly rules: readonly RedirectRule[];
-  /** What is strange in them but does not stop them, in order of rule and column. */
-  readonly lints: readonly OptionIssue[];
-  /** The name stage: where to dial for `input`. Total and deterministic; never throws. */
-  evaluate(input: RedirectInput): RuleOutcome;
+  /** Likely mistakes, such as a rule that can never match, ordered by rule and column. */
+  readonly warnings: readonly OptionIssue[];
   /**
-   * The address stage: what to dial in place of one resolved address. `input.port` is the port of the target that
-   * was resolved, which need not be the advertised one. Total and deterministic; never throws.
+   * Applies the rules to an advertised address. It never throws. Connections call this method; for
+   * a dry run, `explainRedirect` is more convenient.
    */
-  evaluateAddress(input: RedirectInput, address: string): AddressOutcome;
+  evaluate(input: RedirectInput): RedirectResult;
   /**
-   * What is wrong with the rules for this transport: errors TLS_NAMES_UNSUPPORTED, and lints IDENTITY_MISMATCH for
-   * names that nothing will use.
+   * Applies the `stage:address` rules to a resolved IP address. `input.port` is the port after the
+   * other rules were applied. It never throws.
    */
-  checkTransport(transport: TransportFacts): readonly OptionIssue[];
+  evaluateAddress(input: RedirectInput, address: string): RedirectResult;
+  /**
+   * Returns the issues of using the rules with a transport. `tls` is whether it is encrypted, and
+   * `tlsNames` is whether it can verify a name other than the host that it connects to.
+   */
+  checkTransport(
+    transport: { readonly tls: boolean; readonly tlsNames: boolean },
+  ): readonly OptionIssue[];
 }
 
-/** What rules may have to know of a transport. */
-export interface TransportFacts {
-  /** Whether it is encrypted. */
-  readonly tls: boolean;
-  /** Whether it can be told which names TLS uses. */
-  readonly tlsNames: boolean;
-}
-
-/** What the name stage says. */
-export interface RuleOutcome {
-  /** What to do; with `invalid` it is a `reject`, so that nothing is dialled by mistake. */
+/** The result of applying rules to one address. */
+export interface RedirectResult {
+  /** The index of the rule that matched, counted from 0, or `"none"`. */
+  readonly rule: number | "none";
+  /** The rule's decision. It is `keep` if no rule matched, and `reject` if `invalid` is set. */
   readonly decision: RedirectDecision;
-  /** Index of the rule that decided; `"none"` if no rule matched. */
-  readonly rule: number | "none";
-  /** Why there is nothing to dial, if the rule or its target does not work for this input. */
-  readonly invalid?: InvalidDecision;
-}
-
-/** Why a decision cannot be dialled; `THREW` is for functions. */
-export type RedirectInvalidCode =
-  | "BAD_DECISION"
-  | "BAD_HOST"
-  | "BAD_IPV4"
-  | "PORT_RANGE"
-  | "FIELD_NULL"
-  | "TOO_MANY"
-  | "THREW";
-
-/** A decision that cannot be dialled. */
-export interface InvalidDecision {
-  /** The kind, for programs. */
-  readonly code: RedirectInvalidCode;
-  /** One sentence for people. */
-  readonly detail: string;
-}
-
-/** What the address stage says about one resolved address. */
-export interface AddressOutcome {
-  /** The addresses to dial in place of it, in order; empty if `reject` or an impossible port has dropped it. */
-  readonly addresses: readonly {
-    /** An IP address. */
-    readonly address: string;
-    /** 1 to 65,535. */
+  /** The addresses to try, in order. Empty if the decision is `reject`. */
+  readonly targets: readonly {
+    /** The host to resolve or connect to. It keeps a trailing dot or an IPv6 zone. */
+    readonly host: string;
+    /** The port to connect to. */
     readonly port: number;
+    /** Whether `host` is an IP address, which needs no DNS lookup. */
+    readonly isIpAddress: boolean;
+    /** The name to send as SNI, or `null` because SNI cannot be an IP address (RFC 6066). */
+    readonly serverName: string | null;
+    /** The name or IP address that the certificate must match. */
+    readonly verifyName: string;
   }[];
-  /** Index of the rule that decided; `"none"` if no rule matched. */
-  readonly rule: number | "none";
-}
-
-/** Where to dial, in order; or why not. */
-export type Judged =
-  | { readonly type: "dial"; readonly targets: readonly DialTarget[] }
-  | { readonly type: "reject"; readonly message: string }
-  | ({ readonly type: "invalid" } & InvalidDecision);
-
-/** One place to dial, and the names TLS uses there. */
-export interface DialTarget {
-  /** As it is resolved or dialled: trailing dot and IPv6 zone kept, no brackets. */
-  readonly host: string;
-  /** 1 to 65,535. */
-  readonly port: number;
-  /** `host` is an IP literal: there is nothing to resolve. */
-  readonly literal: boolean;
-  /** SNI: never an IP address, never with a trailing dot; null = send none. */
-  readonly serverName: string | null;
-  /** The name or IP address that the certificate must match. */
-  readonly verifyName: string;
+  /** Set if the rules yield no valid address for this input, such as a port above 65535. */
+  readonly invalid?: {
+    /** `BAD_HOST`, `BAD_IPV4`, `PORT_RANGE`, or `FIELD_NULL` if a placeholder has no value. */
+    readonly code: string;
+    /** A description of the problem. */
+    readonly detail: string;
+  };
 }

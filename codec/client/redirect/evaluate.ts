@@ -1,71 +1,110 @@
-import type { CompiledRule } from "./compile.ts";
-import type { RedirectDecision, RedirectInput, RuleOutcome } from "./decision.ts";
-import { Fault } from "./fault.ts";
-import { canonicalHost, type Host, hostOf } from "./host.ts";
-import { invalidBy, judge } from "./judge.ts";
+import { anInteger, aString, required, validateOptions } from "../../protocol/options/validate.ts";
+import { resolveDecision, toInvalidReason } from "./candidates.ts";
+import type {
+  Endpoint,
+  RedirectDecision,
+  RedirectInput,
+  RedirectResult,
+  RedirectRules,
+} from "./decision.ts";
+import { describeHost, type Host, parseHost, requireHost } from "./host.ts";
+import type { CompiledRule } from "./rule.ts";
+import type { Subject } from "./selector.ts";
 import { renderTarget } from "./target.ts";
 
-/** What the first rule that matches decides; keep if none does. Its output is not evaluated again. */
-export function evaluate(
+/**
+ * Returns which rule matches a broker and where a client would connect, without connecting. It does
+ * not apply `stage:address` rules, which need DNS.
+ *
+ * @param broker The advertised address, and whatever else the rules use. `purpose` defaults to
+ * `"broker"`, and the other fields to `null`. A broker from a Metadata response can be passed as is.
+ * @throws {OptionsError} If `host` or `port` is missing or has the wrong type.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { explainRedirect, parseRedirector } from "kafka-wire";
+ *
+ * const rules = parseRedirector(".kafka.svc => {label}.example.com:+10000");
+ * const { rule, targets } = explainRedirect(rules, { host: "kafka-2.kafka.svc", port: 9092 });
+ * assert.equal(rule, 0);
+ * assert.equal(targets[0]?.host, "kafka-2.example.com");
+ * assert.equal(targets[0]?.port, 19092);
+ * ```
+ */
+export function explainRedirect(
+  rules: RedirectRules,
+  broker:
+    & Endpoint
+    & Partial<Pick<RedirectInput, "nodeId" | "rack" | "pod" | "clusterId" | "purpose">>,
+): RedirectResult {
+  const { host, port } = broker;
+  validateOptions({ host, port }, { host: required(aString), port: required(anInteger(0)) });
+  return rules.evaluate({
+    ...describeHost(host),
+    port,
+    purpose: broker.purpose ?? "broker",
+    nodeId: broker.nodeId ?? null,
+    rack: broker.rack ?? null,
+    pod: broker.pod ?? null,
+    clusterId: broker.clusterId ?? null,
+    attempt: 1,
+    setupFailures: 0,
+    generation: 0,
+  });
+}
+
+/** Applies the first matching rule of a stage. Its result is not matched against the rules again. */
+export function evaluateRules(
   rules: readonly CompiledRule[],
   input: RedirectInput,
   stage: "name" | "address",
-): RuleOutcome {
-  let rule: RuleOutcome["rule"] = "none";
+): RedirectResult {
+  let rule: RedirectResult["rule"] = "none";
+  let decision: RedirectDecision = { type: "keep" };
   try {
-    const found = canonicalHost(input.host);
-    const host = typeof found === "string" ? null : found;
-    const { nodeId } = input;
-    const node = nodeId === null ? undefined : [nodeId, nodeId] as const;
-    const subject = { ...input, stage, host, node };
-    const first = rules.find(({ selectors }) => selectors.every(({ test }) => test(subject)));
-    if (!first) return { decision: { type: "keep" }, rule };
-    if (!host && readsHost(first)) hostOf(input.host);
-    rule = first.notes.rule;
-    const decision = decisionOf(first, input, host);
-    judge({ ...decision }, input);
-    return { decision, rule };
+    const parsed = parseHost(input.host);
+    const host = typeof parsed === "string" ? null : parsed;
+    const nodes = input.nodeId === null ? undefined : [input.nodeId, input.nodeId] as const;
+    const subject: Subject = { ...input, stage, host, nodes };
+    const match = rules.find(({ selectors }) => selectors.every(({ matches }) => matches(subject)));
+    if (match) {
+      // An invalid advertised host is an error only if the rule depends on it.
+      if (host === null && dependsOnHost(match)) requireHost(input.host);
+      rule = match.issues.ruleIndex;
+      decision = decide(match, input, host);
+    }
   } catch (error) {
-    const invalid = invalidBy(error);
-    return { decision: { type: "reject", message: invalid.detail }, rule, invalid };
+    return createInvalidResult(rule, toInvalidReason(error));
   }
+  const resolved = resolveDecision(decision, input);
+  if (resolved.type === "invalid") return createInvalidResult(rule, resolved);
+  return { rule, decision, targets: resolved.type === "dial" ? resolved.targets : [] };
 }
 
-function readsHost({ hostKinds, targets }: CompiledRule): boolean {
+function dependsOnHost({ hostKinds, targets }: CompiledRule): boolean {
   return hostKinds.length > 0 ||
     targets.some(({ text }) => /\{(?:host|label|domain)\}/.test(text));
 }
 
-function decisionOf(
-  { reject, targets, rule: { tls }, notes }: CompiledRule,
-  input: RedirectInput,
-  host: Host | null,
-): RedirectDecision {
-  if (reject !== undefined) {
-    return { type: "reject", message: reject || `rejected by rule ${notes.rule}` };
+function decide(rule: CompiledRule, input: RedirectInput, host: Host | null): RedirectDecision {
+  const { source: { tls }, rejectMessage, issues } = rule;
+  if (rejectMessage !== undefined) {
+    return { type: "reject", message: rejectMessage || `rejected by rule ${issues.ruleIndex}` };
   }
-  const valueOf = fieldsOf(input, host);
-  const [target, ...more] = targets.map((target) => ({
-    ...renderTarget(target, input, valueOf),
-    ...tls && { tls },
-  }));
-  if (!target) return { type: "keep" };
-  return more.length === 0
-    ? { type: "to", ...target }
-    : { type: "candidates", candidates: [target, ...more] };
+  const candidates = rule.targets.map((template) => {
+    const target = renderTarget(template, input, host);
+    return tls === undefined ? target : { ...target, tls };
+  });
+  if (candidates.length === 0) return { type: "keep" };
+  if (candidates.length === 1) return { type: "to", ...candidates[0] };
+  return { type: "candidates", candidates };
 }
 
-function fieldsOf(input: RedirectInput, host: Host | null): (field: string) => string {
-  const [label, ...rest] = host?.kind === "name" ? host.canonical.split(".") : [];
-  const fields: { readonly [field: string]: unknown } = {
-    ...input,
-    host: host?.canonical,
-    label,
-    domain: rest.join(".") || null,
-  };
-  return (field) => {
-    const value = fields[field] ?? null;
-    if (value === null) throw new Fault("FIELD_NULL", `a value for {${field}}`, value);
-    return String(value);
-  };
+/** The decision is `reject`, so that a caller that ignores `invalid` does not connect by mistake. */
+function createInvalidResult(
+  rule: RedirectResult["rule"],
+  { code, detail }: NonNullable<RedirectResult["invalid"]>,
+): RedirectResult {
+  const decision = { type: "reject", message: detail } as const;
+  return { rule, decision, targets: [], invalid: { code, detail } };
 }

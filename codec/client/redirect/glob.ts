@@ -1,37 +1,48 @@
 /**
- * Whether names match a glob: `*` is anything within one label, `**` is one or more labels.
+ * Returns a function that tests host names against a glob. `*` matches any characters within one
+ * label, and `**` matches one or more labels.
  *
- * Loops instead of a regular expression made from the glob: time is bounded by the product of both lengths.
+ * It does not build a regular expression, which could backtrack exponentially. The time is at most
+ * proportional to the length of the glob times the length of the name.
  */
-export function globMatcher(glob: string): (name: string) => boolean {
-  // One or more labels are one label and then any number of them.
-  const labels = glob.split(".").flatMap((label) => label === "**" ? ["*", label] : label);
-  return (name) =>
-    matches(labels, name.split("."), "**", (label, text) => matches(label, text, "*", Object.is));
+export function compileGlob(glob: string): (name: string) => boolean {
+  // A wildcard matches zero or more items, so "one or more labels" needs an extra "*".
+  const patterns = glob.split(".").flatMap((label) => label === "**" ? ["*", "**"] : [label]);
+  return (name) => matchesSequence(patterns, name.split("."), "**", matchesLabel);
 }
 
-/** When the rest does not match, only the last star has to take more: what earlier stars took may stay short. */
-function matches(
+function matchesLabel(pattern: string, label: string): boolean {
+  return matchesSequence(pattern, label, "*", (expected, actual) => expected === actual);
+}
+
+/**
+ * Matches a sequence of labels or characters against a pattern in which `wildcard` matches zero or
+ * more items. After a mismatch, it is enough to let the most recent wildcard consume one more item.
+ */
+function matchesSequence(
   pattern: ArrayLike<string>,
-  text: ArrayLike<string>,
-  star: string,
-  one: (pattern: string, text: string) => boolean,
+  items: ArrayLike<string>,
+  wildcard: string,
+  matchesItem: (pattern: string, item: string) => boolean,
 ): boolean {
-  let at = 0;
-  let afterStar = 0;
-  let resume = 0;
-  for (let i = 0; i < text.length;) {
-    if (pattern[at] === star) {
-      afterStar = ++at;
-      resume = i;
-    } else if (at < pattern.length && one(pattern[at]!, text[i]!)) {
-      at++;
-      i++;
-    } else if (afterStar > 0) {
-      at = afterStar;
-      i = ++resume;
-    } else return false;
+  let patternIndex = 0;
+  let itemIndex = 0;
+  let retry: { patternIndex: number; itemIndex: number } | undefined;
+  while (itemIndex < items.length) {
+    const expected = pattern[patternIndex];
+    if (expected === wildcard) {
+      patternIndex++;
+      retry = { patternIndex, itemIndex };
+    } else if (expected !== undefined && matchesItem(expected, items[itemIndex]!)) {
+      patternIndex++;
+      itemIndex++;
+    } else if (retry) {
+      retry.itemIndex++;
+      ({ patternIndex, itemIndex } = retry);
+    } else {
+      return false;
+    }
   }
-  while (pattern[at] === star) at++;
-  return at === pattern.length;
+  while (pattern[patternIndex] === wildcard) patternIndex++;
+  return patternIndex === pattern.length;
 }

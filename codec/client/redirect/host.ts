@@ -1,124 +1,169 @@
-// Hosts in the form in which they are compared.
+// Parses hosts and ports, and normalizes hosts so that different spellings compare as equal.
 
 import type { RedirectInput } from "./decision.ts";
-import { Fault } from "./fault.ts";
+import { quote, RedirectProblem } from "./problem.ts";
 
-/** A host that has a canonical form. */
+/** A valid host name or IP address. */
 export interface Host {
-  /** What it is. An IPv4 address written as an IPv6 one (`::ffff:10.0.0.1`) is an IPv4 address. */
+  /** An IPv4-mapped IPv6 address, such as `::ffff:10.0.0.1`, counts as IPv4. */
   readonly kind: "name" | "ipv4" | "ipv6";
-  /** The form for comparison and for TLS: no brackets, no zone, no trailing dot, lower case. */
+  /** The form for comparison and TLS: lower case, without brackets, zone or trailing dot. */
   readonly canonical: string;
-  /** The form for resolving and dialling: zone and trailing dot kept, no brackets, A-labels. */
+  /** The form for DNS and sockets: ASCII, without brackets, with its zone or trailing dot. */
   readonly dial: string;
-  /** The 128 bits of an address, as text; an IPv4 address has those of `::ffff:a.b.c.d`. Empty for names. */
+  /** An address as 128 binary digits, with IPv4 mapped into IPv6. Empty for a name. */
   readonly bits: string;
 }
 
-/** Why a host has no canonical form. */
-export type HostFault = "EMPTY_HOST" | "BAD_HOST" | "BAD_IPV4";
+export type HostErrorCode = "EMPTY_HOST" | "BAD_HOST" | "BAD_IPV4";
 
-const LONGEST = 255;
-
-/**
- * The canonical form of a host, or why it has none.
- *
- * IPv6 addresses are compressed as in RFC 5952. An IPv4 address has four decimal parts; anything else
- * of digits and dots is a fault, because platforms disagree on what it means. Names with characters
- * beyond ASCII become A-labels.
- *
- * @param host A host that stands apart from its port; an IPv6 address may have brackets and a zone.
- */
-export function canonicalHost(host: string): Host | HostFault {
-  if (host.length > LONGEST) return "BAD_HOST";
-  const bare = host.trim().replace(/^\[(.*:.*)\]$/, "$1");
-  if (bare === "") return "EMPTY_HOST";
-  if (bare.includes(":")) return address(bare.replace(/%[\w.~-]+$/, ""), bare) ?? "BAD_HOST";
-  if (/^[\d.]+$/.test(bare)) {
-    return bare.includes(".") && address(`::ffff:${bare}`, bare) || "BAD_IPV4";
-  }
-  return name(/^[ -~]*$/.test(bare) ? bare : toAscii(bare));
-}
-
-/** The canonical form of a host; throws a {@linkcode Fault} if it has none. */
-export function hostOf(host: string): Host {
-  const found = canonicalHost(host);
-  if (typeof found !== "string") return found;
-  throw new Fault(found, found === "BAD_IPV4" ? "an IPv4 address" : "a host", host);
-}
-
-/** The members of a {@linkcode RedirectInput} that follow from the advertised host. */
-export function advertisedHost(
-  host: string,
-): Pick<RedirectInput, "host" | "hostKind" | "canonicalHost"> {
-  const found = canonicalHost(host);
-  return typeof found === "string"
-    ? { host, hostKind: "name", canonicalHost: host }
-    : { host, hostKind: found.kind, canonicalHost: found.canonical };
-}
-
-function name(dial: string): Host | HostFault {
-  const canonical = dial.toLowerCase().replace(/\.$/, "");
-  const isName = /^(?=.{1,253}$)(?![\d.]*$)[\w-]{1,63}(?:\.[\w-]{1,63})*$/;
-  return isName.test(canonical) ? { kind: "name", canonical, dial, bits: "" } : "BAD_HOST";
-}
+export const MAX_PORT = 65_535;
+const MAX_HOST_LENGTH = 255;
+const MAX_NAME_LENGTH = 253;
+const IPV6_GROUP_COUNT = 8;
+/** The first six groups of an IPv4-mapped IPv6 address (RFC 4291, section 2.5.5.2). */
+const IPV4_MAPPED_PREFIX = [0, 0, 0, 0, 0, 0xffff];
+const DIGITS_AND_DOTS = /^[\d.]+$/;
 
 declare const URL: new (url: string) => { readonly hostname: string };
 
+/** Splits `host:port`, `[IPv6]:port` or `:port`. An IPv6 address without brackets has no port. */
+export function splitHostPort(text: string): readonly [host: string, port?: string] {
+  const match = /^(\[.*\]|[^:]*):([^:]*)$/.exec(text);
+  return match ? [match[1]!, match[2]!] : [text];
+}
+
+export function isPort(port: number): boolean {
+  return Number.isInteger(port) && port >= 1 && port <= MAX_PORT;
+}
+
+/** Parses a decimal port, or throws a problem at `offset`. */
+export function parsePort(text: string, offset: number): number {
+  if (/^[1-9]\d*$/.test(text) && isPort(Number(text))) return Number(text);
+  const message = `${quote(text)} is not a valid port; use a number from 1 to ${MAX_PORT}`;
+  throw new RedirectProblem("BAD_PORT", message, offset);
+}
+
 /**
- * A-labels by UTS 46; empty if there are none. The URL parser reads much more than names: it decodes
- * `%41`, and full-width digits become an IPv4 address. So its input is checked before, its output after.
+ * Parses a host without a port, or returns the reason why it is invalid. An IPv6 address may have
+ * brackets and a zone.
+ *
+ * Short and octal forms of IPv4, such as `127.1` and `010.0.0.1`, are invalid, because platforms
+ * interpret them differently.
  */
-function toAscii(name: string): string {
+export function parseHost(text: string): Host | HostErrorCode {
+  if (text.length > MAX_HOST_LENGTH) return "BAD_HOST";
+  const host = text.trim().replace(/^\[(.*:.*)\]$/, "$1");
+  if (host === "") return "EMPTY_HOST";
+  if (host.includes(":")) {
+    const groups = parseIpv6(host.replace(/%[\w.~-]+$/, ""));
+    return groups ? createAddress(groups, host) : "BAD_HOST";
+  }
+  if (DIGITS_AND_DOTS.test(host)) {
+    const groups = parseIpv4(host);
+    return groups ? createAddress([...IPV4_MAPPED_PREFIX, ...groups], host) : "BAD_IPV4";
+  }
+  return parseName(host) ?? "BAD_HOST";
+}
+
+/**
+ * Like {@linkcode parseHost}, but throws a problem if the host is invalid.
+ *
+ * @param source The text to quote in the message, if the host was derived from a pattern.
+ */
+export function requireHost(text: string, source: string = text): Host {
+  const host = parseHost(text);
+  if (typeof host !== "string") return host;
+  const messages = {
+    EMPTY_HOST: "the host is empty; specify a host name or an IP address",
+    BAD_HOST: `${quote(source)} is not a valid host; use a DNS name or an IP address`,
+    BAD_IPV4: `${quote(source)} is not a valid IPv4 address; ` +
+      "use four numbers from 0 to 255 without leading zeros",
+  };
+  throw new RedirectProblem(host, messages[host]);
+}
+
+/** Returns the fields of a {@linkcode RedirectInput} that describe the advertised host. */
+export function describeHost(
+  host: string,
+): Pick<RedirectInput, "host" | "hostKind" | "canonicalHost"> {
+  const parsed = parseHost(host);
+  return typeof parsed === "string"
+    ? { host, hostKind: "name", canonicalHost: host }
+    : { host, hostKind: parsed.kind, canonicalHost: parsed.canonical };
+}
+
+function parseName(text: string): Host | undefined {
+  const dial = /^[ -~]*$/.test(text) ? text : toPunycode(text);
+  if (dial === undefined) return undefined;
+  const canonical = dial.toLowerCase().replace(/\.$/, "");
+  const isValid = canonical.length <= MAX_NAME_LENGTH &&
+    canonical.split(".").every((label) => /^[\w-]{1,63}$/.test(label)) &&
+    !DIGITS_AND_DOTS.test(canonical); // The URL parser turns full-width digits into IPv4.
+  return isValid ? { kind: "name", canonical, dial, bits: "" } : undefined;
+}
+
+/** Converts an internationalized name to ASCII (UTS 46) with the platform's URL parser. */
+function toPunycode(name: string): string | undefined {
+  // Reject URL syntax first. The parser would decode "%41", or stop at "/", "?" or "#".
+  if (/[^\w.\u0080-\uffff-]/.test(name)) return undefined;
   try {
-    return /[^\w.\u0080-\uffff-]/.test(name) ? "" : new URL(`http://${name}`).hostname;
+    return new URL(`http://${name}`).hostname;
   } catch {
-    return "";
+    return undefined;
   }
 }
 
-function address(text: string, dial: string): Host | undefined {
-  const full = withZeros(text.replace(/[^:]+$/, withoutDots));
-  if (!/^(?:[\da-f]{1,4}(?::(?!$)|$)){8}$/i.test(full)) return undefined;
-  const groups = full.split(":").map((group) => parseInt(group, 16));
+/** Returns an IPv4 address as two 16-bit groups. */
+function parseIpv4(text: string): number[] | undefined {
+  const parts = text.split(".");
+  const isOctet = (part: string) => /^(?:0|[1-9]\d*)$/.test(part) && Number(part) <= 255;
+  if (parts.length !== 4 || !parts.every(isOctet)) return undefined;
+  const [a, b, c, d] = parts.map(Number);
+  return [a! * 256 + b!, c! * 256 + d!];
+}
+
+/** Returns an IPv6 address as eight 16-bit groups (RFC 4291, section 2.2). */
+function parseIpv6(text: string): number[] | undefined {
+  // The last two groups may be written as an IPv4 address.
+  const lastPart = text.lastIndexOf(":") + 1;
+  const ipv4 = parseIpv4(text.slice(lastPart));
+  const hex = ipv4 ? text.slice(0, lastPart) + formatGroups(ipv4) : text;
+
+  const halves = hex.split("::").map((half) => half === "" ? [] : half.split(":"));
+  const written = halves.flat();
+  if (halves.length > 2 || !written.every((group) => /^[\da-f]{1,4}$/i.test(group))) {
+    return undefined;
+  }
+  // "::" replaces one or more groups of zeros.
+  const [head = [], tail] = halves;
+  const missing = IPV6_GROUP_COUNT - written.length;
+  if (tail ? missing < 1 : missing !== 0) return undefined;
+  const zeros = new Array<string>(missing).fill("0");
+  return [...head, ...zeros, ...tail ?? []].map((group) => parseInt(group, 16));
+}
+
+function createAddress(groups: readonly number[], dial: string): Host {
   const bits = groups.map((group) => group.toString(2).padStart(16, "0")).join("");
-  return groups.slice(0, 6).join() === "0,0,0,0,0,65535"
-    ? { kind: "ipv4", canonical: dotted(groups.slice(6)), dial, bits }
-    : { kind: "ipv6", canonical: compressed(groups), dial, bits };
-}
-
-/** `::` stands for one or more groups of zeros. */
-function withZeros(text: string): string {
-  const given = text.split(":").filter(Boolean).length;
-  const zeros = Array(Math.max(8 - given, 0)).fill("0").join(":");
-  return text.replace(
-    /(.?)::(.?)/,
-    (_, before, after) => (before && `${before}:`) + zeros + (after && `:${after}`),
-  );
-}
-
-/** The last two groups may be written as an IPv4 address. */
-function withoutDots(text: string): string {
-  const [a = 0, b = 0, c = 0, d = 0, ...more] = text.split(".").map(Number);
-  const groups = [a * 256 + b, c * 256 + d];
-  return dotted(groups) === text && more.length === 0 ? groups.map(hex).join(":") : text;
-}
-
-function dotted(groups: readonly number[]): string {
-  return groups.flatMap((group) => [group >> 8, group & 255]).join(".");
-}
-
-/** RFC 5952: the longest run of two or more zeros, the first of equals, becomes `::`. */
-function compressed(groups: readonly number[]): string {
-  const padded = `:${groups.map(hex).join(":")}:`;
-  for (let zeros = 8; zeros > 1; zeros--) {
-    const run = `:${"0:".repeat(zeros)}`;
-    const at = padded.indexOf(run);
-    if (at >= 0) return `${padded.slice(1, at)}::${padded.slice(at + run.length, -1)}`;
+  if (IPV4_MAPPED_PREFIX.every((group, i) => groups[i] === group)) {
+    const octets = groups.slice(-2).flatMap((group) => [group >> 8, group & 0xff]);
+    return { kind: "ipv4", canonical: octets.join("."), dial, bits };
   }
-  return padded.slice(1, -1);
+  return { kind: "ipv6", canonical: formatIpv6(groups), dial, bits };
 }
 
-function hex(group: number): string {
-  return group.toString(16);
+/** Replaces the first longest run of two or more zero groups with `::` (RFC 5952, section 4.2). */
+function formatIpv6(groups: readonly number[]): string {
+  for (let length = IPV6_GROUP_COUNT; length >= 2; length--) {
+    for (let start = 0, end = length; end <= IPV6_GROUP_COUNT; start++, end++) {
+      if (groups.slice(start, end).every((group) => group === 0)) {
+        return `${formatGroups(groups.slice(0, start))}::${formatGroups(groups.slice(end))}`;
+      }
+    }
+  }
+  return formatGroups(groups);
+}
+
+function formatGroups(groups: readonly number[]): string {
+  return groups.map((group) => group.toString(16)).join(":");
 }

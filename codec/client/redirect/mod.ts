@@ -1,27 +1,18 @@
 /**
- * Where to dial: rules and functions for the setting `broker.redirector`, applied before names are resolved.
+ * Redirect rules (`broker.redirector`), which make a client connect to an address other than the
+ * one that a broker advertises.
  *
  * @module
  */
 export type {
-  AddressOutcome,
-  DialTarget,
   Endpoint,
-  InvalidDecision,
-  Judged,
-  Purpose,
   RedirectDecision,
   RedirectInput,
-  RedirectInvalidCode,
   Redirector,
+  RedirectResult,
   RedirectRule,
   RedirectRules,
   RedirectTarget,
-  RuleOutcome,
-  TlsPolicy,
-  TransportFacts,
 } from "./decision.ts";
-export { explainRedirect } from "./explain.ts";
-export { judgeDecision } from "./judge.ts";
+export { explainRedirect } from "./evaluate.ts";
 export { parseRedirector } from "./parse.ts";
-export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

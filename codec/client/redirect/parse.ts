@@ -1,99 +1,83 @@
-import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
-import { compileRule } from "./compile.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
+import { checkRules, checkTransport } from "./checks.ts";
 import type { RedirectRule, RedirectRules } from "./decision.ts";
-import { evaluate } from "./evaluate.ts";
-import { Fault } from "./fault.ts";
-import { judgeDecision } from "./judge.ts";
-import { checkOrder, checkRule } from "./lints.ts";
-import { Notes } from "./notes.ts";
-import { readMapping, readRule, ruleTexts } from "./text.ts";
-import { transportFindings } from "./transport.ts";
+import { evaluateRules } from "./evaluate.ts";
+import { createIssue, quote, RuleIssues } from "./problem.ts";
+import { type CompiledRule, compileRule } from "./rule.ts";
+import { parseMapEntry, parseRule, splitRules } from "./syntax.ts";
 
 /**
- * Reads the text, list and map forms of `broker.redirector`.
+ * Parses the rules of `broker.redirector`, for use as the `redirector` option.
  *
- * Text has one rule a line, or rules separated by `;`, and comments after `#`. A rule is
- * `selector & selector => target`; the first one that matches decides, and without a match the
- * advertised target is kept. A map goes from exact addresses and hosts to targets.
+ * A rule has the form `selector & selector => target`. Rules are separated by line breaks or `;`,
+ * and `#` starts a comment. The first rule that matches applies. If none matches, the client
+ * connects to the advertised address.
  *
  * | Selector | Matches |
  * | --- | --- |
- * | `b1.internal:9092`, `b1.internal` | a host, with that port or any |
- * | `.kafka.svc` | names that end with these labels and have one more |
- * | `kafka-*.**` | names; `*` is anything within a label, `**` is one or more labels |
- * | `10.0.0.0/8`, `fd00::/8` | IP addresses |
- * | `node:1,4-6`, `rack:r`, `pod:p`, `purpose:broker` | nodes, and what the connection is for |
- * | `stage:address` | resolved addresses instead of the name |
- * | `*` | everything |
+ * | `b1.internal:9092`, `b1.internal` | A host, on that port or on any port |
+ * | `.kafka.svc` | Every name below a domain |
+ * | `kafka-*.**` | A name pattern: `*` matches within a label, `**` one or more labels |
+ * | `10.0.0.0/8`, `fd00::/8` | A block of IP addresses |
+ * | `node:1,4-6`, `rack:r1`, `pod:canary` | Brokers by node ID, rack or pod |
+ * | `purpose:bootstrap` | Connections to bootstrap servers; also `broker`, `coordinator`, `controller` |
+ * | `stage:address` | Resolved IP addresses instead of the advertised host |
+ * | `*` | Everything |
  *
- * A target is `keep`, `reject "why"`, or up to 16 candidates between `|`, each a `host`, `host:port` or
- * `:port`. A port can be `+10000` or `-1`, from the advertised one; hosts and ports can hold `{host}`,
- * `{label}`, `{domain}`, `{port}`, `{nodeId}`, `{rack}`, `{pod}` and `{clusterId}`. At the end
- * `tls=original`, `tls=target` or `tls=a.name` chooses the name that TLS verifies: without it, the advertised host.
+ * A target is `keep`, `reject "reason"`, or up to 16 addresses separated by `|`. An address is
+ * `host`, `host:port` or `:port`, and a port such as `+10000` is relative to the advertised one. The
+ * placeholders are `{host}`, `{label}`, `{domain}`, `{port}`, `{nodeId}`, `{rack}`, `{pod}` and
+ * `{clusterId}`. TLS verifies the advertised host, unless the rule ends with `tls=target` or
+ * `tls=<name>`.
  *
- * @returns The rules, compiled, and what is strange in them.
- * @throws {OptionsError} If something in the rules is wrong; it holds every finding, lints too.
+ * @param value The rules as text, an array of rules, or a map from `host` or `host:port` to a target.
+ * @throws {OptionsError} If a rule is invalid. The error's `issues` list every error and warning.
  * @example
  * ```ts
- * import { parseRedirector } from "kafka-wire/client";
+ * import assert from "node:assert/strict";
+ * import { parseRedirector } from "kafka-wire";
  *
- * const { rules, lints } = parseRedirector(`
- *   .kafka.svc        => {label}.example.com:+10000 # the cluster's own names, from outside
+ * const { rules, warnings } = parseRedirector(`
+ *   .kafka.svc        => {label}.example.com:+10000  # the external listeners
  *   purpose:bootstrap => keep
  *   *                 => reject "not reachable from here"
  * `);
- * if (rules[0]?.match.suffix !== ".kafka.svc") throw new Error("Cannot match the rule");
- * if (rules.length !== 3 || lints.length !== 0) throw new Error("Cannot match: expected 3 rules");
+ * assert.deepEqual(rules[1], { match: { purpose: "bootstrap" }, to: "keep" });
+ * assert.deepEqual(warnings, []);
  * ```
  */
 export function parseRedirector(
   value: string | readonly RedirectRule[] | { readonly [from: string]: string },
 ): RedirectRules {
-  const notes: Notes[] = [];
-  const compiled = formsOf(value).flatMap((read, index) => {
-    const own = new Notes(index);
-    notes.push(own);
-    return own.attempt("", () => compileRule(read(own), own));
-  });
-  compiled.forEach(checkRule);
-  checkOrder(compiled.filter((rule) => !rule.notes.issues.some(isError)));
-  const issues = notes.flatMap((own) => own.issues.sort(byColumn));
-  if (issues.some(isError)) throw new OptionsError(issues);
-  const rules = compiled.map(({ rule }) => rule);
-  return {
-    rules,
-    lints: issues,
-    evaluate: (input) => evaluate(compiled, input, "name"),
-    evaluateAddress(input, address) {
-      const at = { ...input, host: address };
-      const { decision, rule } = evaluate(compiled, at, "address");
-      const judged = judgeDecision(decision, at);
-      const targets = judged.type === "dial" ? judged.targets : [];
-      return { addresses: targets.map(({ host, port }) => ({ address: host, port })), rule };
-    },
-    checkTransport: (transport) => transportFindings(rules, transport),
+  const rules: CompiledRule[] = [];
+  const issuesByRule: RuleIssues[] = [];
+  const addRule = (read: (issues: RuleIssues) => RedirectRule) => {
+    const issues = new RuleIssues(issuesByRule.length);
+    issuesByRule.push(issues);
+    const rule = issues.capture("rule", () => compileRule(read(issues), issues));
+    if (rule) rules.push(rule);
   };
-}
 
-function isError({ level }: OptionIssue): boolean {
-  return level === "error";
-}
-
-function byColumn(a: OptionIssue, b: OptionIssue): number {
-  return (a.column ?? 0) - (b.column ?? 0);
-}
-
-function formsOf(value: unknown): readonly ((notes: Notes) => RedirectRule)[] {
   if (typeof value === "string") {
-    return ruleTexts(value).map((text) => (notes) => readRule(text, notes));
+    for (const text of splitRules(value)) addRule((issues) => parseRule(text, issues));
+  } else if (Array.isArray(value)) {
+    for (const rule of value) addRule(() => rule);
+  } else if (typeof value === "object") {
+    const entries = value instanceof Map ? value : Object.entries(value ?? {});
+    for (const [from, to] of entries) addRule((issues) => parseMapEntry(from, to, issues));
+  } else {
+    const message = `the rules must be a string, an array or a map, not ${quote(value)}`;
+    throw new OptionsError([createIssue("error", 0, "RULE_SYNTAX", message)]);
   }
-  if (Array.isArray(value)) return value.map((rule) => () => rule);
-  if (typeof value !== "object") return [(notes) => readRule(typeof value, notes)];
-  const entries = value instanceof Map ? [...value] : Object.entries(value ?? {});
-  return entries.map(([from, to]) => (notes) => readMapping(textOf(from), textOf(to), notes));
-}
+  checkRules(rules);
 
-function textOf(value: unknown): string {
-  if (typeof value === "string") return value;
-  throw new Fault("RULE_SYNTAX", "text", typeof value);
+  const issues = issuesByRule.flatMap((ruleIssues) => ruleIssues.toArray());
+  if (issues.some(({ level }) => level === "error")) throw new OptionsError(issues);
+  return {
+    rules: rules.map(({ source }) => source),
+    warnings: issues,
+    evaluate: (input) => evaluateRules(rules, input, "name"),
+    evaluateAddress: (input, host) => evaluateRules(rules, { ...input, host }, "address"),
+    checkTransport: (transport) => checkTransport(rules, transport),
+  };
 }

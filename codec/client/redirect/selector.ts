@@ -1,158 +1,208 @@
-// Selectors: what a rule looks at.
+// Compiles selectors, the conditions on the left of a rule's "=>".
 
-import type { Purpose } from "./decision.ts";
-import { Fault } from "./fault.ts";
-import { globMatcher } from "./glob.ts";
-import { type Host, hostOf } from "./host.ts";
-import { portOf, splitHostPort } from "./host_port.ts";
-import type { Notes } from "./notes.ts";
+import { compileGlob } from "./glob.ts";
+import { type Host, parsePort, requireHost, splitHostPort } from "./host.ts";
+import { quote, RedirectProblem, type RuleIssues } from "./problem.ts";
 
-/** What selectors are asked about: a connection attempt, or a sample of what another selector matches. */
+type NodeRange = readonly [first: number, last: number];
+
+/**
+ * What a selector is tested against: a connection attempt, or a sample of another selector. A
+ * sample has only the fields that its selector constrains.
+ */
 export interface Subject {
-  /** Null has no canonical form: it matches every selector of hosts, and the rule then cannot be used. */
+  /**
+   * `null` is an invalid host. It matches every host selector, so that evaluation fails at the
+   * first such rule and a spelling like `010.0.0.1` cannot bypass a `reject` rule.
+   */
   readonly host?: Pick<Host, "kind" | "canonical" | "bits"> | null;
-  /** The advertised port. */
   readonly port?: number | undefined;
-  /** The first and the last of a range of node ids. */
-  readonly node?: readonly [first: number, last: number] | undefined;
-  /** The node's rack. */
+  /** For a connection attempt, a range with one node ID. */
+  readonly nodes?: NodeRange | undefined;
   readonly rack?: string | null;
-  /** The node's pod. */
   readonly pod?: string | null;
-  /** What the connection is for. */
-  readonly purpose?: Purpose;
-  /** Before or after names are resolved. */
-  readonly stage?: "name" | "address";
+  readonly purpose?: string;
+  readonly stage?: string;
 }
 
-/** One selector, compiled. */
 export interface Selector {
-  /** Whether it matches. */
-  readonly test: (subject: Subject) => boolean;
-  /** A selector that matches all of them matches everything that this one does. */
+  readonly matches: (subject: Subject) => boolean;
+  /**
+   * The most general subjects that this selector matches. Another selector that matches all of them
+   * matches everything that this one does, which is how unreachable rules are detected.
+   */
   readonly samples: readonly Subject[];
 }
 
-type Compile = (value: string, key: string, notes: Notes) => Selector;
+const KEYS = [
+  "exact",
+  "host",
+  "suffix",
+  "glob",
+  "cidr",
+  "node",
+  "rack",
+  "pod",
+  "purpose",
+  "stage",
+  "all",
+] as const;
+const PURPOSES = ["bootstrap", "broker", "coordinator", "controller"];
+const STAGES = ["name", "address"];
+const MATCH_ALL: Selector = { matches: () => true, samples: [{}] };
+/** The number of one-character labels in the longest DNS name. */
+const MAX_LABELS = 127;
+/** The number of bits that precede an IPv4 address when it is mapped into IPv6. */
+const IPV4_MAPPED_BITS = 96;
 
-const MOST_LABELS = 127; // of one character each, in the longest name
-
-const compilers: { readonly [key: string]: Compile } = {
-  exact,
-  host: (value) => sameHost(value),
-  suffix,
-  glob,
-  cidr,
-  node,
-  rack: word,
-  pod: word,
-  purpose: word,
-  stage: word,
-  all,
-};
-
-const words: { readonly [key: string]: RegExp } = {
-  rack: /./,
-  pod: /./,
-  purpose: /^(?:bootstrap|broker|coordinator|controller)$/,
-  stage: /^(?:name|address)$/,
-};
-
-/** Compiles one member of `match`; throws a {@linkcode Fault}. */
-export function compileSelector(key: string, value: unknown, notes: Notes): Selector {
-  const fits = key === "all" ? value === true : typeof value === "string";
-  if (fits && Object.hasOwn(compilers, key)) return compilers[key]!(value as string, key, notes);
-  throw new Fault("RULE_SYNTAX", "a selector", key);
+/** Compiles one property of a rule's `match`. Throws a problem if it is invalid. */
+export function compileSelector(name: string, value: unknown, issues: RuleIssues): Selector {
+  const key = KEYS.find((known) => known === name);
+  if (key === undefined) {
+    const message = `${quote(name)} is not a selector; use one of ${KEYS.join(", ")}`;
+    throw new RedirectProblem("RULE_SYNTAX", message);
+  }
+  if (key === "all") {
+    if (value === true) return MATCH_ALL;
+    throw new RedirectProblem("RULE_SYNTAX", `match.all must be true, not ${quote(value)}`);
+  }
+  if (typeof value !== "string") {
+    throw new RedirectProblem("RULE_SYNTAX", `match.${key} must be a string, not ${quote(value)}`);
+  }
+  switch (key) {
+    case "exact": {
+      const [host, port = ""] = splitHostPort(value);
+      return selectHost(host, parsePort(port, host.length + 1));
+    }
+    case "host":
+      return selectHost(value);
+    case "suffix":
+      return selectSuffix(value);
+    case "glob":
+      return selectGlob(value);
+    case "cidr":
+      return selectCidr(value, issues);
+    case "node":
+      return selectNodes(value);
+    case "rack":
+    case "pod":
+      return selectValue(key, value);
+    case "purpose":
+      return selectValue(key, value, PURPOSES);
+    case "stage":
+      return selectValue(key, value, STAGES);
+  }
 }
 
-function all(): Selector {
-  return { test: () => true, samples: [{}] };
-}
-
-function exact(value: string): Selector {
-  const [host, port = ""] = splitHostPort(value);
-  return sameHost(host, portOf(port, host.length + 1));
-}
-
-function sameHost(value: string, port?: number): Selector {
-  const host = hostOf(value);
-  return onHost(
-    ({ canonical }, own) => canonical === host.canonical && (port ?? own) === own,
+function selectHost(text: string, port?: number): Selector {
+  const host = requireHost(text);
+  return createHostSelector(
+    ({ canonical }, actualPort) =>
+      canonical === host.canonical && (port === undefined || port === actualPort),
     [{ host, port }],
   );
 }
 
-function suffix(value: string): Selector {
-  const end = `.${hostOf(value.replace(/^\./, "")).canonical}`;
-  return onHost(({ canonical }) => canonical.endsWith(end), samplesOf(`**${end}`));
-}
-
-function glob(value: string): Selector {
-  if (value === "*") return all();
-  // With digits it could be meant for IPv4 addresses, which have no labels.
-  const sample = value.replaceAll("*", /\d/.test(value) ? "0" : "x");
-  if (hostOf(sample).kind !== "name" || /[^.]\*\*|\*\*[^.]|[^\w*.-]/.test(value)) {
-    throw new Fault("BAD_HOST", "labels of ASCII and *, or **", value);
-  }
-  const pattern = value.toLowerCase().replace(/\.$/, "");
-  const matches = globMatcher(pattern);
-  return onHost(
-    ({ kind, canonical }) => kind === "name" && matches(canonical),
-    samplesOf(pattern),
+function selectSuffix(text: string): Selector {
+  const suffix = `.${requireHost(text.replace(/^\./, "")).canonical}`;
+  return createHostSelector(
+    ({ canonical }) => canonical.endsWith(suffix),
+    createGlobSamples(`**${suffix}`),
   );
 }
 
-function cidr(value: string, key: string, notes: Notes): Selector {
-  const [, address, length] = /^(.*)\/(\d+)$/.exec(value) ?? ["", "::", "?"];
-  const { kind, bits } = hostOf(address!);
-  const fixed = Number(length) + (address!.includes(":") ? 0 : 96);
-  if (!(fixed >= (kind === "ipv4" ? 96 : 0) && fixed <= bits.length)) {
-    throw new Fault("BAD_CIDR", "a block such as 10.0.0.0/8", value);
+function selectGlob(text: string): Selector {
+  if (text === "*") return MATCH_ALL;
+  // Filling in digits reveals a pattern such as "10.0.*.*", which is meant for IP addresses.
+  const filledIn = text.replaceAll("*", /\d/.test(text) ? "0" : "x");
+  if (requireHost(filledIn, text).kind !== "name") {
+    const advice = "use a CIDR block such as 10.0.0.0/16";
+    throw new RedirectProblem("BAD_HOST", `${quote(text)} cannot match IP addresses; ${advice}`);
   }
-  if (bits.includes("1", fixed)) {
-    notes.note("warning", key, new Fault("CIDR_HOST_BITS", "no bits beyond the prefix", value));
+  if (/[^.]\*\*|\*\*[^.]|[^\w*.-]/.test(text)) {
+    const advice = 'use only ASCII labels, and "**" only as a whole label';
+    throw new RedirectProblem("BAD_HOST", `${quote(text)} is not a valid pattern; ${advice}`);
   }
-  const block = { kind, canonical: "", bits: bits.slice(0, fixed) };
-  return onHost(
-    (host) => host.kind === kind && host.bits.startsWith(block.bits),
-    [{ host: block }],
+  const glob = text.toLowerCase().replace(/\.$/, "");
+  const matchesGlob = compileGlob(glob);
+  return createHostSelector(
+    ({ kind, canonical }) => kind === "name" && matchesGlob(canonical),
+    createGlobSamples(glob),
   );
 }
 
-function node(value: string): Selector {
-  const samples = value.split(",").map((range) => {
-    const [, first, last = first] = /^\s*(\d+)\s*(?:-\s*(\d+)\s*)?$/.exec(range) ?? [];
-    return { node: [Number(first), Number(last)] as const };
+/**
+ * Returns the names with the fewest and the most labels that a glob matches. Their `*` characters
+ * stay in place, so that only a wildcard of another glob can match them.
+ */
+function createGlobSamples(glob: string): readonly Subject[] {
+  return [1, MAX_LABELS].map((labelCount) => {
+    const canonical = glob.replaceAll("**", new Array(labelCount).fill("*").join("."));
+    return { host: { kind: "name", canonical, bits: "" } };
   });
-  if (samples.some(({ node: [first, last] }) => !(first <= last))) {
-    throw new Fault("BAD_RANGE", "node ids such as 1,4-6", value);
+}
+
+function selectCidr(text: string, issues: RuleIssues): Selector {
+  const invalid = () =>
+    new RedirectProblem(
+      "BAD_CIDR",
+      `${quote(text)} is not a valid CIDR block; write it like 10.0.0.0/8 or fd00::/8`,
+    );
+  const [, address, length] = /^(.*)\/(\d+)$/.exec(text) ?? [];
+  if (address === undefined) throw invalid();
+  const { kind, bits } = requireHost(address);
+  const prefixLength = Number(length) + (address.includes(":") ? 0 : IPV4_MAPPED_BITS);
+  const minLength = kind === "ipv4" ? IPV4_MAPPED_BITS : 0;
+  if (kind === "name" || prefixLength < minLength || prefixLength > bits.length) throw invalid();
+  if (bits.includes("1", prefixLength)) {
+    const message = `${quote(text)} has bits set after the prefix, which are ignored; ` +
+      "check the address and the prefix length";
+    issues.warn("cidr", "CIDR_HOST_BITS", message);
   }
+  const prefix = bits.slice(0, prefixLength);
+  return createHostSelector(
+    (host) => host.kind === kind && host.bits.startsWith(prefix),
+    [{ host: { kind, canonical: "", bits: prefix } }],
+  );
+}
+
+function createHostSelector(
+  matchesHost: (host: NonNullable<Subject["host"]>, port: number | undefined) => boolean,
+  samples: readonly Subject[],
+): Selector {
   return {
-    test: ({ node }) =>
-      !!node && samples.some(({ node: [first, last] }) => first <= node[0] && node[1] <= last),
+    matches: ({ host, port }) => host === null || (host !== undefined && matchesHost(host, port)),
     samples,
   };
 }
 
-function word(value: string, key: string): Selector {
-  if (!words[key]!.test(value)) throw new Fault("RULE_SYNTAX", `a ${key}`, value);
+function selectNodes(text: string): Selector {
+  const ranges = text.split(",").map((range): NodeRange => {
+    const [, first, last = first] = /^\s*(\d+)\s*(?:-\s*(\d+)\s*)?$/.exec(range) ?? [];
+    if (first === undefined || Number(first) > Number(last)) {
+      const message = `${quote(text)} is not a valid list of node IDs; write it like 1,4-6`;
+      throw new RedirectProblem("BAD_RANGE", message);
+    }
+    return [Number(first), Number(last)];
+  });
   return {
-    test: (subject) => subject[key as "rack"] === value,
-    samples: [{ [key]: value }],
+    matches: ({ nodes }) =>
+      nodes !== undefined && ranges.some(([first, last]) => first <= nodes[0] && nodes[1] <= last),
+    samples: ranges.map((nodes) => ({ nodes })),
   };
 }
 
-function onHost(
-  check: (host: NonNullable<Subject["host"]>, port: number | undefined) => boolean,
-  samples: readonly Subject[],
+function selectValue(
+  key: "rack" | "pod" | "purpose" | "stage",
+  value: string,
+  allowed?: readonly string[],
 ): Selector {
-  return { test: ({ host, port }) => host ? check(host, port) : host === null, samples };
-}
-
-/** One sample with as few labels as `**` stands for, one with as many. */
-function samplesOf(glob: string): readonly Subject[] {
-  return [1, MOST_LABELS].map((labels) => {
-    const canonical = glob.replaceAll("**", "*.".repeat(labels).slice(0, -1));
-    return { host: { kind: "name", canonical, bits: "" } };
-  });
+  if (allowed && !allowed.includes(value)) {
+    const message = `${quote(value)} is not a ${key}; use one of ${allowed.join(", ")}`;
+    throw new RedirectProblem("RULE_SYNTAX", message);
+  }
+  if (value === "") {
+    throw new RedirectProblem("RULE_SYNTAX", `the ${key} is empty; specify the name of a ${key}`);
+  }
+  return { matches: (subject) => subject[key] === value, samples: [{ [key]: value }] };
 }

@@ -1,65 +1,104 @@
-// Targets: where a rule sends to.
+// Compiles targets, the address templates on the right of a rule's "=>", and fills them in.
 
 import type { RedirectInput, RedirectTarget } from "./decision.ts";
-import { Fault } from "./fault.ts";
-import { hostOf } from "./host.ts";
-import { portOf, splitHostPort } from "./host_port.ts";
+import { type Host, MAX_PORT, parsePort, requireHost, splitHostPort } from "./host.ts";
+import { quote, RedirectProblem } from "./problem.ts";
 
-/** One target, compiled. */
-export interface Target {
-  /** As it was written. */
+export interface TargetTemplate {
+  /** The target as it was written. */
   readonly text: string;
-  /** A template; empty: the advertised host. */
+  /** The target's position in its rule, from 0. */
+  readonly index: number;
+  /** The host, which may contain placeholders. Empty to keep the advertised host. */
   readonly host: string;
-  /** The host is an IP address. */
-  readonly literal: boolean;
-  /** A template that becomes digits; absent: the advertised port. */
+  readonly isIpAddress: boolean;
+  /** Digits and placeholders, or `undefined` to keep the advertised port. */
   readonly port: string | undefined;
-  /** What is added to the port. */
-  readonly offset: number;
+  /** The number to add to the port. */
+  readonly portOffset: number;
 }
 
-const PORT = /^((?:\d|\{(?:port|nodeId)\})*)([+-]\d{1,5})?$/;
+const PLACEHOLDER = /\{([^{}]*)\}/g;
+const PLACEHOLDER_NAMES = ["host", "label", "domain", "port", "nodeId", "rack", "pod", "clusterId"];
+/** Digits and numeric placeholders, followed by an offset. Both parts are optional. */
+const PORT_EXPRESSION = /^((?:\d|\{(?:port|nodeId)\})*)([+-]\d{1,5})?$/;
 
-/** Compiles a target; throws a {@linkcode Fault}. */
-export function compileTarget(text: unknown): Target {
-  if (typeof text !== "string" || /^(?:keep|reject)(?:\s|$)/.test(text)) {
-    throw new Fault("RULE_SYNTAX", "a target", text);
+/** Compiles one target of a rule. Throws a problem if it is invalid. */
+export function compileTarget(text: unknown, index: number): TargetTemplate {
+  if (typeof text !== "string") {
+    const message = `the target is ${quote(text)}; ` +
+      'set "to" to an address, a list of addresses, "keep" or { reject: "reason" }';
+    throw new RedirectProblem("RULE_SYNTAX", message);
   }
-  fill(text, (field, offset) => {
-    if (/^(?:host|label|domain|port|nodeId|rack|pod|clusterId)$/.test(field)) return "";
-    throw new Fault("UNKNOWN_FIELD", "a field such as label or nodeId", field, offset);
-  });
+  if (/^(?:keep|reject)(?:\s|$)/.test(text)) {
+    const message = `${quote(text)} is not an address; ` +
+      'write keep, reject or reject "reason" as the only target of the rule';
+    throw new RedirectProblem("RULE_SYNTAX", message);
+  }
+  for (const { 0: placeholder, 1: name, index: offset } of text.matchAll(PLACEHOLDER)) {
+    if (PLACEHOLDER_NAMES.includes(name!)) continue;
+    const names = PLACEHOLDER_NAMES.map((known) => `{${known}}`).join(", ");
+    const message = `${quote(placeholder)} is not a placeholder; use one of ${names}`;
+    throw new RedirectProblem("UNKNOWN_FIELD", message, offset);
+  }
+
   const [host, port] = splitHostPort(text);
-  const { kind } = hostOf(host || port === undefined ? fill(host, () => "a") : "a");
-  return { text, host, literal: kind !== "name", ...compilePort(port, host.length + 1) };
+  const isPortOnly = host === "" && port !== undefined;
+  // Validate the host with a letter in place of each placeholder.
+  const kind = isPortOnly ? undefined : requireHost(host.replace(PLACEHOLDER, "a"), host).kind;
+  const isIpAddress = kind === "ipv4" || kind === "ipv6";
+  return { text, index, host, isIpAddress, ...compilePort(port, host.length + 1) };
 }
 
-function compilePort(port: string | undefined, at: number): Pick<Target, "port" | "offset"> {
-  if (port === undefined) return { port, offset: 0 };
-  const [, digits, sum] = /[{+-]/.test(port) && PORT.exec(port) ||
-    [port, String(portOf(port, at))];
-  const offset = Number(sum ?? 0);
-  if (offset > 65_535) throw new Fault("BAD_PORT", "a port of 1 to 65535", port, at);
-  return { port: digits || "{port}", offset };
+function compilePort(
+  text: string | undefined,
+  position: number,
+): Pick<TargetTemplate, "port" | "portOffset"> {
+  if (text === undefined) return { port: undefined, portOffset: 0 };
+  const expression = /[{+-]/.test(text) ? PORT_EXPRESSION.exec(text) : null;
+  if (!expression) return { port: String(parsePort(text, position)), portOffset: 0 };
+  const [, base, offset = "0"] = expression;
+  if (Number(offset) > MAX_PORT) {
+    const message = `the port offset ${offset} is too large; use at most +${MAX_PORT}`;
+    throw new RedirectProblem("BAD_PORT", message, position);
+  }
+  return { port: base || "{port}", portOffset: Number(offset) };
 }
 
-/** Where this target is for `input`; `valueOf` gives the values of the fields. */
+/** Returns whether a target connects to the advertised host, and at most changes the port. */
+export function isAdvertisedHost({ host }: TargetTemplate): boolean {
+  return host === "" || host === "{host}";
+}
+
+/**
+ * Fills in the placeholders of a target. Throws a problem if one of them has no value.
+ *
+ * @param advertised The parsed `input.host`, or `null` if that is invalid.
+ */
 export function renderTarget(
-  { host, port, offset }: Target,
+  { host, port, portOffset }: TargetTemplate,
   input: RedirectInput,
-  valueOf: (field: string) => string,
+  advertised: Host | null,
 ): RedirectTarget {
-  return {
-    ...host && { host: host === "{host}" ? input.host : fill(host, valueOf) },
-    ...port && { port: Number(fill(port, valueOf)) + offset },
+  const [label, ...domain] = advertised?.kind === "name" ? advertised.canonical.split(".") : [];
+  const values: { readonly [name: string]: unknown } = {
+    ...input,
+    host: advertised?.canonical,
+    label,
+    domain: domain.length > 0 ? domain.join(".") : undefined,
   };
-}
+  const fill = (template: string) =>
+    template.replace(PLACEHOLDER, (placeholder, name: string) => {
+      const value = values[name];
+      if (value !== null && value !== undefined) return String(value);
+      const message = `${placeholder} has no value for this broker; ` +
+        "remove it from the target, or restrict the rule to brokers that have one";
+      throw new RedirectProblem("FIELD_NULL", message);
+    });
 
-function fill(template: string, valueOf: (field: string, offset: number) => string): string {
-  return template.replace(
-    /\{\{|\}\}|\{([^{}]*)\}/g,
-    (braces: string, field: string | undefined, offset: number) =>
-      field === undefined ? braces[0]! : valueOf(field, offset),
-  );
+  const target: { host?: string; port?: number } = {};
+  // On its own, {host} keeps the advertised spelling, including a trailing dot or an IPv6 zone.
+  if (host !== "") target.host = host === "{host}" ? input.host : fill(host);
+  if (port !== undefined) target.port = Number(fill(port)) + portOffset;
+  return target;
 }

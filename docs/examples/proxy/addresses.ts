@@ -1,6 +1,6 @@
 // Rewrites the broker addresses in a decoded response.
 
-import { judgeDecision, type RedirectInput, type RedirectRules } from "kafka-wire/client";
+import { explainRedirect, type RedirectInput, type RedirectRules } from "kafka-wire/client";
 
 interface Struct {
   readonly [field: string]: unknown;
@@ -64,33 +64,14 @@ function isAddress(struct: object): struct is Address {
 
 function rewrite(address: Address, rules: RedirectRules, node: Node): boolean {
   const { host, port } = address;
-  const input = toRedirectInput(address, node);
-  const { decision } = rules.evaluate(input);
+  // The purpose is always "broker", so that an address is rewritten the same way in every API.
+  const { decision, targets } = explainRedirect(rules, { ...node, host, port, purpose: "broker" });
   if (decision.type === "keep") return false;
-  const judged = judgeDecision(decision, input);
-  if (judged.type !== "dial") {
-    const why = judged.type === "reject" ? judged.message : judged.detail;
-    throw new Error(`Cannot pass on the address ${host}:${port}: ${why}`);
+  if (decision.type === "reject") {
+    throw new Error(`Cannot pass on the address ${host}:${port}: ${decision.message}`);
   }
-  const target = judged.targets[0]!; // The response can hold only one of the candidates.
+  const target = targets[0]!; // The response can hold only one of the candidates.
   address.host = target.host;
   address.port = target.port;
   return target.host !== host || target.port !== port;
-}
-
-/** Always uses the purpose "broker", so that an address is rewritten the same way in every API. */
-function toRedirectInput({ host, port }: Address, node: Node): RedirectInput {
-  return {
-    ...node,
-    purpose: "broker",
-    host,
-    port,
-    // Only redirector functions read these two fields.
-    hostKind: host.includes(":") ? "ipv6" : /^[\d.]+$/.test(host) ? "ipv4" : "name",
-    canonicalHost: host.toLowerCase(),
-    clusterId: null,
-    attempt: 1,
-    setupFailures: 0,
-    generation: 0,
-  };
 }

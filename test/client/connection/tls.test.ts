@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { ConnectionOptions } from "../../../codec/client/connection/mod.ts";
-import { parseRedirector, type TlsPolicy } from "../../../codec/client/redirect/mod.ts";
+import { parseRedirector, type RedirectTarget } from "../../../codec/client/redirect/mod.ts";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import {
   connectionIn,
@@ -17,7 +17,7 @@ import {
 const TLS: Partial<ConnectionOptions> = { ...NO_JITTER, securityProtocol: "SSL" };
 
 /** Returns the TLS names of a connection that is redirected to another host. */
-function namesFor(host: string, tls?: TlsPolicy): object {
+function namesFor(host: string, tls?: RedirectTarget["tls"]): object {
   const conn = new Harness({
     ...TLS,
     host,

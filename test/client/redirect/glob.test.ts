@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { globMatcher } from "../../../codec/client/redirect/glob.ts";
+import { compileGlob } from "../../../codec/client/redirect/glob.ts";
 
-describe("globMatcher()", () => {
+describe("compileGlob", () => {
   for (
     const [glob, yes, no] of [
       ["a.b", ["a.b"], ["a", "a.b.c", "x.a.b", "aXb"]],
@@ -16,13 +16,13 @@ describe("globMatcher()", () => {
       ["**.a*.b", ["x.a.b", "a.ab.a.b", "x.ac.b"], ["a.b", "x.a.c"]],
     ] as const
   ) {
-    it(`connection C.3: ${glob}`, () => {
-      const matches = globMatcher(glob);
+    it(`matches ${glob} against ${yes.join(", ")} but not ${no.join(", ")}`, () => {
+      const matches = compileGlob(glob);
       expect([...yes, ...no].filter(matches)).toEqual(yes);
     });
   }
 
-  it("connection J.6: agrees with regular expressions", () => {
+  it("agrees with an equivalent regular expression on random globs and names", () => {
     const label = fc.stringMatching(/^[ab]{1,3}$/);
     const part = fc.oneof(
       label,
@@ -36,16 +36,16 @@ describe("globMatcher()", () => {
           text === "**" ? "[^.]+(?:[.][^.]+)*" : text.replaceAll("*", "[^.]*")
         );
         const expected = new RegExp(`^${pattern.join("[.]")}$`).test(name.join("."));
-        expect(globMatcher(glob.join("."))(name.join("."))).toBe(expected);
+        expect(compileGlob(glob.join("."))(name.join("."))).toBe(expected);
       }),
       { numRuns: 3000, seed: 1 },
     );
   });
 
-  it("reliability R-24: does not go back and forth", () => {
+  it("rejects a name quickly even if the glob has many wildcards", () => {
     const start = performance.now();
-    expect(globMatcher(`${"*a".repeat(60)}*b`)("a".repeat(63))).toBe(false);
-    expect(globMatcher(`${"**.a.".repeat(40)}b`)("a.".repeat(120) + "c")).toBe(false);
+    expect(compileGlob(`${"*a".repeat(60)}*b`)("a".repeat(63))).toBe(false);
+    expect(compileGlob(`${"**.a.".repeat(40)}b`)("a.".repeat(120) + "c")).toBe(false);
     expect(performance.now() - start).toBeLessThan(50);
   });
 });

@@ -1,16 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Fault } from "../../../codec/client/redirect/fault.ts";
 import {
-  advertisedHost,
-  canonicalHost,
-  type HostFault,
-  hostOf,
+  describeHost,
+  type HostErrorCode,
+  isPort,
+  parseHost,
+  requireHost,
+  splitHostPort,
 } from "../../../codec/client/redirect/host.ts";
+import { words } from "./helpers.ts";
 
 const LABEL = "a".repeat(63);
 
-describe("canonicalHost()", () => {
+describe("parseHost", () => {
   const names: [host: string, canonical: string, dial?: string][] = [
     ["b1.internal", "b1.internal"],
     ["B1.Internal.", "b1.internal"],
@@ -19,7 +21,7 @@ describe("canonicalHost()", () => {
     ["my_broker-1", "my_broker-1"],
     ["-a-.b", "-a-.b"],
     ["1.2.3.4.in-addr.arpa", "1.2.3.4.in-addr.arpa"],
-    ["0x7f.1", "0x7f.1"], // no number for us, whatever a resolver makes of it
+    ["0x7f.1", "0x7f.1"], // Some resolvers read this as an IPv4 address.
     [
       `${LABEL}.${LABEL}.${LABEL}.${"b".repeat(61)}`,
       `${LABEL}.${LABEL}.${LABEL}.${"b".repeat(61)}`,
@@ -29,11 +31,11 @@ describe("canonicalHost()", () => {
     ["faß.de", "xn--fa-hia.de", "xn--fa-hia.de"], // UTS 46, non-transitional
     ["a。b", "a.b", "a.b"],
     ["日本語", "xn--wgv71a119e", "xn--wgv71a119e"],
-    ["\u212a8s.local", "k8s.local", "k8s.local"], // the Kelvin sign
+    ["\u212a8s.local", "k8s.local", "k8s.local"], // The Kelvin sign maps to "k".
   ];
   for (const [host, canonical, dial = host] of names) {
-    it(`connection C.4: ${JSON.stringify(host)} is the name ${canonical}`, () => {
-      expect(canonicalHost(host)).toEqual({ kind: "name", canonical, dial, bits: "" });
+    it(`normalizes the name ${JSON.stringify(host)} to ${canonical}`, () => {
+      expect(parseHost(host)).toEqual({ kind: "name", canonical, dial, bits: "" });
     });
   }
 
@@ -64,188 +66,127 @@ describe("canonicalHost()", () => {
     ["[FE80::1%en0]", "ipv6", "fe80::1", "FE80::1%en0"],
   ];
   for (const [host, kind, canonical, dial = host] of addresses) {
-    it(`connection C.4: ${JSON.stringify(host)} is the address ${canonical}`, () => {
-      const { bits, ...found } = hostOf(host);
-      expect(found).toEqual({ kind, canonical, dial });
+    it(`normalizes the address ${JSON.stringify(host)} to ${canonical}`, () => {
+      const { bits, ...parsed } = requireHost(host);
+      expect(parsed).toEqual({ kind, canonical, dial });
       expect(bits).toMatch(/^[01]{128}$/);
-      expect(bits).toBe(hostOf(kind === "ipv4" ? `::ffff:${canonical}` : canonical).bits);
+      expect(bits).toBe(requireHost(kind === "ipv4" ? `::ffff:${canonical}` : canonical).bits);
     });
   }
 
-  const faults: [fault: HostFault, ...hosts: string[]][] = [
-    ["EMPTY_HOST", "", " ", "\n"],
+  const invalid: [code: HostErrorCode, description: string, hosts: string[]][] = [
+    ["EMPTY_HOST", "blank hosts", ["", " ", "\n"]],
     [
       "BAD_IPV4",
-      "1.2",
-      "127.1",
-      "010.0.0.1",
-      "10.0.0.01",
-      "10.0.0.256",
-      "10.0.0.1.",
-      "10.0.0.1.2",
-      "10..0.1",
-      ".10.0.0.1",
-      "2130706433",
-      "9092",
-      "1",
-      "10.0.0..",
-      ".",
+      "short, octal and malformed IPv4 addresses",
+      words(`
+      1.2 127.1 010.0.0.1 10.0.0.01 10.0.0.256 10.0.0.1. 10.0.0.1.2 10..0.1 .10.0.0.1 2130706433
+      9092 1 10.0.0.. .`),
     ],
-    [
-      "BAD_HOST",
-      "a%41.x",
-      "a%41.é",
-      "１２７.０.０.１",
-      "１27.0.0.1",
-      "b..c",
-      "bü..c",
-      "b..",
-      ".b",
-      ".é",
-      "é..",
-      "*.x",
-      "*.é",
+    ["BAD_HOST", "names with an empty label", words("b..c bü..c b.. .b .é é.. \u00ad")],
+    ["BAD_HOST", "IPv4 addresses in full-width digits", ["１２７.０.０.１", "１27.0.0.1"]],
+    ["BAD_HOST", "labels and hosts that are too long", [
       `${LABEL}a.x`,
       `${LABEL}é.x`,
       `${LABEL}.${LABEL}.${LABEL}.${"b".repeat(62)}`,
       "a".repeat(256),
       "a".repeat(65_536),
       "é".repeat(65_536),
+    ]],
+    ["BAD_HOST", "names with invalid characters", [
+      "*.x",
+      "*.é",
       "a b",
       "a\0b",
       "a\u007fb",
-      "a/b",
-      "é/b",
-      "é?b",
-      "é#b",
-      "é@b",
-      "é\\b",
-      "é：80",
-      "é％41",
-      "user@b",
-      "b:9092",
-      "é:9092",
-      "b[1]",
-      "[b]",
-      "[10.0.0.1]",
-      "[::1",
-      "::1]",
-      "[]",
-      "[::1]:9092",
-      "http://b",
-      "\u00ad",
       "\ud800",
       "a\ud800.x",
-      "host:::9092",
-      ":",
-      ":::",
-      ":1",
-      "1:",
-      "1:2:3:4:5:6:7",
-      "1:2:3:4:5:6:7:8:9",
-      ":1:2:3:4:5:6:7",
-      "1:2:3:4:5:6:7:",
-      "1::2:3:4:5:6:7:8",
-      "1:2:3:4:5:6:7:8::",
-      "::1:2:3:4:5:6:7:8",
-      "1::2::3",
-      "12345::",
-      "g::",
-      "::010.0.0.1",
-      "::1.2.3",
-      "::1.2.3.4.5",
-      "::1.2.3.4:5",
-      "::ffff:10.0.0.256",
-      "fe80::1%",
-      "fe80::1%a b",
-      "fe80::1%a%b",
-      "%eth0",
+    ]],
+    [
+      "BAD_HOST",
+      "names with URL syntax",
+      words(`
+      a%41.x a%41.é a/b é/b é?b é#b é@b é\\b é：80 é％41 user@b b:9092 é:9092 http://b`),
     ],
+    ["BAD_HOST", "misplaced brackets", words("b[1] [b] [10.0.0.1] [::1 ::1] [] [::1]:9092")],
+    [
+      "BAD_HOST",
+      "malformed IPv6 addresses",
+      words(`
+      host:::9092 : ::: :1 1: 1:2:3:4:5:6:7 1:2:3:4:5:6:7:8:9 :1:2:3:4:5:6:7 1:2:3:4:5:6:7:
+      1::2:3:4:5:6:7:8 1:2:3:4:5:6:7:8:: ::1:2:3:4:5:6:7:8 1::2::3 12345:: g:: ::010.0.0.1 ::1.2.3
+      ::1.2.3.4.5 ::1.2.3.4:5 ::ffff:10.0.0.256`),
+    ],
+    ["BAD_HOST", "malformed IPv6 zones", ["fe80::1%", "fe80::1%a b", "fe80::1%a%b", "%eth0"]],
   ];
-  for (const [fault, ...hosts] of faults) {
-    for (const host of hosts) {
-      const shown = JSON.stringify(host.length > 80 ? `${host.slice(0, 9)}… ${host.length}` : host);
-      it(`connection C.4: ${shown} is ${fault}`, () => expect(canonicalHost(host)).toBe(fault));
-    }
+  for (const [code, description, hosts] of invalid) {
+    it(`returns ${code} for ${description}`, () => {
+      expect(hosts.filter((host) => parseHost(host) !== code)).toEqual([]);
+    });
   }
 
-  it("connection C.4: a canonical form is its own canonical form", () => {
+  it("accepts at most 255 characters, including an IPv6 zone", () => {
+    expect(parseHost("fe80::1%".padEnd(255, "z"))).toMatchObject({ kind: "ipv6" });
+    expect(parseHost("fe80::1%".padEnd(256, "z"))).toBe("BAD_HOST");
+  });
+
+  it("leaves a normalized host unchanged", () => {
     for (
       const [host, canonical] of [...names, ...addresses.map(([host, , text]) => [host, text])]
     ) {
-      expect(hostOf(canonical!).canonical).toBe(hostOf(host!).canonical);
+      expect(requireHost(canonical!).canonical).toBe(requireHost(host!).canonical);
     }
   });
 
-  it("connection C.4: writes IPv6 addresses as the URL parser does", () => {
+  it("formats random IPv6 addresses like the URL parser", () => {
     const group = fc.oneof(fc.constant(0), fc.constant(0), fc.constant(1), fc.nat(0xffff));
     fc.assert(
       fc.property(fc.array(group, { minLength: 8, maxLength: 8 }), fc.nat(8), (groups, at) => {
         const parts = groups.map((value) => value.toString(16).padStart(at % 4 + 1, "0"));
         const text = parts.join(":");
-        const short = text.replace(/(?:^|:)0+(?::0+)*(?:$|:)/, "::"); // some run of zeros, any length
+        const short = text.replace(/(?:^|:)0+(?::0+)*(?:$|:)/, "::"); // Compress the first run of zeros.
         const { hostname } = new URL(`http://[${text}]`);
-        expect(hostOf(short).bits).toBe(hostOf(text).bits);
-        if (hostOf(text).kind === "ipv6") expect(`[${hostOf(text).canonical}]`).toBe(hostname);
+        expect(requireHost(short).bits).toBe(requireHost(text).bits);
+        if (requireHost(text).kind === "ipv6") {
+          expect(`[${requireHost(text).canonical}]`).toBe(hostname);
+        }
       }),
       { numRuns: 1000, seed: 1 },
     );
   });
 
-  it("connection C.4: takes as IPv6 what the URL parser takes", () => {
-    const piece = fc.constantFrom(":", "::", "0", "1", "ff", "abcde", "1.2.3.4", "1.2.3", "g", ".");
+  it("accepts the same IPv6 addresses as the URL parser", () => {
+    const token = fc.constantFrom(":", "::", "0", "1", "ff", "abcde", "1.2.3.4", "1.2.3", "g", ".");
     fc.assert(
-      fc.property(fc.array(piece, { maxLength: 16 }), (pieces) => {
-        const text = `${pieces.join("")}:`.replace(/^([^:]*):$/, "$1::").replace(/:$/, "");
+      fc.property(fc.array(token, { maxLength: 16 }), (tokens) => {
+        const text = `${tokens.join("")}:`.replace(/^([^:]*):$/, "$1::").replace(/:$/, "");
         fc.pre(text.includes(":"));
         let hostname = "";
         try {
           hostname = new URL(`http://[${text}]`).hostname;
-        } catch { // no address
+        } catch { // The URL parser rejects the address.
         }
-        const found = canonicalHost(text);
-        expect([text, typeof found === "string"]).toEqual([text, hostname === ""]);
+        const parsed = parseHost(text);
+        expect([text, typeof parsed === "string"]).toEqual([text, hostname === ""]);
       }),
       { numRuns: 3000, seed: 1 },
     );
   });
 
-  it("reliability R-24: takes no time over long hostile hosts", () => {
+  it("handles a hostile host of 64 KiB quickly", () => {
     for (
       const part of ["[", "[:", ":", "::", ".", "a.", "1.", "%", " ", "é", "[:]", "a:", "\\", "-"]
     ) {
       const host = part.repeat(65_536 / part.length);
       const start = performance.now();
-      canonicalHost(host);
-      canonicalHost(host.slice(0, 255));
+      parseHost(host);
+      parseHost(host.slice(0, 255));
       expect(performance.now() - start).toBeLessThan(50);
     }
   });
 });
 
-describe("hostOf()", () => {
-  it("throws what should have been there", () => {
-    const faults = ["010.0.0.1", "", "a b"].map((host) => {
-      try {
-        return hostOf(host);
-      } catch (fault) {
-        return fault;
-      }
-    });
-    expect(faults).toEqual([
-      new Fault("BAD_IPV4", "an IPv4 address", "010.0.0.1"),
-      new Fault("EMPTY_HOST", "a host", ""),
-      new Fault("BAD_HOST", "a host", "a b"),
-    ]);
-    expect(faults).toMatchObject([
-      { detail: 'expected an IPv4 address, found "010.0.0.1"' },
-      { detail: 'expected a host, found ""' },
-      { detail: 'expected a host, found "a b"' },
-    ]);
-  });
-});
-
-describe("advertisedHost()", () => {
+describe("describeHost", () => {
   for (
     const [host, hostKind, canonicalHost] of [
       ["B1.Internal.", "name", "b1.internal"],
@@ -257,8 +198,43 @@ describe("advertisedHost()", () => {
       ["", "name", ""],
     ] as const
   ) {
-    it(`connection C.2: ${JSON.stringify(host)} is a ${hostKind}`, () => {
-      expect(advertisedHost(host)).toEqual({ host, hostKind, canonicalHost });
+    it(`classifies ${JSON.stringify(host)} as ${hostKind}`, () => {
+      expect(describeHost(host)).toEqual({ host, hostKind, canonicalHost });
     });
+  }
+});
+
+describe("splitHostPort", () => {
+  for (
+    const [text, ...parts] of [
+      ["b1.internal", "b1.internal"],
+      ["b1.internal:9092", "b1.internal", "9092"],
+      ["b1.internal:", "b1.internal", ""],
+      [":9092", "", "9092"],
+      ["10.0.0.1:9092", "10.0.0.1", "9092"],
+      ["::1", "::1"],
+      ["[::1]", "[::1]"],
+      ["[::1]:9092", "[::1]", "9092"],
+      ["fe80::1%2", "fe80::1%2"],
+      ["[fe80::1%2]:9092", "[fe80::1%2]", "9092"],
+      ["2001:db8::1:9092", "2001:db8::1:9092"], // Without brackets, this is an IPv6 address.
+      ["host:::9092", "host:::9092"],
+      ["a:b:c", "a:b:c"],
+      ["[::1]:90:92", "[::1]:90:92"],
+      ["", ""],
+    ] as const
+  ) {
+    it(`splits ${JSON.stringify(text)} into ${JSON.stringify(parts)}`, () => {
+      expect(splitHostPort(text)).toEqual(parts);
+    });
+  }
+});
+
+describe("isPort", () => {
+  for (const port of [1, 9092, 65_535]) {
+    it(`accepts ${port}`, () => expect(isPort(port)).toBe(true));
+  }
+  for (const port of [0, -1, 65_536, 70_000, 1.5, NaN, Infinity, "9092" as unknown as number]) {
+    it(`rejects the ${typeof port} ${port}`, () => expect(isPort(port)).toBe(false));
   }
 });

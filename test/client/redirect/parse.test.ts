@@ -1,39 +1,22 @@
 import { describe, expect, it } from "vitest";
 import type { RedirectRule } from "../../../codec/client/redirect/decision.ts";
-import { type OptionIssue, OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import { parseRedirector } from "../../../codec/client/redirect/parse.ts";
+import { findIssues } from "./helpers.ts";
 
-/** Every finding, whether the rules can be used or not. */
-function issues(value: Parameters<typeof parseRedirector>[0]): readonly OptionIssue[] {
-  try {
-    return parseRedirector(value).lints;
-  } catch (error) {
-    if (error instanceof OptionsError) return error.issues;
-    throw error;
-  }
-}
+const WARNING_CODES = ["CIDR_HOST_BITS", "DUPLICATE_CANDIDATE", "COLLAPSE", "IDENTITY_MISMATCH"];
 
-function rules(value: Parameters<typeof parseRedirector>[0]): readonly RedirectRule[] {
+function parseRules(value: Parameters<typeof parseRedirector>[0]): readonly RedirectRule[] {
   return parseRedirector(value).rules;
 }
 
-describe("parseRedirector()", () => {
-  it("reads a Map as any other map, and no values but text", () => {
-    const rules = { b1: "gw:9092", b2: "gw:9093" };
-    expect(parseRedirector(new Map(Object.entries(rules)) as never).rules)
-      .toEqual(parseRedirector(rules).rules);
-    for (const [to, found] of [[9092, "number"], [null, "object"], [["a"], "object"]] as const) {
-      expect(() => parseRedirector({ b1: to } as never)).toThrow(
-        new OptionsError([{
-          level: "error",
-          code: "RULE_SYNTAX",
-          setting: "broker.redirector",
-          rule: 0,
-          message: `expected text, found "${found}"`,
-        }]).message,
-      );
-    }
-  });
+/** Matches an issue of the first rule whose message contains `text`. */
+function anIssue(code: string, text: string, column?: number): object {
+  const level = WARNING_CODES.includes(code) ? "warning" : "error";
+  const message = expect.stringContaining(text);
+  return { level, code, setting: "broker.redirector", rule: 0, ...column && { column }, message };
+}
+
+describe("parseRedirector", () => {
   const forms: [text: string, rule: RedirectRule][] = [
     ["b1.internal:9092 => 127.0.0.1:19092", {
       match: { exact: "b1.internal:9092" },
@@ -82,15 +65,17 @@ describe("parseRedirector()", () => {
     }],
   ];
   for (const [text, rule] of forms) {
-    it(`connection C.3: reads ${text.trim()}`, () => {
-      expect(rules(text)).toEqual([rule]);
-      expect(rules([rule])).toEqual([rule]);
+    it(`parses ${text.trim()} in text and object form`, () => {
+      expect(parseRules(text)).toEqual([rule]);
+      expect(parseRules([rule])).toEqual([rule]);
     });
   }
 
-  it("connection C.3: rules stand on lines or between semicolons, comments after #", () => {
+  it("splits rules at line breaks and semicolons, and ignores comments", () => {
     expect(
-      rules('# all\n\na => x; b => y # two\r\n;; c => reject "#;" ; # no => rule; none\n d=>z#'),
+      parseRules(
+        '# all\n\na => x; b => y # two\r\n;; c => reject "#;" ; # no => rule; none\n d=>z#',
+      ),
     ).toEqual([
       { match: { host: "a" }, to: "x" },
       { match: { host: "b" }, to: "y" },
@@ -98,13 +83,13 @@ describe("parseRedirector()", () => {
       { match: { host: "d" }, to: "z" },
     ]);
     for (const empty of ["", " \n ; # nothing", [], {}, null as unknown as string]) {
-      expect(rules(empty)).toEqual([]);
+      expect(parseRules(empty)).toEqual([]);
     }
   });
 
-  it("connection C.3: reads a map of exact addresses and hosts", () => {
+  it("parses a map from hosts and addresses to targets", () => {
     expect(
-      rules({
+      parseRules({
         "b1:9092": "x:1 | y:2 tls=target",
         "[::1]:9092": "keep",
         b2: 'reject "no"',
@@ -116,41 +101,21 @@ describe("parseRedirector()", () => {
       { match: { host: "b2" }, to: { reject: "no" } },
       { match: { host: "::1" }, to: ":1" },
     ]);
-    expect(issues({ ".svc": "x:{port}", "*": "keep", "b1 & b2": "keep" })).toMatchObject([
+    expect(findIssues({ ".svc": "x:{port}", "*": "keep", "b1 & b2": "keep" })).toMatchObject([
       { rule: 0, column: 1, code: "BAD_HOST" },
       { rule: 1, column: 1, code: "BAD_HOST" },
       { rule: 2, column: 1, code: "BAD_HOST" },
     ]);
   });
 
-  it("connection C.3: refuses class names and other values with a message", () => {
-    const messages = (value: unknown) => {
-      try {
-        return parseRedirector(value as string);
-      } catch (error) {
-        return (error as Error).message;
-      }
-    };
-    const expected = "expected selectors => target (classes cannot be loaded)";
-    expect(messages("com.example.MyRedirector")).toBe(
-      `Invalid broker.redirector rule 0, column 1: ${expected}, found "com.example.MyRedirector"`,
-    );
-    expect(messages(() => null)).toBe(
-      `Invalid broker.redirector rule 0, column 1: ${expected}, found "function"`,
-    );
-    expect(messages(7)).toBe(
-      `Invalid broker.redirector rule 0, column 1: ${expected}, found "number"`,
-    );
-  });
-
-  it("connection C.5: lists every finding at once, in order of rule and column", () => {
+  it("reports the issues of all rules at once, ordered by rule and column", () => {
     const text = [
       "a:0 & 10.1.0.0/8 => x:0 | x:{foo}",
       "b => keep",
       "b:9092 => c..d | 1.2 tls=-?",
       "b:9092 => :+1",
     ].join("\n");
-    expect(issues(text).map(({ rule, column, level, code }) => [rule, column, level, code]))
+    expect(findIssues(text).map(({ rule, column, level, code }) => [rule, column, level, code]))
       .toEqual([
         [0, 3, "error", "BAD_PORT"],
         [0, 7, "warning", "CIDR_HOST_BITS"],
@@ -163,15 +128,15 @@ describe("parseRedirector()", () => {
       ]);
   });
 
-  it("connection C.5: orders issues by column, not by the check that made them", () => {
-    const lints = issues("* => keep\n10.1.0.0/8 & purpose:broker => gw:1");
-    expect(lints.map(({ rule, column, code }) => [rule, column, code])).toEqual([
+  it("orders the issues of different checks by column", () => {
+    const warnings = findIssues("* => keep\n10.1.0.0/8 & purpose:broker => gw:1");
+    expect(warnings.map(({ rule, column, code }) => [rule, column, code])).toEqual([
       [1, 1, "CIDR_HOST_BITS"],
       [1, 1, "SHADOWED"],
       [1, 32, "COLLAPSE"],
       [1, 32, "IDENTITY_MISMATCH"],
     ]);
-    const errors = issues("stage:address & .svc => gw.x | :0");
+    const errors = findIssues("stage:address & .svc => gw.x | :0");
     expect(errors.map(({ column, code }) => [column, code])).toEqual([
       [7, "ADDRESS_STAGE_NAME"],
       [25, "ADDRESS_STAGE_TARGET"],
@@ -180,265 +145,7 @@ describe("parseRedirector()", () => {
     ]);
   });
 
-  /** A rule and all that is found in it. */
-  const found: [text: string, ...([column: number, code: string, message: string])[]][] = [
-    ["b1", [
-      1,
-      "RULE_SYNTAX",
-      'expected selectors => target (classes cannot be loaded), found "b1"',
-    ]],
-    ["b1 = > b2", [
-      1,
-      "RULE_SYNTAX",
-      'expected selectors => target (classes cannot be loaded), found "b1 = > b2"',
-    ]],
-    ["node:1 & node:2 => b", [10, "RULE_SYNTAX", 'expected one node, found "node:2"']],
-    ["purpose:admin => b:{port}", [9, "RULE_SYNTAX", 'expected a purpose, found "admin"']],
-    ["stage:dns => b:{port}", [7, "RULE_SYNTAX", 'expected a stage, found "dns"']],
-    ["rack: => b:{port}", [6, "RULE_SYNTAX", 'expected a rack, found ""']],
-    ["a => b | keep", [10, "RULE_SYNTAX", 'expected a target, found "keep"']],
-    ["a => reject no", [6, "RULE_SYNTAX", 'expected a target, found "reject no"']],
-    ['a => reject "no', [6, "RULE_SYNTAX", 'expected a target, found "reject \\"no"']],
-    ["a => keep tls=target", [
-      11,
-      "RULE_SYNTAX",
-      'expected tls beside a target of the name stage, found "target"',
-    ]],
-    ["10.0.0.1 & stage:address => :+1 tls=target", [
-      33,
-      "RULE_SYNTAX",
-      'expected tls beside a target of the name stage, found "target"',
-    ]],
-    [" => b", [1, "EMPTY_HOST", 'expected a host, found ""']],
-    ["node:1 & => b", [10, "EMPTY_HOST", 'expected a host, found ""']],
-    [":9092 => b", [1, "EMPTY_HOST", 'expected a host, found ""']],
-    ["a => ", [5, "EMPTY_HOST", 'expected a host, found ""']],
-    ["a => b | ", [9, "EMPTY_HOST", 'expected a host, found ""']],
-    ["a..b => b", [1, "BAD_HOST", 'expected a host, found "a..b"']],
-    ["a => b c", [6, "BAD_HOST", 'expected a host, found "b c"']],
-    ["a => b => c", [6, "BAD_HOST", 'expected a host, found "b => c"']],
-    ["a => host:::9092", [6, "BAD_HOST", 'expected a host, found "host:::9092"']],
-    ["a => {label}..x", [6, "BAD_HOST", 'expected a host, found "a..x"']],
-    ["a => {label", [6, "BAD_HOST", 'expected a host, found "{label"']],
-    ["a => {{label}}", [6, "BAD_HOST", 'expected a host, found "{label}"']],
-    [".a..b => :1", [1, "BAD_HOST", 'expected a host, found "a..b"']],
-    ["*..b => :1", [1, "BAD_HOST", 'expected a host, found "x..b"']],
-    ["a**.b => :1", [1, "BAD_HOST", 'expected labels of ASCII and *, or **, found "a**.b"']],
-    ["***.b => :1", [1, "BAD_HOST", 'expected labels of ASCII and *, or **, found "***.b"']],
-    ["*.é => :1", [1, "BAD_HOST", 'expected labels of ASCII and *, or **, found "*.é"']],
-    ["10.0.*.* => :1", [1, "BAD_HOST", 'expected labels of ASCII and *, or **, found "10.0.*.*"']],
-    ["10.* => :1", [1, "BAD_IPV4", 'expected an IPv4 address, found "10.0"']],
-    ["010.0.0.1 => b", [1, "BAD_IPV4", 'expected an IPv4 address, found "010.0.0.1"']],
-    [".0.1 => :1", [1, "BAD_IPV4", 'expected an IPv4 address, found "0.1"']],
-    ["a => 127.1:{port}", [6, "BAD_IPV4", 'expected an IPv4 address, found "127.1"']],
-    ["a:65536 => b", [3, "BAD_PORT", 'expected a port of 1 to 65535, found "65536"']],
-    ["a: => b", [3, "BAD_PORT", 'expected a port of 1 to 65535, found ""']],
-    ["a:09092 => b", [3, "BAD_PORT", 'expected a port of 1 to 65535, found "09092"']],
-    ["[::1]:x => b", [7, "BAD_PORT", 'expected a port of 1 to 65535, found "x"']],
-    ["a => b:0", [8, "BAD_PORT", 'expected a port of 1 to 65535, found "0"']],
-    ["a => b:", [8, "BAD_PORT", 'expected a port of 1 to 65535, found ""']],
-    ["a => b:{host}", [8, "BAD_PORT", 'expected a port of 1 to 65535, found "{host}"']],
-    ["a => b:+123456", [8, "BAD_PORT", 'expected a port of 1 to 65535, found "+123456"']],
-    ["a => b:+65536", [8, "BAD_PORT", 'expected a port of 1 to 65535, found "+65536"']],
-    ["a => b tls=off", [
-      8,
-      "BAD_TLS_NAME",
-      'expected a host to verify (no rule turns TLS off), found "off"',
-    ]],
-    ["a => b:+1+1", [8, "BAD_PORT", 'expected a port of 1 to 65535, found "+1+1"']],
-    ["a => :+", [7, "BAD_PORT", 'expected a port of 1 to 65535, found "+"']],
-    ["10.0.0.0/33 => :1", [
-      1,
-      "BAD_CIDR",
-      'expected a block such as 10.0.0.0/8, found "10.0.0.0/33"',
-    ]],
-    ["fd00::/129 => :1", [
-      1,
-      "BAD_CIDR",
-      'expected a block such as 10.0.0.0/8, found "fd00::/129"',
-    ]],
-    ["::ffff:10.0.0.0/95 => :1", [
-      1,
-      "BAD_CIDR",
-      'expected a block such as 10.0.0.0/8, found "::ffff:10.0.0.0/95"',
-    ]],
-    ["10.0.0.0/ => :1", [1, "BAD_CIDR", 'expected a block such as 10.0.0.0/8, found "10.0.0.0/"']],
-    ["10.0.0.0/-1 => :1", [
-      1,
-      "BAD_CIDR",
-      'expected a block such as 10.0.0.0/8, found "10.0.0.0/-1"',
-    ]],
-    ["a.b/8 => :1", [1, "BAD_CIDR", 'expected a block such as 10.0.0.0/8, found "a.b/8"']],
-    ["10.0.0/8 => :1", [1, "BAD_IPV4", 'expected an IPv4 address, found "10.0.0"']],
-    ["node:3-1 => :1", [6, "BAD_RANGE", 'expected node ids such as 1,4-6, found "3-1"']],
-    ["node:1,, => :1", [6, "BAD_RANGE", 'expected node ids such as 1,4-6, found "1,,"']],
-    ["node:-1 => :1", [6, "BAD_RANGE", 'expected node ids such as 1,4-6, found "-1"']],
-    ["node:x => :1", [6, "BAD_RANGE", 'expected node ids such as 1,4-6, found "x"']],
-    ["a => b tls=", [8, "BAD_TLS_NAME", 'expected original, target or a host, found ""']],
-    ["a => b tls=none!", [8, "BAD_TLS_NAME", 'expected original, target or a host, found "none!"']],
-    ["a => b.{node}.c", [
-      8,
-      "UNKNOWN_FIELD",
-      'expected a field such as label or nodeId, found "node"',
-    ]],
-    ["a => b:{NodeId}+1", [
-      8,
-      "UNKNOWN_FIELD",
-      'expected a field such as label or nodeId, found "NodeId"',
-    ]],
-    ["a => {constructor}", [
-      6,
-      "UNKNOWN_FIELD",
-      'expected a field such as label or nodeId, found "constructor"',
-    ]],
-    ["* => b:{nodeId}+1", [
-      8,
-      "FIELD_NEEDS_NODE",
-      'expected node, or a purpose but bootstrap, found "b:{nodeId}+1"',
-    ]],
-    ["purpose:bootstrap => b-{nodeId}", [
-      24,
-      "FIELD_NEEDS_NODE",
-      'expected node, or a purpose but bootstrap, found "b-{nodeId}"',
-    ]],
-    [
-      "a => " + Array.from({ length: 17 }, (_, i) => `:${i + 1}`).join("|"),
-      [61, "TOO_MANY_CANDIDATES", "expected 1 to 16 candidates, found 17"],
-    ],
-    ["a => B:1 | b:1", [12, "DUPLICATE_CANDIDATE", 'expected each candidate once, found "b:1"']],
-    ["10.1.2.3/8 => :1", [
-      1,
-      "CIDR_HOST_BITS",
-      'expected no bits beyond the prefix, found "10.1.2.3/8"',
-    ]],
-    ["fd00::1/64 => :1", [
-      1,
-      "CIDR_HOST_BITS",
-      'expected no bits beyond the prefix, found "fd00::1/64"',
-    ]],
-    ["* => gw:9092", [6, "COLLAPSE", 'expected a part that differs by node, found "gw:9092"']],
-    ["10.9.8.7:9092 => gw:1", [
-      18,
-      "IDENTITY_MISMATCH",
-      'expected a name for TLS, found "an IP address"',
-    ]],
-    [".svc & stage:address => 10.0.0.1:{port}", [
-      14,
-      "ADDRESS_STAGE_NAME",
-      'expected an IP address or a block, found "a name"',
-    ]],
-    ["10.0.0.0/8 & stage:address => b:{port}", [
-      31,
-      "ADDRESS_STAGE_TARGET",
-      'expected an IP address, found "b:{port}"',
-    ]],
-    ["10.0.0.0/8 & stage:address => {host}:1", [
-      31,
-      "ADDRESS_STAGE_TARGET",
-      'expected an IP address, found "{host}:1"',
-    ]],
-  ];
-  const lints = [
-    "CIDR_HOST_BITS",
-    "DUPLICATE_CANDIDATE",
-    "SHADOWED",
-    "COLLAPSE",
-    "IDENTITY_MISMATCH",
-  ];
-  for (const [text, ...expected] of found) {
-    it(`connection C.5: ${expected.map(([, code]) => code).join()} in ${text}`, () => {
-      expect(issues(text)).toEqual(expected.map(([column, code, message]) => ({
-        level: lints.includes(code) ? "warning" : "error",
-        code,
-        setting: "broker.redirector",
-        rule: 0,
-        column,
-        message,
-      })));
-    });
-  }
-
-  const objects: [rule: unknown, ...([code: string, message: string])[]][] = [
-    [null, ["RULE_SYNTAX", "expected a rule with selectors, found null"]],
-    ["a => b", ["RULE_SYNTAX", 'expected a rule with selectors, found "a => b"']],
-    [{ to: "keep" }, ["RULE_SYNTAX", "expected a rule with selectors, found [object Object]"]],
-    [{ match: {}, to: "keep" }, [
-      "RULE_SYNTAX",
-      "expected a rule with selectors, found [object Object]",
-    ]],
-    [{ match: { all: true } }, ["RULE_SYNTAX", "expected a target, found undefined"]],
-    [{ match: { hosts: "a" }, to: "b" }, ["RULE_SYNTAX", 'expected a selector, found "hosts"'], [
-      "COLLAPSE",
-      'expected a part that differs by node, found "b"',
-    ]],
-    [{ match: { host: "a", toString: "b" }, to: "b" }, [
-      "RULE_SYNTAX",
-      'expected a selector, found "toString"',
-    ]],
-    [{ match: { host: 7 }, to: "b" }, ["RULE_SYNTAX", 'expected a selector, found "host"']],
-    [{ match: { host: "a", node: 7 }, to: "b" }, [
-      "RULE_SYNTAX",
-      'expected a selector, found "node"',
-    ]],
-    [{ match: { all: "true" }, to: "keep" }, ["RULE_SYNTAX", 'expected a selector, found "all"']],
-    [{ match: { host: "a:1" }, to: "b" }, ["BAD_HOST", 'expected a host, found "a:1"']],
-    [{ match: { exact: "a" }, to: "b" }, ["BAD_PORT", 'expected a port of 1 to 65535, found ""']],
-    [{ match: { host: "a" }, to: [] }, ["RULE_SYNTAX", "expected a target, found undefined"]],
-    [{ match: { host: "a" }, to: ["b", "keep"] }, [
-      "RULE_SYNTAX",
-      'expected a target, found "keep"',
-    ]],
-    [{ match: { host: "a" }, to: ["b", { reject: "no" }] }, [
-      "RULE_SYNTAX",
-      "expected a target, found [object Object]",
-    ]],
-    [{ match: { host: "a" }, to: { reject: 7 } }, [
-      "RULE_SYNTAX",
-      "expected a target, found [object Object]",
-    ]],
-    [{ match: { host: "a" }, to: "b | c" }, ["BAD_HOST", 'expected a host, found "b | c"']],
-    [{ match: { host: "a" }, to: "b", tsl: "target" }, [
-      "RULE_SYNTAX",
-      'expected one of match, to, tls, found "tsl"',
-    ]],
-    [{ match: { host: "a" }, to: "b", tls: { servername: "c" } }, [
-      "RULE_SYNTAX",
-      'expected one of serverName, verifyName, found "servername"',
-    ]],
-    [{ match: { host: "a" }, to: "b", tls: "c" }, [
-      "BAD_TLS_NAME",
-      'expected original, target or a host, found "c"',
-    ]],
-    [{ match: { host: "a" }, to: "b", tls: false }, [
-      "BAD_TLS_NAME",
-      "expected original, target or a host, found false",
-    ]],
-    [{ match: { host: "a" }, to: "b", tls: { serverName: "c", verifyName: "" } }, [
-      "BAD_TLS_NAME",
-      'expected original, target or a host, found ""',
-    ]],
-    [{ match: { host: "a" }, to: "b", tls: { serverName: null } }, [
-      "BAD_TLS_NAME",
-      "expected original, target or a host, found null",
-    ]],
-    [{ match: { host: "a" }, to: { reject: "no" }, tls: "target" }, [
-      "RULE_SYNTAX",
-      'expected tls beside a target of the name stage, found "target"',
-    ]],
-  ];
-  for (const [rule, ...expected] of objects) {
-    it(`connection C.5: ${expected.map(([code]) => code).join()} in ${JSON.stringify(rule)}`, () => {
-      expect(issues([rule as RedirectRule])).toEqual(expected.map(([code, message]) => ({
-        level: lints.includes(code) ? "warning" : "error",
-        code,
-        setting: "broker.redirector",
-        rule: 0,
-        message,
-      })));
-    });
-  }
-
-  it("reads rules with every selector as data", () => {
+  it("accepts all selectors together in object form", () => {
     const rule: RedirectRule = {
       match: {
         exact: "kafka-1.kafka.svc:9092",
@@ -455,21 +162,192 @@ describe("parseRedirector()", () => {
       to: "reject",
     };
     expect(parseRedirector([rule]).rules).toEqual([rule]);
-    expect(parseRedirector([rule]).lints).toEqual([]);
+    expect(parseRedirector([rule]).warnings).toEqual([]);
   });
-});
 
-describe("the offset of a port", () => {
-  it("connection C.5: may be 65535, which node 0 can have", () => {
-    expect(parseRedirector("node:0 => gw:{nodeId}+65535").rules).toHaveLength(1);
+  it("accepts a Map like a plain object", () => {
+    const map = { b1: "gw:9092", b2: "gw:9093" };
+    expect(parseRules(new Map(Object.entries(map)) as never)).toEqual(parseRules(map));
   });
-});
 
-describe("a word that is meant to turn TLS off", () => {
-  it("connection C.5: is refused in any case, a host that only holds one is not", () => {
-    for (const word of ["OFF", "false", "None", "no"]) {
-      expect(() => parseRedirector(`a => b tls=${word}`)).toThrow("no rule turns TLS off");
+  it("rejects a map whose values are not strings", () => {
+    for (const to of [9092, null, ["a"]]) {
+      expect(findIssues({ b1: to })).toEqual([anIssue("RULE_SYNTAX", "use strings")]);
     }
-    expect(parseRedirector("a => b tls=office.example.no").rules).toHaveLength(1);
   });
+
+  it("explains that a Java class name is not a rule", () => {
+    expect(() => parseRedirector("com.example.MyRedirector")).toThrow(
+      'Invalid broker.redirector rule 0, column 1: "com.example.MyRedirector" has no "=>"; ' +
+        'write a rule as "selector => target" (Java class names are not supported)',
+    );
+  });
+
+  it("rejects a function or a number in place of rules", () => {
+    expect(findIssues(() => null)).toEqual([anIssue("RULE_SYNTAX", "or a map, not a function")]);
+    expect(findIssues(7)).toEqual([anIssue("RULE_SYNTAX", "or a map, not 7")]);
+  });
+
+  it("accepts a port offset of 65535, which is valid for node 0", () => {
+    expect(parseRules("node:0 => gw:{nodeId}+65535")).toHaveLength(1);
+  });
+
+  it("rejects words such as off as TLS names, but not hosts that contain them", () => {
+    for (const word of ["OFF", "false", "None", "no"]) {
+      expect(() => parseRedirector(`a => b tls=${word}`)).toThrow("cannot turn off TLS");
+    }
+    expect(parseRules("a => b tls=office.example.no")).toHaveLength(1);
+  });
+
+  it("reports the column of a candidate that follows an invalid one", () => {
+    expect(findIssues("a => :0 | b | b")).toMatchObject([
+      { code: "BAD_PORT", column: 7 },
+      { code: "DUPLICATE_CANDIDATE", column: 15 },
+    ]);
+  });
+
+  const seventeenPorts = Array.from({ length: 17 }, (_, i) => `:${i + 1}`).join("|");
+  const textIssues: { [code: string]: [rule: string, column: number, message: string][] } = {
+    RULE_SYNTAX: [
+      ["b1", 1, '"b1" has no "=>"'],
+      ["b1 = > b2", 1, '"b1 = > b2" has no "=>"'],
+      ["node:1 & node:2 => b", 10, `"node:2" is the rule's second node selector`],
+      ["purpose:admin => b:{port}", 9, '"admin" is not a purpose; use one of bootstrap, broker'],
+      ["stage:dns => b:{port}", 7, '"dns" is not a stage; use one of name, address'],
+      ["rack: => b:{port}", 6, "the rack is empty"],
+      ["a => b | keep", 10, '"keep" is not an address'],
+      ["a => reject no", 6, '"reject no" is not an address'],
+      ['a => reject "no', 6, '"reject \\"no" is not an address'],
+      ["a => keep tls=target", 11, "tls has no effect"],
+      ["10.0.0.1 & stage:address => :+1 tls=target", 33, "tls has no effect"],
+    ],
+    EMPTY_HOST: [
+      [" => b", 1, "the host is empty"],
+      ["node:1 & => b", 10, "the host is empty"],
+      [":9092 => b", 1, "the host is empty"],
+      ["a => ", 5, "the host is empty"],
+      ["a => b | ", 9, "the host is empty"],
+    ],
+    BAD_HOST: [
+      ["a..b => b", 1, '"a..b" is not a valid host; use a DNS name or an IP address'],
+      ["a => b c", 6, '"b c" is not a valid host'],
+      ["a => b => c", 6, '"b => c" is not a valid host'],
+      ["a => host:::9092", 6, '"host:::9092" is not a valid host'],
+      ["a => {label}..x", 6, '"{label}..x" is not a valid host'],
+      ["a => {label", 6, '"{label" is not a valid host'],
+      ["a => {{label}}", 6, '"{{label}}" is not a valid host'],
+      [".a..b => :1", 1, '"a..b" is not a valid host'],
+      ["*..b => :1", 1, '"*..b" is not a valid host'],
+      ["a**.b => :1", 1, '"a**.b" is not a valid pattern'],
+      ["***.b => :1", 1, '"***.b" is not a valid pattern'],
+      ["*.é => :1", 1, '"*.é" is not a valid pattern'],
+      ["10.0.*.* => :1", 1, '"10.0.*.*" cannot match IP addresses; use a CIDR block'],
+    ],
+    BAD_IPV4: [
+      ["10.* => :1", 1, '"10.*" is not a valid IPv4 address'],
+      ["010.0.0.1 => b", 1, '"010.0.0.1" is not a valid IPv4 address'],
+      [".0.1 => :1", 1, '"0.1" is not a valid IPv4 address'],
+      ["a => 127.1:{port}", 6, '"127.1" is not a valid IPv4 address'],
+      ["10.0.0/8 => :1", 1, '"10.0.0" is not a valid IPv4 address'],
+    ],
+    BAD_PORT: [
+      ["a:65536 => b", 3, '"65536" is not a valid port; use a number from 1 to 65535'],
+      ["a: => b", 3, '"" is not a valid port'],
+      ["a:09092 => b", 3, '"09092" is not a valid port'],
+      ["[::1]:x => b", 7, '"x" is not a valid port'],
+      ["a => b:0", 8, '"0" is not a valid port'],
+      ["a => b:", 8, '"" is not a valid port'],
+      ["a => b:{host}", 8, '"{host}" is not a valid port'],
+      ["a => b:+123456", 8, '"+123456" is not a valid port'],
+      ["a => b:+65536", 8, "the port offset +65536 is too large"],
+      ["a => b:+1+1", 8, '"+1+1" is not a valid port'],
+      ["a => :+", 7, '"+" is not a valid port'],
+    ],
+    BAD_CIDR: [
+      "10.0.0.0/33",
+      "fd00::/129",
+      "::ffff:10.0.0.0/95",
+      "10.0.0.0/",
+      "10.0.0.0/-1",
+      "a.b/8",
+    ]
+      .map((block) => [`${block} => :1`, 1, `"${block}" is not a valid CIDR block`]),
+    BAD_RANGE: ["3-1", "1,,", "-1", "x"]
+      .map((ids) => [`node:${ids} => :1`, 6, `"${ids}" is not a valid list of node IDs`]),
+    BAD_TLS_NAME: [
+      ["a => b tls=off", 8, 'a rule cannot turn off TLS verification with "off"'],
+      ["a => b tls=", 8, '"" is not a valid TLS name'],
+      ["a => b tls=none!", 8, '"none!" is not a valid TLS name'],
+    ],
+    UNKNOWN_FIELD: [
+      ["a => b.{node}.c", 8, '"{node}" is not a placeholder; use one of {host}, {label}'],
+      ["a => b:{NodeId}+1", 8, '"{NodeId}" is not a placeholder'],
+      ["a => {constructor}", 6, '"{constructor}" is not a placeholder'],
+    ],
+    FIELD_NEEDS_NODE: [
+      ["* => b:{nodeId}+1", 8, "bootstrap servers, which have no {nodeId}"],
+      ["purpose:bootstrap => b-{nodeId}", 24, "bootstrap servers, which have no {nodeId}"],
+    ],
+    TOO_MANY_CANDIDATES: [[`a => ${seventeenPorts}`, 61, "has 17 candidates; use at most 16"]],
+    DUPLICATE_CANDIDATE: [["a => B:1 | b:1", 12, 'the candidate "b:1" is listed twice']],
+    CIDR_HOST_BITS: [
+      ["10.1.2.3/8 => :1", 1, '"10.1.2.3/8" has bits set after the prefix'],
+      ["fd00::1/64 => :1", 1, '"fd00::1/64" has bits set after the prefix'],
+    ],
+    COLLAPSE: [["* => gw:9092", 6, 'every broker that matches is redirected to "gw:9092"']],
+    IDENTITY_MISMATCH: [["10.9.8.7:9092 => gw:1", 18, "would verify the advertised IP address"]],
+    ADDRESS_STAGE_NAME: [[".svc & stage:address => 10.0.0.1:{port}", 14, "match a host name"]],
+    ADDRESS_STAGE_TARGET: [
+      ["10.0.0.0/8 & stage:address => b:{port}", 31, 'cannot redirect to "b:{port}"'],
+      ["10.0.0.0/8 & stage:address => {host}:1", 31, 'cannot redirect to "{host}:1"'],
+    ],
+  };
+  for (const [code, cases] of Object.entries(textIssues)) {
+    for (const [rule, column, message] of cases) {
+      it(`reports ${code} at column ${column} of ${rule}`, () => {
+        expect(findIssues(rule)).toEqual([anIssue(code, message, column)]);
+      });
+    }
+  }
+
+  const valid = { match: { host: "a" }, to: "b" };
+  const objectIssues: { [code: string]: [rule: unknown, message: string][] } = {
+    RULE_SYNTAX: [
+      [null, "the rule has no selectors"],
+      ["a => b", "the rule has no selectors"],
+      [{ to: "keep" }, "the rule has no selectors"],
+      [{ match: {}, to: "keep" }, "the rule has no selectors"],
+      [{ match: { all: true } }, "the target is undefined"],
+      [{ match: { hosts: "a" }, to: "keep" }, '"hosts" is not a selector; use one of exact, host'],
+      [{ ...valid, match: { host: "a", toString: "b" } }, '"toString" is not a selector'],
+      [{ ...valid, match: { host: 7 } }, "match.host must be a string, not 7"],
+      [{ ...valid, match: { host: "a", node: 7 } }, "match.node must be a string, not 7"],
+      [{ match: { all: "true" }, to: "keep" }, 'match.all must be true, not "true"'],
+      [{ ...valid, to: [] }, "the list of targets is empty"],
+      [{ ...valid, to: ["b", "keep"] }, '"keep" is not an address'],
+      [{ ...valid, to: ["b", { reject: "no" }] }, "the target is an object"],
+      [{ ...valid, to: { reject: 7 } }, "the target is an object"],
+      [{ ...valid, tsl: "target" }, 'the property "tsl" is unknown; use one of match, to, tls'],
+      [{ ...valid, tls: { servername: "c" } }, 'the property "servername" is unknown'],
+      [{ ...valid, to: { reject: "no" }, tls: "target" }, "tls has no effect"],
+    ],
+    BAD_HOST: [
+      [{ ...valid, match: { host: "a:1" } }, '"a:1" is not a valid host'],
+      [{ ...valid, to: "b | c" }, '"b | c" is not a valid host'],
+    ],
+    BAD_PORT: [[{ ...valid, match: { exact: "a" } }, '"" is not a valid port']],
+    BAD_TLS_NAME: [
+      [{ ...valid, tls: "c" }, 'or { serverName, verifyName }, not "c"'],
+      [{ ...valid, tls: false }, "or { serverName, verifyName }, not false"],
+      [{ ...valid, tls: { serverName: "c", verifyName: "" } }, '"" is not a valid TLS name'],
+      [{ ...valid, tls: { serverName: null } }, "null is not a valid TLS name"],
+    ],
+  };
+  for (const [code, cases] of Object.entries(objectIssues)) {
+    for (const [rule, message] of cases) {
+      it(`reports ${code} without a column for ${JSON.stringify(rule)}`, () => {
+        expect(findIssues([rule])).toEqual([anIssue(code, message)]);
+      });
+    }
+  }
 });

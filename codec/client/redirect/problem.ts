@@ -1,0 +1,96 @@
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
+
+const MAX_QUOTED_LENGTH = 100;
+
+/**
+ * An invalid rule or decision. It never reaches the application: the parser converts it to an
+ * `OptionIssue`, and a connection converts it to a `REDIRECT_INVALID` failure.
+ */
+export class RedirectProblem extends Error {
+  readonly code: string;
+  /** The position of the problem within the selector, target or rule being parsed, from 0. */
+  readonly offset: number;
+
+  constructor(code: string, message: string, offset = 0) {
+    super(message);
+    this.code = code;
+    this.offset = offset;
+  }
+}
+
+/** Formats a value for a message. Long strings are truncated, because a broker may send them. */
+export function quote(value: unknown): string {
+  if (typeof value === "object" && value !== null) return "an object";
+  if (typeof value === "function") return "a function";
+  if (typeof value !== "string") return String(value);
+  const isLong = value.length > MAX_QUOTED_LENGTH;
+  return JSON.stringify(isLong ? `${value.slice(0, MAX_QUOTED_LENGTH)}…` : value);
+}
+
+/** A part of a rule: a selector's key, a target's index, `"tls"`, or `"rule"` for all of it. */
+export type RulePart = string | number;
+
+/** Collects the errors and warnings of one rule, and adds the rule's index and the column. */
+export class RuleIssues {
+  readonly ruleIndex: number;
+  readonly #issues: OptionIssue[] = [];
+  /** The column at which each part starts, from 1. Empty for a rule in object form. */
+  readonly #columns = new Map<RulePart, number>();
+
+  constructor(ruleIndex: number) {
+    this.ruleIndex = ruleIndex;
+  }
+
+  get hasErrors(): boolean {
+    return this.#issues.some(({ level }) => level === "error");
+  }
+
+  setColumn(part: RulePart, column: number): void {
+    this.#columns.set(part, column);
+  }
+
+  error(part: RulePart, code: string, message: string, offset = 0): void {
+    this.#add("error", part, code, message, offset);
+  }
+
+  warn(part: RulePart, code: string, message: string): void {
+    this.#add("warning", part, code, message, 0);
+  }
+
+  /** Returns the result of `parse`. If it throws a problem, records that and returns `undefined`. */
+  capture<T>(part: RulePart, parse: () => T): T | undefined {
+    try {
+      return parse();
+    } catch (error) {
+      if (!(error instanceof RedirectProblem)) throw error;
+      this.error(part, error.code, error.message, error.offset);
+      return undefined;
+    }
+  }
+
+  /** Returns the issues, ordered by column. */
+  toArray(): OptionIssue[] {
+    return [...this.#issues].sort((a, b) => (a.column ?? 0) - (b.column ?? 0));
+  }
+
+  #add(
+    level: OptionIssue["level"],
+    part: RulePart,
+    code: string,
+    message: string,
+    offset: number,
+  ): void {
+    const issue = createIssue(level, this.ruleIndex, code, message);
+    const column = this.#columns.get(part);
+    this.#issues.push(column === undefined ? issue : { ...issue, column: column + offset });
+  }
+}
+
+export function createIssue(
+  level: OptionIssue["level"],
+  rule: number,
+  code: string,
+  message: string,
+): OptionIssue {
+  return { level, code, setting: "broker.redirector", rule, message };
+}

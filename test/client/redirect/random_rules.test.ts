@@ -1,0 +1,230 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import type { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import {
+  parseRedirector,
+  type RedirectInput,
+  type RedirectRule,
+  type RedirectRules,
+} from "../../../codec/client/redirect/mod.ts";
+import { createInput, words } from "./helpers.ts";
+
+const label = fc.constantFrom("a", "b", "ab", "kafka-1", "svc", "xsvc");
+const name = fc.array(label, { minLength: 1, maxLength: 4 }).map((labels) => labels.join("."));
+const address = fc.constantFrom(...words(`
+  10.0.0.1 10.0.1.1 11.0.0.1 127.0.0.1 ::1 fd00::1 fd01::1:0:0`));
+const withSpellings = (host: fc.Arbitrary<string>) =>
+  fc.tuple(host, fc.constantFrom("unchanged", "upper", "dot", "mapped", "space")).map(
+    ([text, how]) => {
+      if (how === "upper") return text.toUpperCase();
+      if (how === "dot" && /[a-z]$/.test(text) && !text.includes(":")) return `${text}.`;
+      if (how === "mapped" && /^\d+[.]\d/.test(text)) return `::ffff:${text}`;
+      return how === "space" ? ` ${text} ` : text;
+    },
+  );
+const invalidHost = fc.constantFrom("010.0.0.1", "10.0.1", "my host", "", "a..b", "a".repeat(64));
+const port = fc.constantFrom(1, 2, 9092, 60_000, 65_535);
+
+const input: fc.Arbitrary<RedirectInput> = fc.record({
+  host: fc.oneof(
+    { weight: 6, arbitrary: withSpellings(name) },
+    { weight: 4, arbitrary: withSpellings(address) },
+    invalidHost,
+  ),
+  port,
+  purpose: fc.constantFrom("bootstrap", "broker", "coordinator", "controller"),
+  nodeId: fc.option(fc.nat(6)),
+  rack: fc.constantFrom(null, "r1", "r2"),
+  pod: fc.constantFrom(null, "p1"),
+  clusterId: fc.constantFrom(null, "c1"),
+}).map((fields) => createInput(fields));
+
+function bracketed(host: string): string {
+  return host.includes(":") ? `[${host}]` : host;
+}
+
+const globLabel = fc.constantFrom("*", "**", "a*", "*b", "kafka-*", "*a*", "svc");
+const block = fc.tuple(address, fc.nat(32)).map(([host, length]) => `${host}/${length}`);
+const glob = fc.array(fc.oneof(globLabel, label), { minLength: 2, maxLength: 4 })
+  .map((labels) => ["*", ...labels].join("."));
+const selector: fc.Arbitrary<RedirectRule["match"]> = fc.oneof(
+  fc.record({
+    exact: fc.tuple(fc.oneof(name, address), port).map(([host, at]) => `${bracketed(host)}:${at}`),
+  }),
+  fc.record({ host: fc.oneof(name, address) }),
+  fc.record({ suffix: name.map((text) => `.${text}`) }),
+  fc.record({ glob }),
+  fc.record({ cidr: block }),
+  fc.record({ node: fc.constantFrom("1", "1-3", "0,2,4-6") }),
+  fc.record({ rack: fc.constantFrom("r1", "r2") }),
+  fc.record({ pod: fc.constant("p1") }),
+  fc.record({ purpose: fc.constantFrom("bootstrap", "broker", "controller") }),
+  fc.constant({ all: true }),
+);
+const match: fc.Arbitrary<RedirectRule["match"]> = fc.oneof(
+  { weight: 3, arbitrary: selector },
+  fc.tuple(selector, selector).map(([a, b]) => ({ ...a, ...b })),
+);
+const targetHost = fc.constantFrom(
+  "",
+  ...words(`
+  gw gw.example.com 127.0.0.1 [::1] {host} {host}.x {label}.gw x.{domain} {rack}-{pod}.{clusterId} 10.0.0.{nodeId}`),
+);
+const targetPort = fc.constantFrom(
+  "",
+  ...words(`
+  :1 :{port} :+1 :-2 :+10000 :{nodeId}+30000 :6553{nodeId}`),
+);
+const target = fc.tuple(targetHost, targetPort).map(([host, at]) => host + at).filter((text) =>
+  text !== ""
+);
+const to = fc.oneof(
+  { weight: 4, arbitrary: target },
+  { weight: 2, arbitrary: fc.uniqueArray(target, { minLength: 2, maxLength: 3 }) },
+  fc.constant("keep"),
+  fc.constant({ reject: 'no; "not" # that => way' }),
+);
+const tls = fc.constantFrom<RedirectRule["tls"][]>(
+  "original",
+  "target",
+  { serverName: "sni.example", verifyName: "sni.example" },
+);
+const rule: fc.Arbitrary<RedirectRule> = fc.tuple(match, to, fc.option(tls)).map((
+  [m, t, names],
+) => ({
+  match: JSON.stringify(t).includes("{nodeId}") && !m.node ? { ...m, purpose: "broker" } : m,
+  to: t,
+  ...(names && t !== "keep" && (typeof t === "string" || Array.isArray(t)) ? { tls: names } : {}),
+}));
+const rules = fc.array(rule, { minLength: 1, maxLength: 6 });
+
+/** Returns `undefined` if the generator happened to produce two conflicting rules. */
+function tryParse(value: string | readonly RedirectRule[]): RedirectRules | undefined {
+  try {
+    return parseRedirector(value);
+  } catch (error) {
+    const errors = (error as OptionsError).issues.filter(({ level }) => level === "error");
+    if (errors.every(({ code }) => code === "DUPLICATE_EXACT")) return undefined;
+    throw error;
+  }
+}
+
+function formatRule({ match, to, tls }: RedirectRule): string {
+  const selectors = Object.entries(match).map(([key, value]) =>
+    key === "all"
+      ? "*"
+      : /^(?:node|rack|pod|purpose)$/.test(key)
+      ? `${key}:${value}`
+      : String(value)
+  );
+  const targets = typeof to === "object" && "reject" in to
+    ? `reject ${JSON.stringify(to.reject)}`
+    : [to].flat().join(" | ");
+  const suffix = typeof tls === "object" ? ` tls=${tls.serverName}` : tls ? ` tls=${tls}` : "";
+  return `${selectors.join(" & ")} => ${targets}${suffix}`;
+}
+
+describe("randomly generated redirect rules", () => {
+  it("return the same result every time, also after a JSON round trip", () => {
+    fc.assert(
+      fc.property(rules, input, (list, broker) => {
+        const parsed = tryParse(list);
+        if (!parsed) return;
+        const outcome = parsed.evaluate(Object.freeze(broker));
+        expect(parsed.evaluate(broker)).toEqual(outcome);
+        expect(tryParse(JSON.parse(JSON.stringify(list)))!.evaluate({ ...broker })).toEqual(
+          outcome,
+        );
+        expect(outcome.targets.length === 0).toBe(outcome.decision.type === "reject");
+      }),
+      { numRuns: 400, seed: 2 },
+    );
+  });
+
+  it("never throw, whatever the cluster advertises", () => {
+    const text = fc.oneof(
+      fc.string({ unit: "binary" }),
+      withSpellings(name),
+      fc.constantFrom("{rack}", "[::", "%"),
+    );
+    const fields = fc.record({
+      host: text,
+      port: fc.oneof(fc.integer(), fc.double()),
+      rack: fc.option(text),
+      pod: fc.option(text),
+      clusterId: fc.option(text),
+      nodeId: fc.option(fc.integer()),
+    }).map((all) => createInput(all));
+    fc.assert(
+      fc.property(rules, fields, text, (list, broker, resolved) => {
+        const parsed = tryParse(list);
+        if (!parsed) return;
+        const { decision, targets, invalid } = parsed.evaluate(broker);
+        if (invalid) expect(decision).toEqual({ type: "reject", message: invalid.detail });
+        expect(targets.length === 0).toBe(decision.type === "reject");
+        expect(parsed.evaluateAddress(broker, resolved)).toEqual(
+          parsed.evaluateAddress(broker, resolved),
+        );
+      }),
+      { numRuns: 400, seed: 3 },
+    );
+  });
+
+  it("verify the TLS name that the matching rule specifies", () => {
+    fc.assert(
+      fc.property(rules, input, (list, broker) => {
+        const parsed = tryParse(list);
+        const outcome = parsed?.evaluate(broker);
+        if (outcome?.rule === undefined || outcome.rule === "none") return;
+        const policy = list[outcome.rule]!.tls ?? "original";
+        for (
+          const { host, verifyName, serverName } of outcome.targets
+        ) {
+          const expected = policy === "target"
+            ? host
+            : policy === "original"
+            ? broker.host
+            : policy.verifyName!;
+          expect(verifyName).toBe(
+            createInput({ host: expected }).canonicalHost.replace(/[.]$/, ""),
+          );
+          expect([null, verifyName]).toContain(serverName);
+        }
+      }),
+      { numRuns: 400, seed: 4 },
+    );
+  });
+
+  it("parse to the same rules and warnings in text and object form", () => {
+    fc.assert(
+      fc.property(rules, fc.constantFrom("\n", ";", " ; # x\n\n"), (list, separator) => {
+        const text = list.map(formatRule).join(separator);
+        const [fromText, fromObjects] = [tryParse(text), tryParse(list)];
+        expect(fromText?.rules).toEqual(fromObjects?.rules);
+        const withoutColumns = fromText?.warnings.map(({ column, ...warning }) => {
+          expect(column).toBeGreaterThan(0);
+          return warning;
+        });
+        const sorted = (warnings: readonly object[] | undefined) =>
+          warnings?.map((issue) => JSON.stringify(issue)).sort();
+        expect(sorted(withoutColumns)).toEqual(sorted(fromObjects?.warnings));
+      }),
+      { numRuns: 400, seed: 5 },
+    );
+  });
+
+  it("parse to the same rules and warnings in text and map form", () => {
+    const key = fc.tuple(fc.oneof(name, address), fc.option(port)).map(([host, at]) =>
+      at === null ? host : `${bracketed(host)}:${at}`
+    );
+    const targets = target.filter((text) => !text.includes("{nodeId}"));
+    fc.assert(
+      fc.property(fc.dictionary(key, targets, { minKeys: 1, maxKeys: 4 }), (map) => {
+        const text = Object.entries(map).map((pair) => pair.join(" => ")).join("\n");
+        expect(parseRedirector(map).rules).toEqual(parseRedirector(text).rules);
+        expect(parseRedirector(map).warnings).toEqual(parseRedirector(text).warnings);
+      }),
+      { numRuns: 200, seed: 6 },
+    );
+  });
+});
