@@ -16,7 +16,7 @@ import { Conversation, type Counts } from "../../docs/examples/proxy/conversatio
 import { type FrameEvent, isFrame, recordingBytes, recordings } from "../capture/recordings.ts";
 import { goldenFrames } from "../support/golden.ts";
 import { fromHex, toHex } from "../support/hex.ts";
-import { differingParts } from "./proxy_parts.ts";
+import { differingParts } from "./frame_diff.ts";
 
 const RULES = parseRedirector("b1.internal:9092 => 127.0.0.1:19092");
 const NOTHING: Counts = { requests: 0, responses: 0, addresses: 0, opaque: 0, different: 0 };

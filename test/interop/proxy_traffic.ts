@@ -3,7 +3,7 @@
 import { findApi } from "../../codec/protocol/frame/mod.ts";
 import type { ProxyEvent } from "../../docs/examples/proxy.ts";
 import type { PassedFrame } from "../../docs/examples/proxy/conversation.ts";
-import { differingParts } from "../docs/proxy_parts.ts";
+import { differingParts } from "../docs/frame_diff.ts";
 
 /** What a proxy tells, judged at once and forgotten. */
 export class Traffic {

@@ -7,7 +7,7 @@ import {
 import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
 import { type SaslAuthenticator, scram } from "../../codec/client/promises/mod.ts";
 import { Broker } from "./broker.ts";
-import { Client } from "./client.ts";
+import { Client } from "./raw_client.ts";
 
 const LIFETIME_MS = 60_000;
 

@@ -2,8 +2,8 @@
 
 import type { BrokerClient, BrokerOptions } from "../../../codec/client/promises/mod.ts";
 import { journey, type Travelled } from "./journey.ts";
-import { listenersOf, type Ports } from "./listeners.ts";
-import { observe, type Observed } from "./observe.ts";
+import { listenersOf, type Ports } from "../broker_client/listeners.ts";
+import { observe, type Observed } from "../broker_client/probe.ts";
 
 /** What was seen through one way in. */
 export interface Sight extends Observed {

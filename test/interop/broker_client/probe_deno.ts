@@ -2,7 +2,7 @@
 
 import { connectBroker } from "../../../codec/client/promises/mod.ts";
 import { denoDialer } from "../../../codec/deno.ts";
-import { observeAll } from "./observe_all.ts";
+import { observeAll } from "../driver/observe_all.ts";
 
 const { ports, topic, ca } = JSON.parse(Deno.args[0]!);
 const dialer = denoDialer({ ca });

@@ -23,11 +23,11 @@ import { parseRedirector } from "../../codec/client/redirect/mod.ts";
 import type { SaslAuthenticator } from "../../codec/client/promises/mod.ts";
 import { Broker } from "./broker.ts";
 import { blackHole } from "./black_hole.ts";
-import { contradictions } from "./driver/agree.ts";
-import { listenersOf, type Ports, saslListenersOf } from "./driver/listeners.ts";
+import { contradictions } from "./broker_client/compare_versions.ts";
+import { listenersOf, type Ports, saslListenersOf } from "./broker_client/listeners.ts";
 import { observeAll, type Sight } from "./driver/observe_all.ts";
-import { type Answer, type Answers, observe } from "./driver/observe.ts";
-import { configLinesOf, type Endpoint, endpointsOf, type Topic, topicsOf } from "./driver/tools.ts";
+import { type Answer, type Answers, observe } from "./broker_client/probe.ts";
+import { configLinesOf, type Endpoint, endpointsOf, type Topic, topicsOf } from "./tool_output.ts";
 import { eventually } from "./eventually.ts";
 
 const CLUSTER = "a2Fma2Etd2lyZS10ZXN0MQ";
@@ -64,7 +64,7 @@ const RUNTIMES = {
   node: once(() => observeAll((options) => connectBroker(dialer, options), ports, TOPIC, "node")),
   deno: once(async (): Promise<Readonly<Record<string, Sight>>> => {
     const given = JSON.stringify({ ports, topic: TOPIC, ca: broker.ca });
-    const args = ["run", "--allow-net", "--allow-env", "test/interop/driver/deno.ts", given];
+    const args = ["run", "--allow-net", "--allow-env", "test/interop/broker_client/probe_deno.ts", given];
     return JSON.parse((await run("deno", args, { maxBuffer: 1 << 28 })).stdout);
   }),
 };

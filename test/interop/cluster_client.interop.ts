@@ -22,12 +22,12 @@ import { Cluster } from "./broker.ts";
 import { Caller } from "./cluster/caller.ts";
 import { Forwarder } from "./cluster/forwarder.ts";
 import { coordinatorOf, Group, msUntilNot } from "./cluster/group.ts";
-import { Ledger } from "./cluster/ledger.ts";
-import { Load } from "./cluster/load.ts";
+import { Ledger } from "./cluster/event_log.ts";
+import { Load } from "./cluster/workload.ts";
 import { ProduceError, topicOf } from "./cluster/producer.ts";
 import { storedIn } from "./cluster/stored.ts";
 import { msUntil } from "./cluster/witness.ts";
-import { endpointsOf, topicsOf } from "./driver/tools.ts";
+import { endpointsOf, topicsOf } from "./tool_output.ts";
 import { eventually } from "./eventually.ts";
 import { untilLeader } from "./topics.ts";
 

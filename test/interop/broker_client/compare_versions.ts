@@ -1,6 +1,6 @@
 // Whether the versions of an answer say the same of what they have in common.
 
-import type { Answers } from "./observe.ts";
+import type { Answers } from "./probe.ts";
 
 /** Fields that need not be the same in two answers. */
 const OWN = new Set([
