@@ -24,4 +24,4 @@ const server = net.createServer((socket) => {
   socket.on("data", (bytes) => void peer.receive(bytes));
   socket.on("error", () => {}).on("close", () => peer.closed());
 });
-server.listen(broker.port, broker.host, () => console.log(`${broker.host}:${port} listens`));
+server.listen(broker.port, broker.host, () => console.log(`Listening on ${broker.host}:${port}`));

@@ -192,7 +192,7 @@ async function main(args: string[]): Promise<void> {
   const routes = positionals.map(parseRoute);
   const proxy = await startProxy({ routes, ...(rules !== undefined && { rules }), onEvent: log });
   proxy.endpoints.forEach((endpoint, i) => {
-    console.log(`${formatEndpoint(endpoint)} is for ${formatEndpoint(routes[i]!.broker)}`);
+    console.log(`Forwarding ${formatEndpoint(endpoint)} to ${formatEndpoint(routes[i]!.broker)}`);
   });
   process.once("SIGINT", async () => {
     await proxy.close();

@@ -1,91 +1,79 @@
-// The programs of docs/examples, run as a stranger would run them, against the fake broker among them.
+// Runs the single-broker programs in docs/examples against docs/examples/fake_broker.ts.
 
-import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { createServer } from "node:net";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
+import { findFreeEndpoint } from "./sockets.ts";
+import { DENO_RUN, runExample } from "./run_example.ts";
 
-const run = promisify(execFile);
-const PERMISSIONS = ["--no-check", "--allow-net", "--allow-sys", "--allow-read"];
-
-/** What a program prints. */
-async function printed(program: string, ...args: readonly string[]): Promise<string> {
-  return (await run("deno", ["run", ...PERMISSIONS, `docs/examples/${program}`, ...args])).stdout;
-}
-
-/** Does something while the fake broker listens. */
-async function withBroker(act: (port: number) => Promise<void>): Promise<void> {
-  const port = await freePort();
-  const args = ["run", ...PERMISSIONS, "docs/examples/fake_broker.ts", `${port}`, "orders"];
+async function withFakeBroker(test: (address: string) => Promise<void>): Promise<void> {
+  const { port } = await findFreeEndpoint();
+  const args = [...DENO_RUN, "docs/examples/fake_broker.ts", `${port}`, "orders"];
   const broker = spawn("deno", args, { detached: true, stdio: ["ignore", "pipe", "inherit"] });
+  const exited = once(broker, "exit");
   try {
-    expect(`${(await once(broker.stdout, "data"))[0]}`).toBe(`127.0.0.1:${port} listens\n`);
-    await act(port);
+    expect(`${(await once(broker.stdout, "data"))[0]}`).toBe(`Listening on 127.0.0.1:${port}\n`);
+    await test(`127.0.0.1:${port}`);
   } finally {
-    await ended(broker);
+    process.kill(-broker.pid!); // Kills the process group, because npm's `deno` is a wrapper script.
+    await exited;
   }
 }
 
-async function ended(child: ChildProcess): Promise<void> {
-  const exit = once(child, "exit");
-  process.kill(-child.pid!); // with the program that it has started
-  await exit;
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const address = server.address();
-  server.close();
-  await once(server, "close");
-  if (typeof address !== "object" || !address) throw new Error("Cannot find a free port");
-  return address.port;
-}
-
-describe("the programs of docs/examples", () => {
-  it("describe, list, produce and consume, forward", () =>
-    withBroker(async (port) => {
-      const bootstrap = `127.0.0.1:${port}`;
-      expect(await printed("describe_configs.ts", bootstrap, "1")).toBe("log.retention.hours=72\n");
-      const listed = (await printed("list_brokers.ts", bootstrap)).split("\n");
-      expect(listed.slice(1)).toEqual([
-        "pod blue",
-        `  1 at ${bootstrap}, rack r1, controller`,
-        "",
-      ]);
-      expect(await printed("produce_consume.ts", bootstrap, "orders", "one", "two"))
-        .toBe("2 records at offset 0\n0: one\n1: two\n");
-      const rule = `*.invalid => ${bootstrap}`;
-      expect(await printed("port_forward.ts", "broker-1.invalid:9092", rule)).toBe(
-        listed[0] + "\n",
-      );
+describe("the example program", () => {
+  it("describe_configs.ts prints a broker's configuration", () =>
+    withFakeBroker(async (address) => {
+      expect(await runExample("describe_configs.ts", address, "1"))
+        .toBe("log.retention.hours=72\n");
     }));
-  it("say what went wrong", async () => {
-    const port = await freePort();
+
+  it("list_brokers.ts groups brokers by pod, and port_forward.ts reaches the same cluster", () =>
+    withFakeBroker(async (address) => {
+      const [clusterLine, ...brokerLines] = (await runExample("list_brokers.ts", address))
+        .split("\n");
+      expect(brokerLines).toEqual(["pod blue", `  1 at ${address}, rack r1, controller`, ""]);
+      expect(
+        await runExample("port_forward.ts", "broker-1.invalid:9092", `*.invalid => ${address}`),
+      )
+        .toBe(`${clusterLine}\n`);
+    }));
+
+  it("produce_consume.ts reads back the records that it produced", () =>
+    withFakeBroker(async (address) => {
+      expect(await runExample("produce_consume.ts", address, "orders", "one", "two"))
+        .toBe("2 records at offset 0\n0: one\n1: two\n");
+    }));
+
+  it("port_forward.ts names the advertised and redirected addresses when it cannot connect", async () => {
+    const { port } = await findFreeEndpoint();
     const rule = `*.invalid => 127.0.0.1:${port}`;
-    const failed = await printed("port_forward.ts", "broker-1.invalid:9092", rule).catch((e) => e);
-    expect(failed.code).toBe(1);
-    expect(failed.stderr).toMatch(/^Cannot connect \(CONNECT_REFUSED\): .*broker-1.invalid:9092/);
-    expect(failed.stderr).toContain(`127.0.0.1:${port}`);
+    const error = await runExample("port_forward.ts", "broker-1.invalid:9092", rule)
+      .catch((error) => error);
+    expect(error.code).toBe(1);
+    expect(error.stderr).toMatch(/^Cannot connect \(CONNECT_REFUSED\): .*broker-1.invalid:9092/);
+    expect(error.stderr).toContain(`127.0.0.1:${port}`);
   });
-  it("say how they are called", async () => {
-    const programs = [
-      ["describe_configs.ts", "HOST:PORT [NODE]"],
-      ["list_brokers.ts", "HOST:PORT"],
-      ["list_cluster.ts", "HOST:PORT,…"],
-      ["port_forward.ts", "HOST:PORT [RULE]"],
-      ["produce_consume.ts", "HOST:PORT TOPIC LINE…"],
-      ["produce_idempotently.ts", "HOST:PORT,… TOPIC [COUNT]"],
-      ["read_topic.ts", "HOST:PORT,… TOPIC [RULES]"],
-    ] as const;
-    for (const [program, usage] of programs) {
-      const failed = await printed(program).catch((e) => e);
-      expect(failed.stderr).toContain(`Error: Usage: ${program} ${usage}\n`);
-    }
-  });
-  it("a unit test with the fake broker", async () => {
-    const { stdout } = await run("deno", ["test", "--no-check", "docs/examples/unit_test.ts"]);
+
+  const USAGES = {
+    "describe_configs.ts": "HOST:PORT [NODE]",
+    "list_brokers.ts": "HOST:PORT",
+    "list_cluster.ts": "HOST:PORT,…",
+    "port_forward.ts": "HOST:PORT [RULE]",
+    "produce_consume.ts": "HOST:PORT TOPIC LINE…",
+    "produce_idempotently.ts": "HOST:PORT,… TOPIC [COUNT]",
+    "read_topic.ts": "HOST:PORT,… TOPIC [RULES]",
+  };
+  for (const [file, usage] of Object.entries(USAGES)) {
+    it(`${file} prints its usage when it has no arguments`, async () => {
+      const error = await runExample(file).catch((error) => error);
+      expect(error.stderr).toContain(`Error: Usage: ${file} ${usage}\n`);
+    });
+  }
+
+  it("unit_test.ts passes under deno test", async () => {
+    const args = ["test", "--no-check", "docs/examples/unit_test.ts"];
+    const { stdout } = await promisify(execFile)("deno", args);
     expect(stdout).toContain("2 passed | 0 failed");
   });
 });

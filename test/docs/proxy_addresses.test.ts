@@ -1,17 +1,16 @@
-// Where addresses stand in Kafka's messages, and that the proxy rewrites those of brokers and nothing else.
+// Tests the example proxy's address rewriting, and the assumptions it makes about Kafka's schemas.
 
 import { describe, expect, it } from "vitest";
 import type { StructShape } from "../../codec/protocol/json/mod.ts";
 import { shapes } from "../../codec/protocol/catalog/shapes.ts";
-import { findMessage, messages } from "../../codec/protocol/catalog/registry.ts";
+import { messages } from "../../codec/protocol/catalog/registry.ts";
 import { parseRedirector } from "../../codec/client/redirect/mod.ts";
-import type { MessageCodec } from "../../codec/protocol/wire/mod.ts";
 import { rewriteAddresses } from "../../docs/examples/proxy/addresses.ts";
 import { getMessageVersion, type Plan, type PlannedField } from "../support/plan.ts";
 
-/** Every struct of every schema that has a host and a port. */
+/** The paths of all structs that have a host and a port. */
 const ADDRESSES = {
-  "brokers, in responses": [
+  brokersInResponses: [
     "BeginQuorumEpochResponse.nodeEndpoints",
     "DescribeClusterResponse.brokers",
     "DescribeQuorumResponse.nodes.listeners",
@@ -27,11 +26,11 @@ const ADDRESSES = {
     "UpdateRaftVoterResponse.currentLeader",
     "VoteResponse.nodeEndpoints",
   ],
-  "instances of an application, in responses": [
+  streamsInstancesInResponses: [
     "StreamsGroupDescribeResponse.groups.members.userEndpoint",
     "StreamsGroupHeartbeatResponse.partitionsByUserEndpoint.userEndpoint",
   ],
-  "what a node says of itself or others, in requests": [
+  inRequests: [
     "AddRaftVoterRequest.listeners",
     "BeginQuorumEpochRequest.leaderEndpoints",
     "BrokerRegistrationRequest.listeners",
@@ -43,7 +42,7 @@ const ADDRESSES = {
     "UpdateMetadataRequest.liveBrokers.endpoints",
     "UpdateRaftVoterRequest.listeners",
   ],
-  "what is stored, in records": [
+  inRecords: [
     "RegisterBrokerRecord.endPoints",
     "RegisterControllerRecord.endPoints",
     "StreamsGroupMemberMetadataValue.userEndpoint",
@@ -51,9 +50,9 @@ const ADDRESSES = {
   ],
 };
 
-/** Every other field with such a name: none of them says where a broker is. */
-const OTHERS = [
-  // of the client, as the broker sees it
+/** The other fields whose name suggests an address. None of them refers to a broker. */
+const OTHER_HOST_FIELDS = [
+  // A client's address, as the broker sees it.
   "ConsumerGroupDescribeResponse.groups.members.clientHost",
   "ConsumerGroupMemberMetadataValue.clientHost",
   "DescribeGroupsResponse.groups.members.clientHost",
@@ -63,49 +62,52 @@ const OTHERS = [
   "ShareGroupMemberMetadataValue.clientHost",
   "StreamsGroupDescribeResponse.groups.members.clientHost",
   "StreamsGroupMemberMetadataValue.clientHost",
-  // of rules for access
+  // The host of an ACL.
   "AccessControlEntryRecord.host",
   "CreateAclsRequest.creations.host",
   "DeleteAclsRequest.filters.hostFilter",
   "DeleteAclsResponse.filterResults.matchingAcls.host",
   "DescribeAclsRequest.hostFilter",
   "DescribeAclsResponse.resources.acls.host",
-  // of an instance of an application, in bytes of its own
+  // A Kafka Streams instance, encoded as opaque bytes.
   "SubscriptionInfoData.userEndPoint",
 ];
 
 const RULES = parseRedirector("b1.internal:9092 => proxy.example.com:19092");
-const BACK = parseRedirector("proxy.example.com:19092 => b1.internal:9092");
+const INVERSE_RULES = parseRedirector("proxy.example.com:19092 => b1.internal:9092");
 
 interface Found {
   readonly addresses: string[];
   readonly others: string[];
 }
 
-function search(path: string, { fields }: StructShape, found: Found): Found {
-  const isIn = (part: RegExp) => fields.some(({ name }) => part.test(name));
+function collectAddressFields(path: string, { fields }: StructShape, found: Found): Found {
+  const hasField = (pattern: RegExp) => fields.some(({ name }) => pattern.test(name));
   const scalars = fields.filter(({ struct }) => !struct);
-  if (isIn(/host(?:name)?$/i) && isIn(/port$/i)) found.addresses.push(path);
+  if (hasField(/host(?:name)?$/i) && hasField(/port$/i)) found.addresses.push(path);
   else {
     const named = scalars.filter(({ name }) => /host|port$|address|end_?point$/i.test(name));
     found.others.push(...named.map(({ name }) => `${path}.${name}`));
   }
-  for (const { name, struct } of fields) if (struct) search(`${path}.${name}`, struct, found);
+  for (const { name, struct } of fields) {
+    if (struct) collectAddressFields(`${path}.${name}`, struct, found);
+  }
   return found;
 }
 
-describe("addresses in the schemas", () => {
-  const found = shapes.reduce((found, shape) => search(shape.name, shape, found), {
+describe("Kafka's schemas", () => {
+  const found = shapes.reduce((found, shape) => collectAddressFields(shape.name, shape, found), {
     addresses: [],
     others: [],
   } as Found);
 
-  it("stand at these places, and at no other", () => {
+  it("contain addresses only in the listed fields", () => {
     expect(found.addresses.sort()).toEqual(Object.values(ADDRESSES).flat().sort());
-    expect(found.others.sort()).toEqual([...OTHERS].sort());
+    expect(found.others.sort()).toEqual([...OTHER_HOST_FIELDS].sort());
   });
-  it("are fields host and port wherever an answer tells of a broker", () => {
-    const names = ADDRESSES["brokers, in responses"].map((path) => {
+
+  it("use fields named host and port for every broker address in a response", () => {
+    const names = ADDRESSES.brokersInResponses.map((path) => {
       const [message = "", ...fields] = path.split(".");
       let struct: StructShape | undefined = shapes.find(({ name }) => name === message);
       for (const field of fields) struct = struct?.fields.find((f) => f.name === field)?.struct;
@@ -118,24 +120,26 @@ describe("addresses in the schemas", () => {
   });
 });
 
-/** A message in which everything is there, lists with two elements. */
-function filled({ fields }: Plan): Record<string, unknown> {
-  return Object.fromEntries(fields.filter(({ present }) => present).map((f) => [f.name, value(f)]));
+/** Returns a message with every field set and two elements in every array. */
+function createFullMessage({ fields }: Plan): Record<string, unknown> {
+  return Object.fromEntries(
+    fields.filter(({ present }) => present).map((f) => [f.name, createValue(f)]),
+  );
 }
 
-function value(field: PlannedField): unknown {
-  if (field.list) return [element(field), element(field)];
-  return element(field);
+function createValue(field: PlannedField): unknown {
+  if (field.list) return [createElement(field), createElement(field)];
+  return createElement(field);
 }
 
-function element({ name, type, struct }: PlannedField): unknown {
-  if (struct) return filled(struct);
+function createElement({ name, type, struct }: PlannedField): unknown {
+  if (struct) return createFullMessage(struct);
   if (name === "host") return "b1.internal";
   if (name === "port") return 9092;
-  return SIMPLE[type] ?? 1;
+  return SAMPLE_VALUES[type] ?? 1;
 }
 
-const SIMPLE: Readonly<Record<string, unknown>> = {
+const SAMPLE_VALUES: Readonly<Record<string, unknown>> = {
   bool: true,
   int64: 1n,
   uuid: "AAAAAAAAAAAAAAAAAAAAAQ",
@@ -149,49 +153,46 @@ interface Host {
   readonly address: string;
 }
 
-/** Every host and port in a message; hosts that the version lacks are "". */
-function hostsOf(message: unknown, path: string): Host[] {
-  if (Array.isArray(message)) return message.flatMap((element) => hostsOf(element, path));
+/** Returns the addresses in a message. It skips empty hosts, which are absent from the version. */
+function findHosts(message: unknown, path: string): Host[] {
+  if (Array.isArray(message)) return message.flatMap((element) => findHosts(element, path));
   if (typeof message !== "object" || message === null || ArrayBuffer.isView(message)) return [];
   const { host, port } = message as { host?: string; port?: number };
   const own = host && port !== undefined ? [{ path, address: `${host}:${port}` }] : [];
   return [
     ...own,
-    ...Object.entries(message).flatMap(([name, inner]) => hostsOf(inner, `${path}.${name}`)),
+    ...Object.entries(message).flatMap(([name, inner]) => findHosts(inner, `${path}.${name}`)),
   ];
 }
 
-function versionsOf({ minVersion, maxVersion }: MessageCodec): number[] {
-  return Array.from({ length: maxVersion - minVersion + 1 }, (_, i) => minVersion + i);
-}
-
-describe("rewriteAddresses()", () => {
-  it("rewrites the brokers of every response in every version, and leaves the rest", () => {
+describe("rewriteAddresses", () => {
+  it("rewrites only the broker addresses, in every version of every response", () => {
     const [rewritten, kept] = [new Set<string>(), new Set<string>()];
     for (const codec of messages.filter(({ type }) => type === "response")) {
-      for (const version of versionsOf(codec)) {
+      for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
         const { plan } = getMessageVersion(codec, version);
-        const recoded = (message: object) => codec.decode(codec.encode(message, version), version);
-        const original = recoded(filled(plan));
-        const message = recoded(filled(plan));
+        const roundTrip = (message: object) =>
+          codec.decode(codec.encode(message, version), version);
+        const original = roundTrip(createFullMessage(plan));
+        const message = roundTrip(createFullMessage(plan));
         const changed = rewriteAddresses(message, RULES);
-        const after = hostsOf(recoded(message), codec.name);
+        const after = findHosts(roundTrip(message), codec.name);
         const moved = after.filter(({ address }) => address === "proxy.example.com:19092");
         expect([codec.name, version, changed]).toEqual([codec.name, version, moved.length]);
-        for (const one of after) (moved.includes(one) ? rewritten : kept).add(one.path);
-        expect(after.length).toBe(hostsOf(original, codec.name).length);
-        rewriteAddresses(message, BACK);
+        for (const host of after) (moved.includes(host) ? rewritten : kept).add(host.path);
+        expect(after.length).toBe(findHosts(original, codec.name).length);
+        rewriteAddresses(message, INVERSE_RULES);
         expect(message).toEqual(original);
       }
     }
-    expect([...rewritten].sort()).toEqual(ADDRESSES["brokers, in responses"]);
-    expect([...kept].sort()).toEqual(ADDRESSES["instances of an application, in responses"]);
+    expect([...rewritten].sort()).toEqual(ADDRESSES.brokersInResponses);
+    expect([...kept].sort()).toEqual(ADDRESSES.streamsInstancesInResponses);
   });
 
   const advertised = (...brokers: object[]) => ({ brokers });
   const broker = { nodeId: 2, host: "b1.internal", port: 9092, rack: "r1", pod: "canary" };
 
-  it("gives the rules what is known of the node", () => {
+  it("lets rules match on the node's ID, rack and pod", () => {
     for (const selector of ["node:2", "rack:r1", "pod:canary", "purpose:broker", "b1.internal"]) {
       const message = advertised({ ...broker });
       expect(rewriteAddresses(message, parseRedirector(`${selector} => gw:1`))).toBe(1);
@@ -210,7 +211,8 @@ describe("rewriteAddresses()", () => {
     expect(rewriteAddresses(leader, parseRedirector("node:5 => :+1"))).toBe(1);
     expect(leader.currentLeader).toEqual({ leaderId: 5, host: "b", port: 9094 });
   });
-  it("takes the first of several targets, and keeps what the rules keep", () => {
+
+  it("uses the first of several targets, and does not count unchanged addresses", () => {
     const message = advertised({ ...broker }, { ...broker, host: "b2" }, { ...broker, host: "b3" });
     const rules = parseRedirector("b1.internal => a:1 | b:2; b2 => keep");
     expect(rewriteAddresses(message, rules)).toBe(1);
@@ -219,24 +221,21 @@ describe("rewriteAddresses()", () => {
     expect(rest).toEqual([{ ...broker, host: "b2" }, { ...broker, host: "b3" }]);
     expect(rewriteAddresses(message, parseRedirector("* => {host}:{port}"))).toBe(0);
   });
-  it("leaves the address of no node, which stands beside an error", () => {
+
+  it("ignores the empty placeholder address in an error response", () => {
     const message = { errorCode: 15, nodeId: -1, host: "", port: -1 };
     expect(rewriteAddresses(message, parseRedirector('* => reject "no"'))).toBe(0);
     expect(message).toEqual({ errorCode: 15, nodeId: -1, host: "", port: -1 });
   });
-  it("throws where the rules refuse, or cannot say where to", () => {
-    const refusing = parseRedirector('* => reject "use the tunnel"');
-    expect(() => rewriteAddresses(advertised({ ...broker }), refusing)).toThrow(
+
+  it("throws if a rule rejects an address or produces an invalid port", () => {
+    const rejecting = parseRedirector('* => reject "use the tunnel"');
+    expect(() => rewriteAddresses(advertised({ ...broker }), rejecting)).toThrow(
       new Error("Cannot pass on the address b1.internal:9092: use the tunnel"),
     );
-    const beyond = parseRedirector("* => :+60000");
-    expect(() => rewriteAddresses(advertised({ ...broker }), beyond)).toThrow(
+    const overflowing = parseRedirector("* => :+60000");
+    expect(() => rewriteAddresses(advertised({ ...broker }), overflowing)).toThrow(
       "Cannot pass on the address b1.internal:9092: ",
     );
-  });
-  it("knows every response that it says it rewrites", () => {
-    for (const path of ADDRESSES["brokers, in responses"]) {
-      expect(findMessage(path.split(".")[0]!)?.type).toBe("response");
-    }
   });
 });

@@ -1,4 +1,4 @@
-// A real broker, and the tools that come with it.
+// Starts and controls real Kafka nodes through broker.sh.
 
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -8,174 +8,168 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 
-const run = promisify(execFile);
+/** The cluster ID that broker.sh formats the nodes with. */
+export const CLUSTER_ID = "a2Fma2Etd2lyZS10ZXN0MQ";
 
-/** What broker.sh reads from the environment, such as `KAFKA_EXTRA` or `KAFKA_REQUEST_LOG`. */
-export type Environment = Readonly<Record<`KAFKA_${string}`, string>>;
+/** Environment variables for broker.sh, such as `KAFKA_EXTRA` or `KAFKA_REQUEST_LOG`. */
+type Environment = Readonly<Record<`KAFKA_${string}`, string>>;
 
-/** The nodes of a profile of broker.sh, in a directory of their own. */
+/** The nodes of one broker.sh profile. */
 class Nodes {
-  /** What they wrote. */
-  readonly state: string;
+  /** The temporary directory with the nodes' configuration, data and logs. */
+  readonly directory: string;
   readonly #environment: NodeJS.ProcessEnv;
 
-  protected constructor(state: string, base: number, environment: Environment) {
-    this.state = state;
+  protected constructor(directory: string, basePort: number, environment: Environment) {
+    this.directory = directory;
     const { KAFKA_LIB = "build/kafka-lib" } = process.env;
     this.#environment = {
       ...process.env,
       ...environment,
-      KAFKA_STATE: state,
+      KAFKA_STATE: directory,
       KAFKA_LIB: resolve(KAFKA_LIB),
-      KAFKA_BASE_PORT: `${base}`,
+      KAFKA_BASE_PORT: `${basePort}`,
     };
   }
 
-  /** What a node has logged. */
-  log(node = 1): string {
-    return readFileSync(join(this.state, `node-${node}`, "server.out"), "utf8");
+  /** Returns a node's log output. */
+  readOutput(node = 1): string {
+    return readFileSync(join(this.directory, `node-${node}`, "server.out"), "utf8");
   }
 
-  /** Runs one of Kafka's tools and gives what it prints. */
+  /** Runs one of Kafka's command-line tools and returns its standard output. */
   tool(name: string, ...args: readonly string[]): Promise<string> {
-    return this.script("tool", name, ...args);
+    return this.runScript(["tool", name, ...args]);
   }
 
-  /** Runs one of Kafka's tools that reads `input`. */
-  toolOn(input: string, name: string, ...args: readonly string[]): Promise<string> {
-    return this.#run(["tool", name, ...args], input);
+  /** Like `tool`, but writes `input` to the tool's standard input. */
+  toolWithInput(input: string, name: string, ...args: readonly string[]): Promise<string> {
+    return this.runScript(["tool", name, ...args], input);
   }
 
-  /** Kills a node. */
+  /** Kills a node with SIGKILL. */
   async kill(node = 1): Promise<void> {
-    await this.script("kill", `${node}`);
+    await this.runScript(["kill", `${node}`]);
   }
 
-  /** Stops the process of a node (SIGSTOP), and waits until it stands still. Its kernel still takes connections. */
+  /** Suspends a node with SIGSTOP. The kernel still accepts its connections, but it never responds. */
   async freeze(node = 1): Promise<void> {
-    await this.script("freeze", `${node}`);
+    await this.runScript(["freeze", `${node}`]);
   }
 
-  /** Lets a frozen node go on. */
+  /** Resumes a frozen node. */
   async thaw(node = 1): Promise<void> {
-    await this.script("thaw", `${node}`);
+    await this.runScript(["thaw", `${node}`]);
   }
 
-  /** Ends a node in good order. */
-  async halt(node = 1): Promise<void> {
-    await this.script("stop", `${node}`);
+  /** Performs a controlled shutdown of one node. */
+  async shutDown(node = 1): Promise<void> {
+    await this.runScript(["stop", `${node}`]);
   }
 
-  /** Starts a node that was killed or halted, and waits until it is ready. */
+  /** Starts a node that was killed or shut down, and waits until it is ready. */
   async restart(node = 1): Promise<void> {
-    await this.script("start", `${node}`);
+    await this.runScript(["start", `${node}`]);
   }
 
-  /** Ends them; what they wrote stays. */
-  async down(): Promise<void> {
-    await this.script("down");
+  /** Shuts down all nodes and keeps their directory. */
+  async shutDownAll(): Promise<void> {
+    await this.runScript(["down"]);
   }
 
-  /** Ends them and removes what they wrote. */
+  /** Shuts down all nodes and deletes their directory. */
   async stop(): Promise<void> {
-    await this.down();
-    await rm(this.state, { recursive: true });
+    await this.shutDownAll();
+    await rm(this.directory, { recursive: true });
   }
 
-  protected script(...args: readonly string[]): Promise<string> {
-    return this.#run(args);
-  }
-
-  async #run(args: readonly string[], input = ""): Promise<string> {
-    const script = resolve("test/interop/broker.sh");
+  protected async runScript(args: readonly string[], input = ""): Promise<string> {
     const options = { env: this.#environment, maxBuffer: 1 << 28 };
-    const running = run("bash", [script, ...args], options);
+    const running = promisify(execFile)("bash", ["test/interop/broker.sh", ...args], options);
     running.child.stdin?.end(input);
     return (await running).stdout;
   }
 }
 
-/** One node, broker and controller. */
+/** A single node that is both broker and controller. */
 export class Broker extends Nodes {
-  /** Where it listens without TLS. */
+  /** The port of the PLAINTEXT listener. */
   readonly port: number;
-  /** Where it listens otherwise. */
+  /** The ports of the other listeners. */
   readonly ports: Readonly<Record<"controller" | "ssl" | "saslPlaintext" | "saslSsl", number>>;
 
-  /** Starts one; the first time on a machine this fetches the jars. */
+  /** Starts a broker, after downloading Kafka if necessary. */
   static async start(environment: Environment = {}): Promise<Broker> {
-    const base = await freePorts([2, 3, 4, 5, 6]);
-    const broker = new Broker(await folder(), base, environment);
-    await broker.script("up", "single");
+    const basePort = await findBasePort([2, 3, 4, 5, 6]);
+    const broker = new Broker(await createDirectory(), basePort, environment);
+    await broker.runScript(["up", "single"]);
     return broker;
   }
 
-  private constructor(state: string, base: number, environment: Environment) {
-    super(state, base, environment);
-    this.port = base + 2;
+  private constructor(directory: string, basePort: number, environment: Environment) {
+    super(directory, basePort, environment);
+    this.port = basePort + 2;
     this.ports = {
-      controller: base + 3,
-      ssl: base + 4,
-      saslPlaintext: base + 5,
-      saslSsl: base + 6,
+      controller: basePort + 3,
+      ssl: basePort + 4,
+      saslPlaintext: basePort + 5,
+      saslSsl: basePort + 6,
     };
   }
 
-  /** The directory of its logs. */
-  get logs(): string {
-    return join(this.state, "node-1", "data");
+  /** The broker's `log.dirs`. */
+  get logDir(): string {
+    return join(this.directory, "node-1", "data");
   }
 
-  /** The certificate to trust, as PEM. */
+  /** The broker's self-signed certificate, as PEM. */
   get ca(): string {
-    return readFileSync(join(this.state, "tls", "ca.pem"), "utf8");
+    return readFileSync(join(this.directory, "tls", "ca.pem"), "utf8");
   }
 }
 
-/** Nodes 1, 2 and 3, each broker and controller, in the racks r1, r2 and r3, without TLS. */
+/** Nodes 1, 2 and 3 in racks r1, r2 and r3. Each is both broker and controller, without TLS. */
 export class Cluster extends Nodes {
-  /** Where the brokers listen, node 1 first. */
+  /** The ports of the broker listeners, in node order. */
   readonly ports: readonly number[];
-  /** Where the controllers listen, node 1 first. */
+  /** The ports of the controller listeners, in node order. */
   readonly controllerPorts: readonly number[];
 
-  /** Starts one; the first time on a machine this fetches the jars. */
+  /** Starts a cluster, after downloading Kafka if necessary. */
   static async start(environment: Environment = {}): Promise<Cluster> {
-    const base = await freePorts([12, 13, 22, 23, 32, 33]);
-    const cluster = new Cluster(await folder(), base, environment);
-    await cluster.script("up", "cluster");
+    const basePort = await findBasePort([12, 13, 22, 23, 32, 33]);
+    const cluster = new Cluster(await createDirectory(), basePort, environment);
+    await cluster.runScript(["up", "cluster"]);
     return cluster;
   }
 
-  private constructor(state: string, base: number, environment: Environment) {
-    super(state, base, environment);
-    this.ports = [base + 12, base + 22, base + 32];
-    this.controllerPorts = [base + 13, base + 23, base + 33];
+  private constructor(directory: string, basePort: number, environment: Environment) {
+    super(directory, basePort, environment);
+    this.ports = [basePort + 12, basePort + 22, basePort + 32];
+    this.controllerPorts = [basePort + 13, basePort + 23, basePort + 33];
   }
 }
 
-function folder(): Promise<string> {
+function createDirectory(): Promise<string> {
   return mkdtemp(join(tmpdir(), "kafka-wire-"));
 }
 
-/** Ports that no system hands out by itself: a node that is down may find its own again. */
-const LEAST_PORT = 10_000;
-const PORTS = 20_000;
-
-/** A base for broker.sh at which the ports that it will use are free. */
-async function freePorts(offsets: readonly number[]): Promise<number> {
+/**
+ * Returns a base port at which all the given offsets are free. It is below the ephemeral range, so
+ * that no outgoing connection takes a node's port while the node is down.
+ */
+async function findBasePort(offsets: readonly number[]): Promise<number> {
   for (;;) {
-    const base = LEAST_PORT + Math.floor(Math.random() * PORTS);
-    const tries = await Promise.allSettled(offsets.map((offset) => listenAt(base + offset)));
-    if (tries.every(({ status }) => status === "fulfilled")) return base;
+    const basePort = 10_000 + Math.floor(Math.random() * 20_000);
+    const free = await Promise.all(offsets.map((offset) => isPortFree(basePort + offset)));
+    if (free.every(Boolean)) return basePort;
   }
 }
 
-/** Fails if something else listens there. */
-function listenAt(port: number): Promise<void> {
-  return new Promise((done, failed) => {
+function isPortFree(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
     const server = createServer();
-    server.once("error", failed);
-    server.listen(port, "127.0.0.1", () => server.close(() => done()));
+    server.once("error", () => resolve(false));
+    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
   });
 }

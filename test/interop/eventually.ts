@@ -1,17 +1,18 @@
-// The controller confirms a change when it is in its log; each broker acts on it some time later.
+const TIMEOUT_MS = 30_000;
+const POLL_INTERVAL_MS = 20;
 
-const LIMIT_MS = 30_000;
-const PAUSE_MS = 20;
-
-/** Repeats a check until it holds, or throws its last failure. Tests on Deno have no `vi.waitFor`. */
+/**
+ * Retries `check` until it succeeds, and rethrows its last error after 30 seconds. This replaces
+ * `vi.waitFor`, which is not available on Deno.
+ */
 export async function eventually<T>(check: () => Promise<T>): Promise<T> {
-  const deadlineMs = performance.now() + LIMIT_MS;
+  const deadlineMs = performance.now() + TIMEOUT_MS;
   for (;;) {
     try {
       return await check();
     } catch (error) {
       if (performance.now() > deadlineMs) throw error;
     }
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }

@@ -1,54 +1,52 @@
-// What a proxy tells and what the brokers behind it log, to be held against each other.
+// Collects a proxy's events and the brokers' request logs, so that a test can compare them.
 
 import { findApi } from "../../codec/protocol/frame/mod.ts";
 import type { ProxyEvent } from "../../docs/examples/proxy.ts";
 import type { PassedFrame } from "../../docs/examples/proxy/conversation.ts";
-import { differingParts } from "../docs/frame_diff.ts";
+import { findChangedFields } from "../docs/frame_diff.ts";
 
-/** What a proxy tells, judged at once and forgotten. */
-export class Traffic {
-  /** The connections of the proxy to brokers, as `Logged` has them. */
+/** Summarises a proxy's events without keeping the frames. */
+export class ProxyTraffic {
+  /** The proxy's connections to brokers, in the format of `LoggedRequest.connection`. */
   readonly connections: Set<string> = new Set();
-  /** Requests that did not go on as they came. */
+  /** The number of requests that the proxy modified. */
   changedRequests = 0;
   readonly #changed = new Map<string, Set<string>>();
 
-  /** For the option `onEvent` of a proxy. */
-  readonly tell = (event: ProxyEvent): void => {
+  /** Pass this as the proxy's `onEvent` option. */
+  readonly onEvent = (event: ProxyEvent): void => {
     if (event.type === "opened") this.connections.add(`${event.broker}-${event.local}`);
-    if (event.type === "frame") this.#frame(event.frame);
+    if (event.type === "frame") this.#recordFrame(event.frame);
   };
 
-  /** Which parts of responses did not go on as they came, by API; the elements of a list count as one. */
-  changedResponses(): Record<string, string[]> {
+  /** Returns the paths of the modified response fields by API, with array indexes removed. */
+  getChangedResponseFields(): Record<string, string[]> {
     return Object.fromEntries(
-      Array.from(this.#changed, ([api, parts]) => [api, [...parts].sort()]),
+      Array.from(this.#changed, ([api, paths]) => [api, [...paths].sort()]),
     );
   }
 
-  #frame({ direction, api, version, before, after }: PassedFrame): void {
+  #recordFrame({ direction, api, version, before, after }: PassedFrame): void {
     if (Buffer.compare(before, after) === 0) return;
     if (direction === "request") return void this.changedRequests++;
-    const parts = this.#changed.get(api) ?? new Set();
-    this.#changed.set(api, parts);
-    for (const part of differingParts(api, version, before, after)) {
-      parts.add(part.replace(/\[\d+\]/g, "[]"));
+    const paths = this.#changed.get(api) ?? new Set();
+    this.#changed.set(api, paths);
+    for (const path of findChangedFields(api, version, before, after)) {
+      paths.add(path.replace(/\[\d+\]/g, "[]"));
     }
   }
 }
 
-/** A request, as a broker logs it once it is answered. */
-export interface Logged {
-  /** Kafka's name of the API, as the proxy has it. */
+/** An entry of a broker's request log. */
+export interface LoggedRequest {
   readonly api: string;
-  /** Who has sent it. */
   readonly clientId: string;
-  /** Both ends, the broker's first. One is not enough: a system gives out a port again for another peer. */
+  /** `broker-client`, as two addresses. A client port alone can be reused for another broker. */
   readonly connection: string;
 }
 
-/** The requests in the log of a broker, without those that another broker has forwarded for a client. */
-export function loggedRequests(log: string): Logged[] {
+/** Parses a node's request log, omitting requests that another broker forwarded (KIP-590). */
+export function parseRequestLog(log: string): LoggedRequest[] {
   return log.split("\n").flatMap((line) => {
     const [, json] = /Completed request:(\{.*\})$/.exec(line) ?? [];
     if (json === undefined) return [];
@@ -56,12 +54,7 @@ export function loggedRequests(log: string): Logged[] {
       json,
     );
     if (isForwarded) return [];
-    const ends = connection.split("-", 2).join("-"); // a serial number follows
-    return [{ api: findApi(requestApiKey)!.name, clientId, connection: ends }];
+    const addresses = connection.split("-", 2).join("-"); // Drops the trailing serial number.
+    return [{ api: findApi(requestApiKey)!.name, clientId, connection: addresses }];
   });
-}
-
-/** Counts one more. */
-export function add(counts: Map<string, number>, name: string): void {
-  counts.set(name, (counts.get(name) ?? 0) + 1);
 }

@@ -1,5 +1,3 @@
-// A client that does what a test needs: one request, one response.
-
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import {
@@ -9,36 +7,35 @@ import {
 } from "../../codec/protocol/frame/mod.ts";
 import type { Api } from "../../codec/protocol/wire/mod.ts";
 
-/** One connection. */
-export class Client {
+/** A plain socket that sends one request at a time, with no version negotiation or SASL. */
+export class RawClient {
   readonly #socket: Socket;
   readonly #reader = new FrameReader();
   #correlationId = 0;
 
-  /** Connects to a broker on this machine. */
-  static async connect(port: number): Promise<Client> {
+  /** Connects to a broker on the loopback interface. */
+  static async connect(port: number): Promise<RawClient> {
     const socket = connect(port, "127.0.0.1");
     await once(socket, "connect");
-    return new Client(socket);
+    return new RawClient(socket);
   }
 
   private constructor(socket: Socket) {
     this.#socket = socket;
   }
 
-  /** Asks and waits for the answer. */
-  async ask<Req, Res>(api: Api<Req, Res>, request: Req, version: number): Promise<Res> {
+  /** Sends a request and returns its response. */
+  async call<Req, Res>(api: Api<Req, Res>, request: Req, version: number): Promise<Res> {
     const header = { correlationId: ++this.#correlationId, clientId: "kafka-wire-test" };
     this.#socket.write(encodeRequestFrame<Req>(api, header, request as never, version));
-    return decodeResponseFrame(api as Api<never, Res>, await this.#frame(), version).body;
+    return decodeResponseFrame(api as Api<never, Res>, await this.#readFrame(), version).body;
   }
 
-  /** Ends the connection. */
   close(): void {
     this.#socket.destroy();
   }
 
-  async #frame(): Promise<Uint8Array> {
+  async #readFrame(): Promise<Uint8Array> {
     for (;;) {
       const frame = this.#reader.next();
       if (frame) return frame;

@@ -1,185 +1,177 @@
+// Tests record batches and log files against a real broker and Kafka's dump tool.
+
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../codec/client/promises/mod.ts";
-import { nodeDialer } from "../../codec/node.ts";
+import { connectBroker } from "../../codec/node.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { readRegistrations } from "../../codec/protocol/records/mod.ts";
+import { identifyLogFile } from "../../codec/protocol/records/log_file.ts";
 import {
   type BatchInit,
   encodeBatch,
   type LogRecord,
   openBatch,
   readBatches,
+  readRegistrations,
   readSegment,
 } from "../../codec/protocol/records/mod.ts";
-import { identifyLogFile } from "../../codec/protocol/records/log_file.ts";
 import { decompressors } from "../protocol/records/decompressors.ts";
+import { toHex } from "../support/hex.ts";
 import { Broker } from "./broker.ts";
 import { storedZstd } from "./stored_zstd.ts";
+import { findField } from "./tool_output.ts";
 import { createTopic, fetchRecords, produce } from "./topics.ts";
 
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
+const FIRST_TIMESTAMP = 1_700_000_000_000n;
+const FIRST_SEGMENT = "00000000000000000000.log";
+const compressors = { zstd: storedZstd };
 
 const broker = await Broker.start();
-const dialer = nodeDialer();
 const address = { host: "127.0.0.1", port: broker.port };
-const client = await connectBroker(dialer, address);
+const client = await connectBroker(address);
 
-const utf8 = new TextEncoder();
-const FIRST = 1_700_000_000_000n;
-
-/** Records of all kinds: without key, without value, with headers, long and empty ones. */
-function recordsOf(codec: string): BatchInit["records"] {
+/** Returns 50 records of growing size, some with null keys, null values or headers. */
+function createRecords(label: string): BatchInit["records"] {
+  const utf8 = new TextEncoder();
   return Array.from({ length: 50 }, (_, i) => ({
-    timestamp: FIRST + BigInt(i),
+    timestamp: FIRST_TIMESTAMP + BigInt(i),
     key: i % 3 === 0 ? null : utf8.encode(`key ${i % 7}`),
-    value: i % 11 === 10 ? null : utf8.encode(`${codec} ${i} `.repeat(1 + i * i)),
+    value: i % 11 === 10 ? null : utf8.encode(`${label} ${i} `.repeat(1 + i * i)),
     headers: i % 5 === 0
       ? [{ key: "trace", value: Uint8Array.of(i, 0, 255) }, { key: "é", value: null }]
       : [],
   }));
 }
 
-const compressors = { zstd: storedZstd };
+function range(first: bigint, length: number): bigint[] {
+  return Array.from({ length }, (_, i) => first + BigInt(i));
+}
 
-describe("Kafka's dump tool reads what the library writes", () => {
+/** Returns the parts of a record that do not depend on its position in the log. */
+function getContent(record: LogRecord | BatchInit["records"][number]) {
+  const { key = null, value = null, headers = [], timestamp } = record;
+  return {
+    key: key && toHex(key),
+    value: value && toHex(value),
+    timestamp,
+    headers: headers.map(({ key, value }) => ({ key, value: value && toHex(value) })),
+  };
+}
+
+/** Runs kafka-dump-log on a segment and returns its lines for batches and for records. */
+async function dumpLog(name: string, segment: Uint8Array) {
+  const file = join(broker.directory, name, FIRST_SEGMENT);
+  await mkdir(join(broker.directory, name));
+  await writeFile(file, segment);
+  const output = await broker.tool("dump-log", "--files", file, "--print-data-log");
+  const lines = output.trimEnd().split("\n");
+  return {
+    batchLines: lines.filter((line) => /^(baseOffset|offset): /.test(line)),
+    recordLines: lines.filter((line) => line.startsWith("| ")),
+  };
+}
+
+function getColumn(lines: readonly string[], field: string): (string | undefined)[] {
+  return lines.map((line) => findField(line, field));
+}
+
+function readMetadataLog(): Promise<Uint8Array> {
+  return readFile(join(broker.logDir, "__cluster_metadata-0", FIRST_SEGMENT));
+}
+
+describe("kafka-dump-log", () => {
   for (const codec of CODECS) {
-    it(`in magic 2, ${codec}`, async () => {
-      const log = Uint8Array.from([
-        ...await encodeBatch({ codec, records: recordsOf(codec) }, { compressors }),
-        ...await encodeBatch(
-          { baseOffset: 50n, codec, partitionLeaderEpoch: 4, records: recordsOf(codec) },
-          { compressors },
-        ),
+    it(`reads magic 2 batches from encodeBatch with compression ${codec}`, async () => {
+      const records = createRecords(codec);
+      const second = { baseOffset: 50n, codec, partitionLeaderEpoch: 4, records };
+      const segment = Buffer.concat([
+        await encodeBatch({ codec, records }, { compressors }),
+        await encodeBatch(second, { compressors }),
       ]);
-      const { batches, records } = await dumped(`v2-${codec}`, log);
-      expect(batches.map(fact("isvalid"))).toEqual(["true", "true"]);
-      expect(batches.map(fact("compresscodec"))).toEqual([codec, codec]);
-      expect(batches.map(fact("lastOffset"))).toEqual(["49", "99"]);
-      expect(records.map(fact("offset"))).toEqual(Array.from({ length: 100 }, (_, i) => `${i}`));
-      expect(records.slice(0, 50).map(fact("CreateTime"))).toEqual(
-        Array.from({ length: 50 }, (_, i) => `${FIRST + BigInt(i)}`),
-      );
-      const values = records.slice(0, 50).map((line) => / payload: (.*)$/.exec(line)?.[1]);
-      expect(values).toEqual(
-        recordsOf(codec).map(({ value }) =>
-          value === null ? undefined : new TextDecoder().decode(value)
-        ),
-      );
+      const { batchLines, recordLines } = await dumpLog(`v2-${codec}`, segment);
+      expect(getColumn(batchLines, "isvalid")).toEqual(["true", "true"]);
+      expect(getColumn(batchLines, "compresscodec")).toEqual([codec, codec]);
+      expect(getColumn(batchLines, "lastOffset")).toEqual(["49", "99"]);
+      expect(getColumn(recordLines, "offset")).toEqual(range(0n, 100).map(String));
+
+      const firstBatch = recordLines.slice(0, 50);
+      expect(getColumn(firstBatch, "CreateTime")).toEqual(range(FIRST_TIMESTAMP, 50).map(String));
+      expect(firstBatch.map((line) => / payload: (.*)$/.exec(line)?.[1] ?? null))
+        .toEqual(records.map(({ value }) => value && new TextDecoder().decode(value)));
     });
   }
+
   for (const magic of [0, 1] as const) {
     for (const codec of ["none", "gzip", "snappy", "lz4"] as const) {
-      it(`in magic ${magic}, ${codec}`, async () => {
-        const records = recordsOf(codec).map(({ headers: _, ...record }) => ({
+      it(`reads magic ${magic} message sets from encodeBatch with compression ${codec}`, async () => {
+        const records = createRecords(codec).map(({ headers: _, ...record }) => ({
           ...record,
           timestamp: magic === 0 ? -1n : record.timestamp,
         }));
-        const log = await encodeBatch({ magic, codec, records }, { compressors });
-        const { batches, records: lines } = await dumped(`v${magic}-${codec}`, log);
-        expect([...new Set(batches.map(fact("isvalid")))]).toEqual(["true"]);
-        expect([...new Set(batches.map(fact("magic")))]).toEqual([`${magic}`]);
-        expect(lines.map(fact("offset"))).toEqual(Array.from({ length: 50 }, (_, i) => `${i}`));
+        const segment = await encodeBatch({ magic, codec, records });
+        const { batchLines, recordLines } = await dumpLog(`v${magic}-${codec}`, segment);
+        expect(new Set(getColumn(batchLines, "isvalid"))).toEqual(new Set(["true"]));
+        expect(new Set(getColumn(batchLines, "magic"))).toEqual(new Set([`${magic}`]));
+        expect(getColumn(recordLines, "offset")).toEqual(range(0n, 50).map(String));
       });
     }
   }
 });
 
-describe("a broker stores what the library writes and gives it back", () => {
+describe("a real broker", () => {
   for (const codec of CODECS) {
-    it(codec, async () => {
+    it(`stores and returns batches from encodeBatch with compression ${codec}`, async () => {
       const topic = `stored-${codec}`;
       await createTopic(client, topic);
-      const sent = recordsOf(codec);
-      const records = await encodeBatch({ codec, records: sent }, { compressors });
-      expect(await produce(client, topic, records)).toBe(0n);
-      expect(await produce(client, topic, records)).toBe(50n);
+      const records = createRecords(codec);
+      const bytes = await encodeBatch({ codec, records }, { compressors });
+      expect(await produce(client, topic, bytes)).toBe(0n);
+      expect(await produce(client, topic, bytes)).toBe(50n);
+
       const batches = [...readBatches(await fetchRecords(client, topic))];
-      expect(batches.map((batch) => batch.codec)).toEqual([codec, codec]);
-      expect(batches.map((batch) => batch.baseOffset)).toEqual([0n, 50n]);
-      const [first, second] = await Promise.all(
-        batches.map((batch) => openBatch(batch, { decompressors })),
-      );
-      expect(first!.map(withoutPlace)).toEqual(sent.map(withoutPlace));
-      expect(second!.map(withoutPlace)).toEqual(sent.map(withoutPlace));
-      expect(second!.map(({ offset }) => offset)).toEqual(
-        Array.from({ length: 50 }, (_, i) => 50n + BigInt(i)),
-      );
+      expect(batches).toMatchObject([{ codec, baseOffset: 0n }, { codec, baseOffset: 50n }]);
+      for (const batch of batches) {
+        const fetched = await openBatch(batch, { decompressors });
+        expect(fetched.map(getContent)).toEqual(records.map(getContent));
+        expect(fetched.map(({ offset }) => offset)).toEqual(range(batch.baseOffset, 50));
+      }
     });
   }
 });
 
-it("identifyLogFile() knows every file that a broker keeps", async () => {
-  const names = await readdir(broker.logs, { recursive: true, withFileTypes: true });
-  const files = names.filter((entry) => entry.isFile()).map(({ name }) => name);
-  const unknown = files.filter((name) => identifyLogFile(name) === undefined);
-  expect(unknown).toEqual([]);
-  const kinds = new Set(files.map((name) => identifyLogFile(name)!.kind));
-  expect([...kinds]).toEqual(expect.arrayContaining(["segment", "offset-index", "time-index"]));
+it("identifyLogFile recognises every file in a broker's log directory", async () => {
+  const entries = await readdir(broker.logDir, { recursive: true, withFileTypes: true });
+  const files = entries.filter((entry) => entry.isFile()).map(({ name }) => name);
   expect(files.length).toBeGreaterThan(20);
+  expect(files.filter((name) => identifyLogFile(name) === undefined)).toEqual([]);
+  expect(files.map((name) => identifyLogFile(name)!.kind))
+    .toEqual(expect.arrayContaining(["segment", "offset-index", "time-index"]));
 });
 
-it("readRegistrations() of the broker's own metadata log finds the broker", async () => {
-  const brokers = await readRegistrations(await metadataLog(), registry);
+it("readRegistrations finds a broker in its own metadata log", async () => {
+  const brokers = await readRegistrations(await readMetadataLog(), registry);
   expect(brokers.map(({ brokerId }) => brokerId)).toEqual([1]);
   const [registration] = brokers[0]!.registrations;
   expect(registration).toMatchObject({ fenced: false, end: null });
-  const plain = registration!.record!.endPoints.find(({ name }) => name === "PLAINTEXT");
-  expect(plain).toMatchObject({ host: "127.0.0.1", port: broker.port });
+  const endpoint = registration!.record!.endPoints.find(({ name }) => name === "PLAINTEXT");
+  expect(endpoint).toMatchObject(address);
 });
 
-it("readSegment() decodes every record of the broker's own metadata log", async () => {
-  const types = new Set<number>();
+it("readSegment decodes every record of a broker's metadata log", async () => {
+  const recordTypes = new Set<number>();
   const issues: unknown[] = [];
-  for await (const event of readSegment(await metadataLog(), { registry })) {
-    if (event.kind === "warning") continue; // the broker is still writing
+  for await (const event of readSegment(await readMetadataLog(), { registry })) {
+    if (event.kind === "warning") continue; // The broker may be in the middle of a write.
     issues.push(...event.issues);
-    if (event.kind === "record" && event.metadata) types.add(event.metadata.type);
+    if (event.kind === "record" && event.metadata) recordTypes.add(event.metadata.type);
   }
   expect(issues).toEqual([]);
-  expect([...types]).toEqual(expect.arrayContaining([0, 2, 3, 12, 17, 23, 24]));
+  expect([...recordTypes]).toEqual(expect.arrayContaining([0, 2, 3, 12, 17, 23, 24]));
 });
 
-async function metadataLog(): Promise<Uint8Array> {
-  return await readFile(join(broker.logs, "__cluster_metadata-0", `${"0".repeat(20)}.log`));
-}
-
-/** What the tool says about the batches and the records of a log. */
-async function dumped(name: string, log: Uint8Array) {
-  const directory = join(broker.state, name);
-  await mkdir(directory);
-  const file = join(directory, `${"0".repeat(20)}.log`);
-  await writeFile(file, log);
-  expect(await readdir(directory)).toEqual([`${"0".repeat(20)}.log`]);
-  const text = await broker.tool("dump-log", "--files", file, "--print-data-log");
-  const lines = text.trimEnd().split("\n");
-  return {
-    batches: lines.filter((line) => /^(baseOffset|offset): /.test(line)),
-    records: lines.filter((line) => line.startsWith("| ")),
-  };
-}
-
-function fact(name: string) {
-  return (line: string) => new RegExp(`\\b${name}: (\\S+)`).exec(line)?.[1];
-}
-
-function withoutPlace(
-  { key = null, value = null, headers = [], timestamp }: LogRecord | BatchInit["records"][number],
-) {
-  return { key: listOf(key), value: listOf(value), timestamp, headers: headers.map(headerOf) };
-}
-
-function headerOf({ key, value }: { key: string; value: Uint8Array | null }) {
-  return { key, value: listOf(value) };
-}
-
-function listOf(bytes: Uint8Array | null) {
-  return bytes && [...bytes];
-}
-
-it("the broker stops", async () => {
+it("the test broker shuts down and refuses connections", async () => {
   await client.close();
   await broker.stop();
-  await expect(connectBroker(dialer, address)).rejects.toThrow("ECONNREFUSED");
+  await expect(connectBroker(address)).rejects.toThrow("ECONNREFUSED");
 });

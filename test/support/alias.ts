@@ -1,11 +1,11 @@
-// Under its own name the package is its sources in tests, as in Deno; dist/ needs a build.
+// Maps `kafka-wire` imports to the source files, as deno.json does, so that tests need no build.
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 const { imports } = JSON.parse(readFileSync("deno.json", "utf8"));
 
-/** For `resolve.alias` of vitest. */
+/** The entries for Vitest's `resolve.alias` option. */
 export const alias: { find: RegExp; replacement: string }[] = Object.entries<string>(imports)
   .filter(([name]) => name !== "vitest")
   .map(([name, file]) => ({

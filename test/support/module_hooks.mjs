@@ -1,4 +1,4 @@
-// Lets Node 20 import the sources as Deno does: TypeScript, and the package under its own name.
+// Module hooks that let Node 20 import the TypeScript sources without a build.
 
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -13,20 +13,20 @@ const { imports } = JSON.parse(readFileSync(new URL("deno.json", root), "utf8"))
 const cache = fileURLToPath(new URL("build/modules/", root));
 mkdirSync(cache, { recursive: true });
 
-/** Node's hook: `kafka-wire/…` is the source file, since dist/ needs a build. */
+/** Resolves `kafka-wire` imports to the source files listed in deno.json. */
 export function resolve(specifier, context, next) {
   const source = specifier.startsWith("kafka-wire") && imports[specifier];
   return next(source ? new URL(source, root).href : specifier, context);
 }
 
-/** Node's hook: a `.ts` file without its types. */
+/** Compiles `.ts` files with esbuild. */
 export async function load(url, context, next) {
   if (!new URL(url).pathname.endsWith(".ts")) return next(url, context);
-  return { format: "module", source: await compiled(fileURLToPath(url)), shortCircuit: true };
+  return { format: "module", source: await compile(fileURLToPath(url)), shortCircuit: true };
 }
 
-/** Dozens of processes load the same hundreds of files. What one has compiled is kept under the hash of its inputs. */
-async function compiled(sourcefile) {
+/** Caches the output on disk by content hash, because many test processes load the same files. */
+async function compile(sourcefile) {
   const text = readFileSync(sourcefile, "utf8");
   const options = { ...OPTIONS, sourcefile };
   const hash = createHash("sha256").update(JSON.stringify([version, options])).update(text);
@@ -34,6 +34,6 @@ async function compiled(sourcefile) {
   if (existsSync(file)) return readFileSync(file, "utf8");
   const { code } = await transform(text, options);
   writeFileSync(`${file}.${process.pid}`, code);
-  renameSync(`${file}.${process.pid}`, file); // so that no other process reads half of it
+  renameSync(`${file}.${process.pid}`, file); // Atomic, so no process reads a partial file.
   return code;
 }

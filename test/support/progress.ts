@@ -1,29 +1,29 @@
-const EVERY_MS = 10_000;
+const INTERVAL_MS = 10_000;
 
-/** Says about every ten seconds how far a long loop is, so that silence means that something hangs. */
+/** Prints the progress of a long loop every ten seconds, to distinguish a slow test from a hang. */
 export class Progress {
-  readonly #what: string;
+  readonly #label: string;
   readonly #start = Date.now();
-  #next = this.#start + EVERY_MS;
+  #next = this.#start + INTERVAL_MS;
 
-  /** A loop over `what`: "R-01: values". */
-  constructor(what: string) {
-    this.#what = what;
+  /** @param label The prefix of every line. */
+  constructor(label: string) {
+    this.#label = label;
   }
 
-  /** Called now and then with the number of cases done. */
+  /** Prints the number of completed cases, if a progress line is due. */
   at(done: number): void {
     if (Date.now() < this.#next) return;
-    this.#next = Date.now() + EVERY_MS;
-    console.log(`${this.#what}: ${done} after ${this.seconds()}`);
+    this.#next = Date.now() + INTERVAL_MS;
+    console.log(`${this.#label}: ${done} after ${this.seconds()}`);
   }
 
-  /** The last line, with what there is to report. */
+  /** Prints a summary and the total time. */
   end(report: string): void {
-    console.log(`${this.#what}: ${report} in ${this.seconds()}`);
+    console.log(`${this.#label}: ${report} in ${this.seconds()}`);
   }
 
-  /** Time since the start, in words. */
+  /** Returns the elapsed time, such as "1.5 s". */
   seconds(): string {
     return `${((Date.now() - this.#start) / 1000).toFixed(1)} s`;
   }

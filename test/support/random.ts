@@ -42,7 +42,7 @@ export class Random {
   }
 }
 
-/** A seed out of a text, so that a case does not depend on those before it. */
+/** Hashes a name into a seed (FNV-1a), so that a test case does not depend on earlier cases. */
 export function seedOf(text: string): number {
   let seed = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) seed = Math.imul(seed ^ text.charCodeAt(i), 0x01000193);

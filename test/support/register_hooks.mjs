@@ -1,4 +1,4 @@
-// For `node --import`.
+// Pass this file to `node --import` to install the hooks in module_hooks.mjs.
 
 import { register } from "node:module";
 

@@ -1,48 +1,42 @@
-// Whether the versions of an answer say the same of what they have in common.
+import type { ResponsesByVersion } from "./probe.ts";
 
-import type { Answers } from "./probe.ts";
-
-/** Fields that need not be the same in two answers. */
-const OWN = new Set([
-  "throttleTimeMs",
-  "supportedFeatures", // ApiVersions 3 leaves out features that begin at 0 (KIP-1022)
-]);
-
-/** The broker's offset in the metadata log. It rises by itself: an idle controller writes a NoOpRecord every 500 ms. */
-const RISING = "finalizedFeaturesEpoch";
-
-/** Where two versions contradict each other, the lower of which was asked first: places as texts. */
-export function contradictions(answers: Answers): string[] {
-  const versions = Object.keys(answers).map(Number);
+/**
+ * Compares the responses of consecutive versions in the fields that both have, and describes each
+ * mismatch. The lower version must have been requested first.
+ */
+export function findVersionMismatches(responses: ResponsesByVersion): string[] {
+  const versions = Object.keys(responses).map(Number);
   return versions.slice(1).flatMap((version, i) =>
-    differences(answers[versions[i]!], answers[version], `${versions[i]} and ${version}: `)
+    compare(responses[versions[i]!], responses[version], `v${versions[i]} and v${version}: `)
   );
 }
 
-function differences(a: unknown, b: unknown, place: string): string[] {
-  if (Array.isArray(a) && Array.isArray(b)) return elementDifferences(sorted(a), sorted(b), place);
-  if (isObject(a) && isObject(b)) {
-    return Object.keys(a).filter((key) => key in b && !mayDiffer(key, a[key], b[key]))
-      .flatMap((key) => differences(a[key], b[key], `${place}.${key}`));
+function compare(a: unknown, b: unknown, path: string): string[] {
+  if (Array.isArray(a) && Array.isArray(b)) {
+    if (a.length !== b.length) return [`${path}: ${a.length} and ${b.length} elements`];
+    const sortedB = sortByKey(b);
+    return sortByKey(a).flatMap((element, i) => compare(element, sortedB[i], `${path}[${i}]`));
   }
-  return a === b ? [] : [`${place}: ${a} and ${b}`];
+  if (isObject(a) && isObject(b)) {
+    return Object.keys(a).filter((field) => field in b && !mayDiffer(field, a[field], b[field]))
+      .flatMap((field) => compare(a[field], b[field], `${path}.${field}`));
+  }
+  return a === b ? [] : [`${path}: ${a} and ${b}`];
 }
 
-function mayDiffer(key: string, earlier: unknown, later: unknown): boolean {
-  return OWN.has(key) || key === RISING && Number(earlier) < Number(later);
+function mayDiffer(field: string, earlier: unknown, later: unknown): boolean {
+  // This is the broker's metadata log offset. An idle controller writes a NoOpRecord every 500 ms.
+  if (field === "finalizedFeaturesEpoch") return Number(earlier) < Number(later);
+  // ApiVersions v3 omits features whose minimum version is 0 (KIP-1022).
+  return field === "supportedFeatures" || field === "throttleTimeMs";
 }
 
-function elementDifferences(a: unknown[], b: unknown[], place: string): string[] {
-  if (a.length !== b.length) return [`${place}: ${a.length} and ${b.length} elements`];
-  return a.flatMap((element, i) => differences(element, b[i], `${place}[${i}]`));
+/** Sorts elements by name or ID, because brokers return them in no particular order. */
+function sortByKey(elements: unknown[]): unknown[] {
+  return elements.toSorted((a, b) => getKey(a) < getKey(b) ? -1 : 1);
 }
 
-/** The order of what is named or numbered says nothing. */
-function sorted(list: unknown[]): unknown[] {
-  return list.toSorted((a, b) => keyOf(a) < keyOf(b) ? -1 : 1);
-}
-
-function keyOf(element: unknown): string {
+function getKey(element: unknown): string {
   if (!isObject(element)) return JSON.stringify(element);
   const { name, nodeId, brokerId, apiKey, partitionIndex, resourceName } = element;
   return JSON.stringify(name ?? resourceName ?? nodeId ?? brokerId ?? apiKey ?? partitionIndex);

@@ -1,58 +1,40 @@
-// The ways into a broker of the profile `single`, for every runtime.
+import { type BrokerOptions, scram } from "../../../codec/client/promises/mod.ts";
+import type { TlsOptions } from "../../../codec/client/dialers/tls.ts";
 
-import type { BrokerOptions } from "../../../codec/client/promises/mod.ts";
-import { scram } from "../../../codec/client/promises/mod.ts";
-
-/** Where the broker listens. */
-export interface Ports {
-  readonly plaintext: number;
-  readonly ssl: number;
-  readonly saslPlaintext: number;
-  readonly saslSsl: number;
+/** The listeners of a `Broker`, as JSON that can be passed to a Deno process. */
+export interface BrokerListeners {
+  readonly ports: Readonly<Record<"plaintext" | "ssl" | "saslPlaintext" | "saslSsl", number>>;
+  readonly ca: string;
 }
 
-/** One way in. */
-export interface Listener {
-  readonly name: string;
-  readonly options: BrokerOptions;
-}
+/** The options of `connectBroker` in `kafka-wire/node` and `kafka-wire/deno`. */
+export type ConnectOptions = BrokerOptions & { readonly tls?: TlsOptions };
 
-const PROTOCOLS = ["SASL_PLAINTEXT", "SASL_SSL"] as const;
-const MECHANISMS = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
-
-/** Every way, with this password where one is asked for. */
-export function listenersOf(ports: Ports, password: string): readonly Listener[] {
-  return [
-    { name: "PLAINTEXT", options: optionsOf(ports.plaintext, "PLAINTEXT") },
-    { name: "SSL", options: optionsOf(ports.ssl, "SSL") },
-    ...saslListenersOf(ports, password),
-  ];
-}
-
-/** Every way on which a password is asked for. */
-export function saslListenersOf(ports: Ports, password: string): readonly Listener[] {
-  return PROTOCOLS.flatMap((protocol) => {
-    const port = protocol === "SASL_SSL" ? ports.saslSsl : ports.saslPlaintext;
-    return MECHANISMS.map((mechanism) => ({
-      name: `${protocol}, ${mechanism}`,
-      options: { ...optionsOf(port, protocol), ...credentialsOf(mechanism, password) },
+/** Returns connection options for every combination of security protocol and SASL mechanism. */
+export function listSecuritySetups(
+  { ports, ca }: BrokerListeners,
+  password = "alice-secret",
+): { name: string; usesSasl: boolean; options: ConnectOptions }[] {
+  const user = { username: "alice", password };
+  const mechanisms = {
+    "PLAIN": { sasl: { mechanism: "PLAIN", plain: user } },
+    "SCRAM-SHA-256": { authenticator: scram({ mechanism: "SCRAM-SHA-256", ...user }) },
+    "SCRAM-SHA-512": { authenticator: scram({ mechanism: "SCRAM-SHA-512", ...user }) },
+  } as const;
+  const listeners = [
+    { securityProtocol: "PLAINTEXT", port: ports.plaintext },
+    { securityProtocol: "SSL", port: ports.ssl, tls: { ca } },
+    { securityProtocol: "SASL_PLAINTEXT", port: ports.saslPlaintext },
+    { securityProtocol: "SASL_SSL", port: ports.saslSsl, tls: { ca } },
+  ] as const;
+  return listeners.flatMap((listener): ReturnType<typeof listSecuritySetups> => {
+    const name = listener.securityProtocol;
+    const options = { host: "localhost", clientId: "kafka-wire-test", ...listener };
+    if (!name.startsWith("SASL")) return [{ name, usesSasl: false, options }];
+    return Object.entries(mechanisms).map(([mechanism, credentials]) => ({
+      name: `${name} with ${mechanism}`,
+      usesSasl: true,
+      options: { ...options, ...credentials },
     }));
   });
-}
-
-function optionsOf(
-  port: number,
-  securityProtocol: NonNullable<BrokerOptions["securityProtocol"]>,
-): BrokerOptions {
-  return { host: "localhost", port, securityProtocol, clientId: "kafka-wire-test" };
-}
-
-function credentialsOf(
-  mechanism: (typeof MECHANISMS)[number],
-  password: string,
-): Partial<BrokerOptions> {
-  const username = "alice";
-  if (mechanism === "PLAIN") return { sasl: { mechanism, plain: { username, password } } };
-  const credentials = { mechanism, username, password };
-  return { authenticator: scram(credentials) };
 }

@@ -1,72 +1,142 @@
-// What a broker says of itself, in every version it offers.
+// Exercises a broker through every listener. This file runs on both Node and Deno.
 
+import { expect } from "vitest";
 import type { BrokerClient } from "../../../codec/client/promises/mod.ts";
 import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
-import { apiVersionsResponseShape } from "../../../codec/protocol/messages/api-versions.ts";
-import { describeClusterResponseShape } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { describeConfigsResponseShape } from "../../../codec/protocol/messages/describe-configs.ts";
-import { metadataResponseShape } from "../../../codec/protocol/messages/metadata.ts";
-import { ApiVersions } from "../../../codec/protocol/messages/api-versions.ts";
-import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import {
+  ApiVersions,
+  apiVersionsResponseShape,
+} from "../../../codec/protocol/messages/api-versions.ts";
+import {
+  DescribeCluster,
+  describeClusterResponseShape,
+} from "../../../codec/protocol/messages/describe-cluster.ts";
+import {
+  DescribeConfigs,
+  describeConfigsResponseShape,
+} from "../../../codec/protocol/messages/describe-configs.ts";
+import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
+import { Metadata, metadataResponseShape } from "../../../codec/protocol/messages/metadata.ts";
+import { encodeBatch, openBatch, readBatches } from "../../../codec/protocol/records/mod.ts";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
+import { decompressors } from "../../protocol/records/decompressors.ts";
+import { eventually } from "../eventually.ts";
+import { storedZstd } from "../stored_zstd.ts";
+import { createTopic, deleteTopic, fetchRecords, produce } from "../topics.ts";
+import { type BrokerListeners, type ConnectOptions, listSecuritySetups } from "./listeners.ts";
 
-/** Kafka's JSON of a response: only what its version has. */
+const TOPIC_RESOURCE = 2;
+export const BROKER_RESOURCE = 4;
+
+/** A response in Kafka's JSON format, which contains only the fields of its version. */
 // deno-lint-ignore no-explicit-any
-export type Answer = any;
+export type JsonResponse = any;
 
-/** Answers by API and version. */
-export interface Observed {
-  readonly metadata: Answers;
-  readonly cluster: Answers;
-  readonly configs: Answers;
-  readonly versions: Answers;
+export type ResponsesByVersion = Readonly<Record<number, JsonResponse>>;
+
+type Description = Record<"metadata" | "cluster" | "configs" | "apiVersions", ResponsesByVersion>;
+
+/** The results by the name of the security setup. `roundTrips` counts records by codec. */
+export type ProbeResults = Record<string, Description & { roundTrips: Record<string, number> }>;
+
+/** Describes the broker and round-trips records once per security setup. */
+export async function probeBroker(
+  connect: (options: ConnectOptions) => Promise<BrokerClient>,
+  listeners: BrokerListeners,
+  describedTopic: string,
+  runtime: string,
+): Promise<ProbeResults> {
+  const results: ProbeResults = {};
+  for (const { name, options } of listSecuritySetups(listeners)) {
+    const client = await connect(options);
+    const description = await describeBroker(client, describedTopic);
+    const roundTrips: Record<string, number> = {};
+    for (const codec of ["none", "gzip", "snappy", "lz4", "zstd"] as const) {
+      const topic = `${runtime}-${name.replaceAll(" ", "-")}-${codec}`;
+      await createTopic(client, topic);
+      roundTrips[codec] = await roundTripRecords(client, topic, codec);
+      await alterRetention(client, topic);
+      await deleteTopic(client, topic);
+    }
+    results[name] = { ...description, roundTrips };
+    await client.close();
+  }
+  return results;
 }
 
-/** Answers by version. */
-export interface Answers {
-  readonly [version: number]: Answer;
-}
+/** Calls four read-only APIs in every version that the broker supports. */
+export async function describeBroker(client: BrokerClient, topic: string): Promise<Description> {
+  async function callEveryVersion<Req, Res extends object>(
+    api: Api<Req, Res>,
+    shape: Shape,
+    createRequest: (version: number) => Req,
+  ): Promise<ResponsesByVersion> {
+    const { min, max } = client.versions[api.key]!;
+    const responses: Record<number, JsonResponse> = {};
+    for (let version = Math.max(min, api.minVersion); version <= max; version++) {
+      const response = await client.call(api, createRequest(version), { version });
+      responses[version] = JSON.parse(formatJson(shape, response, version));
+    }
+    return responses;
+  }
 
-/** Asks for everything, in every version that the broker offers. */
-export async function observe(client: BrokerClient, topic: string): Promise<Observed> {
-  const resources = [
-    { resourceType: BROKER, resourceName: "1", configurationKeys: null },
-    { resourceType: TOPIC, resourceName: topic, configurationKeys: null },
-  ];
   return {
-    metadata: await inEveryVersion(client, Metadata, metadataResponseShape, (version) => ({
-      topics: version === 0 ? [] : null, // all of them
+    metadata: await callEveryVersion(Metadata, metadataResponseShape, (version) => ({
+      topics: version === 0 ? [] : null, // Both mean all topics.
     })),
-    cluster: await inEveryVersion(client, DescribeCluster, describeClusterResponseShape, (v) => ({
+    cluster: await callEveryVersion(DescribeCluster, describeClusterResponseShape, (version) => ({
       includeClusterAuthorizedOperations: false,
-      ...(v >= 2 && { includeFencedBrokers: true }),
+      ...(version >= 2 && { includeFencedBrokers: true }),
     })),
-    configs: await inEveryVersion(client, DescribeConfigs, describeConfigsResponseShape, () => ({
-      resources,
+    configs: await callEveryVersion(DescribeConfigs, describeConfigsResponseShape, () => ({
+      resources: [
+        { resourceType: BROKER_RESOURCE, resourceName: "1", configurationKeys: null },
+        { resourceType: TOPIC_RESOURCE, resourceName: topic, configurationKeys: null },
+      ],
       includeSynonyms: true,
     })),
-    versions: await inEveryVersion(client, ApiVersions, apiVersionsResponseShape, (version) => (
+    apiVersions: await callEveryVersion(ApiVersions, apiVersionsResponseShape, (version) => (
       version >= 3 ? { clientSoftwareName: "kafka-wire", clientSoftwareVersion: "0" } : {}
     )),
   };
 }
 
-const TOPIC = 2;
-const BROKER = 4;
-
-async function inEveryVersion<Req, Res extends object>(
+/** Produces a batch, checks that Fetch returns the same values, and returns their number. */
+async function roundTripRecords(
   client: BrokerClient,
-  api: Api<Req, Res>,
-  shape: Shape,
-  messageOf: (version: number) => Req,
-): Promise<Answers> {
-  const { min, max } = client.versions[api.key]!;
-  const answers: { [version: number]: Answer } = {};
-  for (let version = Math.max(min, api.minVersion); version <= max; version++) {
-    const answer = await client.call(api, messageOf(version), { version });
-    answers[version] = JSON.parse(formatJson(shape, answer, version));
+  topic: string,
+  codec: "none" | "gzip" | "snappy" | "lz4" | "zstd",
+): Promise<number> {
+  const values = Array.from({ length: 20 }, (_, i) => `${codec} ${i} `.repeat(1 + i * i));
+  const records = values.map((value, i) => ({
+    timestamp: BigInt(i),
+    value: new TextEncoder().encode(value),
+  }));
+  const bytes = await encodeBatch({ codec, records }, { compressors: { zstd: storedZstd } });
+  expect(await produce(client, topic, bytes)).toBe(0n);
+
+  const fetched: string[] = [];
+  for (const batch of readBatches(await fetchRecords(client, topic))) {
+    for (const { value } of await openBatch(batch, { decompressors })) {
+      fetched.push(new TextDecoder().decode(value!));
+    }
   }
-  return answers;
+  expect(fetched).toEqual(values);
+  return fetched.length;
+}
+
+/** Sets a topic's `retention.ms` and waits until DescribeConfigs returns the new value. */
+async function alterRetention(client: BrokerClient, topic: string): Promise<void> {
+  const resource = { resourceType: TOPIC_RESOURCE, resourceName: topic };
+  const configs = [{ name: "retention.ms", configOperation: 0, value: "3600000" }];
+  const { responses } = await client.call(IncrementalAlterConfigs, {
+    resources: [{ ...resource, configs }],
+    validateOnly: false,
+  });
+  expect(responses.map(({ errorCode }) => errorCode)).toEqual([0]);
+  await eventually(async () => {
+    const resources = [{ ...resource, configurationKeys: ["retention.ms"] }];
+    const { results } = await client.call(DescribeConfigs, { resources });
+    expect(results[0]!.configs[0]!.value).toBe("3600000");
+  });
 }

@@ -1,46 +1,28 @@
-// What a client has told of its calls and of itself.
-
 import type { ClusterClient, ClusterClientEvent } from "../../../codec/client/promises/mod.ts";
 
-/** Reads the events of a client from now on. */
-export class Ledger {
-  /** Those that are no outcome of a call. */
-  readonly events: ClusterClientEvent[] = [];
-  readonly #outcomes: Map<number, number> = new Map();
-  readonly #reading: Promise<void>;
+/** Records a client's events. */
+export class EventLog {
+  /** Resolves when the client has closed. */
+  readonly closed: Promise<void>;
+  readonly #events: ClusterClientEvent[] = [];
 
   constructor(client: ClusterClient) {
-    this.#reading = this.#read(client.events());
+    this.closed = this.#record(client);
   }
 
-  /** How many calls have an outcome. */
-  get settled(): number {
-    return this.#outcomes.size;
-  }
-
-  /** How many calls have had more than one. */
-  get settledTwice(): number {
-    return [...this.#outcomes.values()].filter((count) => count > 1).length;
-  }
-
-  /** Events of a kind. */
-  of<T extends ClusterClientEvent["type"]>(
-    type: T,
-  ): Extract<ClusterClientEvent, { readonly type: T }>[] {
-    return this.events.filter((event): event is Extract<ClusterClientEvent, { type: T }> =>
+  /** Returns the events of one type. */
+  filter<T extends ClusterClientEvent["type"]>(type: T) {
+    return this.#events.filter((event): event is Extract<ClusterClientEvent, { type: T }> =>
       event.type === type
     );
   }
 
-  /** Resolves when the client is closed. */
-  end(): Promise<void> {
-    return this.#reading;
+  /** Returns the call ID of every `callCompleted` and `callFailed` event. */
+  getSettledCallIds(): number[] {
+    return [...this.filter("callCompleted"), ...this.filter("callFailed")].map(({ id }) => id);
   }
 
-  async #read(events: AsyncIterable<ClusterClientEvent>): Promise<void> {
-    for await (const event of events) {
-      if (event.type !== "callCompleted" && event.type !== "callFailed") this.events.push(event);
-      else this.#outcomes.set(event.id, (this.#outcomes.get(event.id) ?? 0) + 1);
-    }
+  async #record(client: ClusterClient): Promise<void> {
+    for await (const event of client.events()) this.#events.push(event);
   }
 }

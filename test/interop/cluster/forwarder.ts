@@ -1,12 +1,10 @@
-// Another address of a broker: bytes go through unseen.
-
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 
-/** Listens on a free port and connects each client to a port of this machine. */
+/** A TCP port forwarder, which makes a broker reachable at a second address. */
 export class Forwarder {
-  /** How many connections it has taken. */
-  count = 0;
+  /** The number of connections accepted so far. */
+  accepted = 0;
   readonly #server: Server;
   readonly #sockets: Set<Socket> = new Set();
 
@@ -20,14 +18,14 @@ export class Forwarder {
 
   private constructor(server: Server, target: number) {
     this.#server = server;
-    server.on("connection", (client) => this.#join(client, connect(target, "127.0.0.1")));
+    server.on("connection", (client) => this.#pipe(client, connect(target, "127.0.0.1")));
   }
 
   get port(): number {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** How many connections are open. */
+  /** The number of open connections. */
   get open(): number {
     return this.#sockets.size / 2;
   }
@@ -38,8 +36,8 @@ export class Forwarder {
     await once(this.#server, "close");
   }
 
-  #join(client: Socket, broker: Socket): void {
-    this.count++;
+  #pipe(client: Socket, broker: Socket): void {
+    this.accepted++;
     for (const [from, to] of [[client, broker], [broker, client]] as const) {
       this.#sockets.add(from);
       from.on("error", () => {}).on("close", () => {

@@ -1,16 +1,10 @@
-// A group without members, whose offsets somebody sets.
-
-import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
-import type { BrokerClient, ClusterClient } from "../../../codec/client/promises/mod.ts";
-import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
+import type { ClusterClient } from "../../../codec/client/promises/mod.ts";
 import { OffsetCommit } from "../../../codec/protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
 import type { Topic } from "./producer.ts";
 
-const PAUSE_MS = 20;
-
-/** Partition 0 of a topic in a group, through the group's coordinator. */
+/** Commits and fetches the offset of partition 0 for a consumer group that has no members. */
 export class Group {
   readonly #client: ClusterClient;
   readonly #groupId: string;
@@ -27,7 +21,7 @@ export class Group {
     } as const;
   }
 
-  /** Commits these offsets one after the other. */
+  /** Commits each offset from `first` to `last`, in order. */
   async commit(first: bigint, last: bigint): Promise<void> {
     for (let committedOffset = first; committedOffset <= last; committedOffset++) {
       const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: "" }];
@@ -37,34 +31,13 @@ export class Group {
     }
   }
 
-  /** The offset that is committed. */
-  async committed(): Promise<bigint> {
+  /** Returns the committed offset. */
+  async fetchOffset(): Promise<bigint> {
     const topics = [{ ...this.#topic, partitionIndexes: [0] }];
     const message = { groups: [{ groupId: this.#groupId, topics }] };
     const { groups } = await this.#client.call(OffsetFetch, message, this.#options);
     const { errorCode, committedOffset } = groups[0]!.topics[0]!.partitions[0]!;
     expect(errorCode).toBe(0);
     return committedOffset;
-  }
-}
-
-/** The coordinator of a group, as a broker has it. */
-export async function coordinatorOf(client: BrokerClient, groupId: string): Promise<number> {
-  const asked = { keyType: 0, coordinatorKeys: [groupId] };
-  const { coordinators } = await client.call(FindCoordinator, asked);
-  return coordinators[0]!.nodeId;
-}
-
-/** Gives the milliseconds until a broker names another coordinator. */
-export async function msUntilNot(
-  node: number,
-  client: BrokerClient,
-  groupId: string,
-): Promise<number> {
-  const start = performance.now();
-  for (;;) {
-    const found = await coordinatorOf(client, groupId);
-    if (found >= 0 && found !== node) return Math.round(performance.now() - start);
-    await sleep(PAUSE_MS);
   }
 }

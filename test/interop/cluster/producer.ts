@@ -1,18 +1,19 @@
-// What makes a producer of a client: record batches, a producer id and sequence numbers.
+// A minimal producer on top of ClusterClient, with optional idempotence.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterClient } from "../../../codec/client/promises/mod.ts";
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { InitProducerId } from "../../../codec/protocol/messages/init-producer-id.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 
-/** A topic of which partition 0 is written and read. */
 export interface Topic {
   readonly name: string;
   readonly topicId: string;
 }
 
-/** A broker has answered that it did not store a record. */
+/** Thrown when the broker responds with an error code. */
 export class ProduceError extends Error {
   readonly errorCode: number;
 
@@ -22,26 +23,27 @@ export class ProduceError extends Error {
   }
 }
 
-/**
- * REQUEST_TIMED_OUT, COORDINATOR_LOAD_IN_PROGRESS (the broker asks for more producer ids), NOT_ENOUGH_REPLICAS,
- * NOT_ENOUGH_REPLICAS_AFTER_APPEND: the same may be asked once more.
- */
-const PASSING: readonly number[] = [7, 14, 19, 20];
-const PAUSE_MS = 100;
+const RETRIABLE_ERRORS: readonly number[] = [
+  ErrorCode.REQUEST_TIMED_OUT,
+  ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, // The broker is waiting for a block of producer IDs.
+  ErrorCode.NOT_ENOUGH_REPLICAS,
+  ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+];
+const RETRY_BACKOFF_MS = 100;
 const BROKER_TIMEOUT_MS = 5000;
 
-/** Newer versions of Produce and Fetch call a topic by its id. */
-export async function topicOf(client: ClusterClient, name: string): Promise<Topic> {
-  const asked = { topics: [{ name }], allowAutoTopicCreation: false };
-  const { topics } = await client.call(Metadata, asked, { idempotent: true });
+/** Looks up a topic's ID, which recent versions of Produce and Fetch require. */
+export async function findTopic(client: ClusterClient, name: string): Promise<Topic> {
+  const request = { topics: [{ name }], allowAutoTopicCreation: false };
+  const { topics } = await client.call(Metadata, request, { idempotent: true });
   const { errorCode, topicId } = topics[0]!;
   if (errorCode !== 0) throw new Error(`Cannot find topic ${name}: error ${errorCode}`);
   return { name, topicId };
 }
 
 /**
- * Writes records to partition 0, each acknowledged by all replicas in sync; one at a time if it is idempotent. A broker
- * stores a record with the same producer id and sequence number once, however often it gets it.
+ * Writes records to partition 0 with acks=all. An idempotent producer retries, because the broker
+ * discards duplicates, but it supports only one write at a time.
  */
 export class Producer {
   readonly #client: ClusterClient;
@@ -56,10 +58,10 @@ export class Producer {
     this.#isIdempotent = isIdempotent;
   }
 
-  /** Gives the offset of the record. */
+  /** Writes one record and returns its offset. */
   async write(value: string): Promise<bigint> {
     const records = encodePlainBatch({
-      ...this.#isIdempotent && await this.#numbers(),
+      ...this.#isIdempotent && await this.#getSequence(),
       records: [{ timestamp: BigInt(Date.now()), value: new TextEncoder().encode(value) }],
     });
     try {
@@ -67,25 +69,25 @@ export class Producer {
       this.#baseSequence++;
       return offset;
     } catch (error) {
-      this.#identity = undefined; // nobody knows which number is next
+      this.#identity = undefined; // The next sequence number is unknown, so start a new producer.
       throw error;
     }
   }
 
-  async #numbers() {
-    this.#identity ??= await this.#begin();
+  async #getSequence() {
+    this.#identity ??= await this.#initProducerId();
     return { ...this.#identity, baseSequence: this.#baseSequence };
   }
 
-  async #begin() {
-    const asked = { transactionalId: null, transactionTimeoutMs: BROKER_TIMEOUT_MS };
+  async #initProducerId() {
+    const request = { transactionalId: null, transactionTimeoutMs: BROKER_TIMEOUT_MS };
     this.#baseSequence = 0;
     for (;;) {
-      const answer = await this.#client.call(InitProducerId, asked, { idempotent: true });
-      const { errorCode, producerId, producerEpoch } = answer;
+      const response = await this.#client.call(InitProducerId, request, { idempotent: true });
+      const { errorCode, producerId, producerEpoch } = response;
       if (errorCode === 0) return { producerId, producerEpoch };
-      if (!PASSING.includes(errorCode)) throw new ProduceError(errorCode);
-      await aMoment();
+      if (!RETRIABLE_ERRORS.includes(errorCode)) throw new ProduceError(errorCode);
+      await sleep(RETRY_BACKOFF_MS);
     }
   }
 
@@ -98,12 +100,10 @@ export class Producer {
       const { responses } = await this.#client.call(Produce, message, options);
       const { errorCode, baseOffset } = responses[0]!.partitionResponses[0]!;
       if (errorCode === 0) return baseOffset;
-      if (!this.#isIdempotent || !PASSING.includes(errorCode)) throw new ProduceError(errorCode);
-      await aMoment();
+      if (!this.#isIdempotent || !RETRIABLE_ERRORS.includes(errorCode)) {
+        throw new ProduceError(errorCode);
+      }
+      await sleep(RETRY_BACKOFF_MS);
     }
   }
-}
-
-function aMoment(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
 }

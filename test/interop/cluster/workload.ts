@@ -1,54 +1,52 @@
-// Records that are written and read while something happens to the brokers.
-
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterClient } from "../../../codec/client/promises/mod.ts";
 import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { openBatch, readBatches } from "../../../codec/protocol/records/mod.ts";
-import { Producer, type Topic, topicOf } from "./producer.ts";
+import { findTopic, Producer, type Topic } from "./producer.ts";
 
-/** What became of a record, and when. */
-export interface Outcome {
+/** The result of one write. */
+interface Outcome {
   readonly value: string;
-  readonly at: number;
-  /** Null: it was acknowledged. */
+  readonly timeMs: number;
+  /** `null` if the record was acknowledged. */
   readonly error: Error | null;
 }
 
-/** Two, since a broker answers one connection in order: what is written would wait for what is not there to read. */
-export interface Clients {
-  readonly writing: ClusterClient;
-  readonly reading: ClusterClient;
+/** Brokers respond in order, so on a shared connection a long-polling Fetch would delay Produce. */
+interface Clients {
+  readonly producer: ClusterClient;
+  readonly consumer: ClusterClient;
 }
 
-/** Sequence numbers need an order; without them more is under way when something happens. */
+/** Idempotent writes must be sequential. The others overlap, so that a fault hits more of them. */
 const WRITERS = { idempotent: 1, plain: 5 };
 const PAUSE_MS = 5;
 const FETCH = { maxWaitMs: 200, minBytes: 1, maxBytes: 1 << 20 };
 
-/** A writer and a reader of partition 0 of a topic, which holds nothing else. */
-export class Load {
+/** Continuously produces to and consumes from partition 0 of an empty topic. */
+export class Workload {
   readonly outcomes: Outcome[] = [];
-  /** What was read, in order. */
-  readonly read: string[] = [];
-  /** Records without outcome. */
-  open = 0;
-  readonly #reader: ClusterClient;
+  /** The consumed values, in order. */
+  readonly consumed: string[] = [];
+  /** The number of writes in progress. */
+  pending = 0;
+  readonly #consumer: ClusterClient;
   readonly #topic: Topic;
   readonly #producer: Producer;
   readonly #running: Promise<unknown>;
   #isWriting = true;
   #count = 0;
-  #last = -1n;
-  #end: bigint | undefined;
+  #lastOffset = -1n;
+  #endOffset: bigint | undefined;
 
-  static async start(clients: Clients, name: string, isIdempotent: boolean): Promise<Load> {
-    return new Load(clients, await topicOf(clients.writing, name), isIdempotent);
+  static async start(clients: Clients, name: string, isIdempotent: boolean): Promise<Workload> {
+    return new Workload(clients, await findTopic(clients.producer, name), isIdempotent);
   }
 
-  private constructor({ writing, reading }: Clients, topic: Topic, isIdempotent: boolean) {
-    this.#reader = reading;
+  private constructor({ producer, consumer }: Clients, topic: Topic, isIdempotent: boolean) {
+    this.#consumer = consumer;
     this.#topic = topic;
-    this.#producer = new Producer(writing, topic, isIdempotent);
+    this.#producer = new Producer(producer, topic, isIdempotent);
     const writers = WRITERS[isIdempotent ? "idempotent" : "plain"];
     this.#running = Promise.all([this.#write(writers), this.#read()]);
   }
@@ -61,50 +59,50 @@ export class Load {
     return this.outcomes.filter(({ error }) => error !== null);
   }
 
-  /** The longest time without an acknowledgement, since a moment. */
-  silenceMs(start: number): number {
-    const times = this.acknowledged.map(({ at }) => at);
-    return Math.round(Math.max(...times.map((at, i) => at < start ? 0 : at - times[i - 1]!)));
+  /** Returns the longest interval between two acknowledgements that ended after `startMs`. */
+  getLongestStallMs(startMs: number): number {
+    const times = this.acknowledged.map(({ timeMs }) => timeMs);
+    return Math.round(Math.max(...times.map((ms, i) => ms < startMs ? 0 : ms - times[i - 1]!)));
   }
 
-  /** Waits for some more acknowledgements. */
-  async more(count: number): Promise<void> {
+  /** Waits for `count` further acknowledgements. */
+  async waitForAcks(count: number): Promise<void> {
     const target = this.acknowledged.length + count;
     while (this.acknowledged.length < target) await sleep(PAUSE_MS);
   }
 
-  /** Writes no more, and reads what is there. */
+  /** Stops producing and waits until every acknowledged record has been consumed. */
   async stop(): Promise<void> {
     this.#isWriting = false;
     await this.#running;
   }
 
   async #write(writers: number): Promise<void> {
-    await Promise.all(Array.from({ length: writers }, () => this.#writeOn()));
-    this.#end = this.#last + 1n;
+    await Promise.all(Array.from({ length: writers }, () => this.#writeLoop()));
+    this.#endOffset = this.#lastOffset + 1n;
   }
 
-  async #writeOn(): Promise<void> {
+  async #writeLoop(): Promise<void> {
     while (this.#isWriting) {
       const value = `${this.#topic.name} ${this.#count++}`;
-      this.open++;
+      this.pending++;
       const error = await this.#producer.write(value).then((offset) => {
-        if (offset > this.#last) this.#last = offset;
+        if (offset > this.#lastOffset) this.#lastOffset = offset;
         return null;
       }, (error: Error) => error);
-      this.open--;
-      this.outcomes.push({ value, at: performance.now(), error });
+      this.pending--;
+      this.outcomes.push({ value, timeMs: performance.now(), error });
       await sleep(PAUSE_MS);
     }
   }
 
   async #read(): Promise<void> {
     let position = 0n;
-    while (this.#end === undefined || position < this.#end) {
+    while (this.#endOffset === undefined || position < this.#endOffset) {
       for (const batch of readBatches(await this.#fetch(position))) {
         for (const { offset, value } of await openBatch(batch)) {
           if (offset < position) continue;
-          this.read.push(new TextDecoder().decode(value!));
+          this.consumed.push(new TextDecoder().decode(value!));
           position = offset + 1n;
         }
       }
@@ -116,7 +114,7 @@ export class Load {
     const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: FETCH.maxBytes }];
     const message = { ...FETCH, topics: [{ topic, topicId, partitions }] };
     const route = { leader: topic, partition: 0 };
-    const { responses } = await this.#reader.call(Fetch, message, { route, idempotent: true });
+    const { responses } = await this.#consumer.call(Fetch, message, { route, idempotent: true });
     const { errorCode, records } = responses[0]!.partitions[0]!;
     if (errorCode !== 0) throw new Error(`Cannot fetch: error ${errorCode}`);
     return records ?? new Uint8Array(0);

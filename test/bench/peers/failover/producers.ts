@@ -4,7 +4,7 @@ import { Producer as PlatformaticProducer, stringSerializers } from "@platformat
 import { Kafka, logLevel, Partitioners } from "kafkajs";
 import { connectCluster } from "../../../../codec/client/promises/mod.ts";
 import { nodeDialer } from "../../../../codec/node.ts";
-import { Producer, topicOf } from "../../../interop/cluster/producer.ts";
+import { findTopic, Producer } from "../../../interop/cluster/producer.ts";
 
 /** What to write to: partition 0 of a topic. */
 export interface Target {
@@ -44,7 +44,7 @@ async function ours({ brokers, topic, isIdempotent }: Target): Promise<Write> {
     retryBackoffMs: BACKOFF,
     retryBackoffMaxMs: BACKOFF_MAX,
   });
-  const producer = new Producer(client, await topicOf(client, topic), isIdempotent);
+  const producer = new Producer(client, await findTopic(client, topic), isIdempotent);
   return (value) => producer.write(value);
 }
 

@@ -14,7 +14,7 @@ import { CreateTopics } from "../../../../codec/protocol/messages/create-topics.
 import { DescribeQuorum } from "../../../../codec/protocol/messages/describe-quorum.ts";
 import { Metadata } from "../../../../codec/protocol/messages/metadata.ts";
 import { Cluster } from "../../../interop/broker.ts";
-import { storedIn } from "../../../interop/cluster/stored.ts";
+import { consumeTopics } from "../../../interop/cluster/console_consumer.ts";
 import { headLine, linesOf, type Row, rowOf, type Times } from "./results.ts";
 import { producers } from "./producers.ts";
 import type { Task } from "./producer_process.ts";
@@ -62,7 +62,7 @@ async function freeze(round: number): Promise<[title: string, row: Row][]> {
   await sleep(AFTERWARDS_MS);
   const told = await Promise.all(writers.map((writer) => writer.end()));
   await client.close();
-  const stored = await storedIn(cluster, tasks.map(({ target }) => target.topic));
+  const stored = await consumeTopics(cluster, tasks.map(({ target }) => target.topic));
   console.log(
     `round ${round + 1}: node ${leader} stopped; new leaders after ${times.electedMs} ms`,
   );

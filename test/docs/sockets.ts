@@ -1,16 +1,14 @@
-// Both ends of a proxied connection, for tests: a broker that does as it is told, and a client.
+// TCP sockets that a test drives frame by frame, to play a client or a broker.
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { FrameReader } from "../../codec/protocol/frame/mod.ts";
 import type { Endpoint } from "../../codec/client/redirect/mod.ts";
 
-/** One end of a connection. */
-export class End {
+/** One end of a TCP connection. */
+export class Peer {
   readonly socket: Socket;
-  /** Its error, if it had one. */
-  error: NodeJS.ErrnoException | undefined;
-  /** The other end has said that nothing more comes. */
+  /** Whether the other side has sent a FIN. */
   ended = false;
   readonly #reader = new FrameReader();
   #wake: () => void = () => {};
@@ -25,24 +23,23 @@ export class End {
       this.ended = true;
       this.#wake();
     });
-    socket.on("error", (error) => this.error = error);
+    socket.on("error", () => {});
     socket.on("close", () => this.#wake());
   }
 
-  /** Connects to a port of this machine. */
-  static async connect({ host, port }: Endpoint): Promise<End> {
+  static async connect({ host, port }: Endpoint): Promise<Peer> {
     const socket = connect({ host, port, allowHalfOpen: true, noDelay: true });
-    const end = new End(socket);
+    const peer = new Peer(socket);
     await once(socket, "connect");
-    return end;
+    return peer;
   }
 
   send(...frames: readonly Uint8Array[]): void {
     this.socket.write(Buffer.concat(frames));
   }
 
-  /** The next frame, or nothing if the connection ends before one. */
-  async frame(): Promise<Uint8Array | undefined> {
+  /** Returns the next frame, or `undefined` if the connection ends first. */
+  async readFrame(): Promise<Uint8Array | undefined> {
     for (;;) {
       const frame = this.#reader.next();
       if (frame || this.ended || this.socket.closed) return frame;
@@ -50,29 +47,28 @@ export class End {
     }
   }
 
-  /** Resolves when nothing more comes: the other end has said so, or there was an error. */
-  async over(): Promise<void> {
+  /** Waits until the other side has sent a FIN or the socket has closed. */
+  async waitForEnd(): Promise<void> {
     while (!this.ended && !this.socket.closed) {
       await new Promise<void>((resolve) => this.#wake = resolve);
     }
   }
 }
 
-/** Accepts connections and leaves the rest to the test. */
+/** A server on a free loopback port. */
 export class Listener {
   readonly endpoint: Endpoint;
-  /** Every connection that was accepted. */
-  readonly ends: End[] = [];
+  readonly #peers: Peer[] = [];
   readonly #server: Server;
-  readonly #waiting: ((end: End) => void)[] = [];
+  readonly #waiting: ((peer: Peer) => void)[] = [];
   #next = 0;
 
   private constructor(server: Server) {
     this.#server = server;
     this.endpoint = { host: "127.0.0.1", port: (server.address() as AddressInfo).port };
     server.on("connection", (socket) => {
-      this.ends.push(new End(socket));
-      this.#waiting.shift()?.(this.ends[this.#next++]!);
+      this.#peers.push(new Peer(socket));
+      this.#waiting.shift()?.(this.#peers[this.#next++]!);
     });
   }
 
@@ -83,16 +79,23 @@ export class Listener {
     return new Listener(server);
   }
 
-  /** The next connection, each once. */
-  accept(): Promise<End> {
-    const end = this.ends[this.#next];
-    if (!end) return new Promise((resolve) => this.#waiting.push(resolve));
+  /** Returns the next incoming connection. */
+  accept(): Promise<Peer> {
+    const peer = this.#peers[this.#next];
+    if (!peer) return new Promise((resolve) => this.#waiting.push(resolve));
     this.#next++;
-    return Promise.resolve(end);
+    return Promise.resolve(peer);
   }
 
   async stop(): Promise<void> {
-    for (const { socket } of this.ends) socket.destroy();
+    for (const { socket } of this.#peers) socket.destroy();
     await new Promise((done) => this.#server.close(done));
   }
+}
+
+/** Returns a loopback address on which nothing is listening. */
+export async function findFreeEndpoint(): Promise<Endpoint> {
+  const listener = await Listener.start();
+  await listener.stop();
+  return listener.endpoint;
 }
