@@ -170,7 +170,7 @@ it("readSegment decodes every record of a broker's metadata log", async () => {
   expect([...recordTypes]).toEqual(expect.arrayContaining([0, 2, 3, 12, 17, 23, 24]));
 });
 
-it("the test broker shuts down and refuses connections", async () => {
+it("the test broker shuts down and stops listening", async () => {
   await client.close();
   await broker.stop();
   await expect(connectBroker(address)).rejects.toThrow("ECONNREFUSED");

@@ -59,7 +59,7 @@ for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
   });
 }
 
-it("the test broker shuts down and refuses connections", async () => {
+it("the test broker shuts down and stops listening", async () => {
   await broker.stop();
   await expect(RawClient.connect(broker.port)).rejects.toThrow("ECONNREFUSED");
 });

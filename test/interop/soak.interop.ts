@@ -133,7 +133,7 @@ describe("BrokerClient under sustained use", () => {
   });
 });
 
-it("the test broker shuts down and refuses connections", async () => {
+it("the test broker shuts down and stops listening", async () => {
   await broker.stop();
   await expect(connect()).rejects.toMatchObject({ reason: "CONNECT_REFUSED", phase: "tcp" });
 });
