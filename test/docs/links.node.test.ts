@@ -1,0 +1,45 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { describe, expect, it } from "vitest";
+
+const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
+const { imports } = JSON.parse(readFileSync("deno.json", "utf8"));
+const pages = [
+  "README.md",
+  ...["docs", "codec", "schemas", "test"].flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name))
+  ).filter((file) => file.endsWith(".md") && !/node_modules|^docs.api/.test(file)),
+];
+
+/** Returns `page: match` for each match of `pattern` whose first group is not valid. */
+function findInvalid(pattern: RegExp, isValid: (text: string, page: string) => boolean): string[] {
+  return pages.flatMap((page) =>
+    [...readFileSync(page, "utf8").matchAll(pattern)]
+      .filter(([, text]) => !isValid(text!, page))
+      .map(([match]) => `${page}: ${match}`)
+  );
+}
+
+function listAnchors(page: string): string[] {
+  return [...readFileSync(page, "utf8").matchAll(/^#+ (.*)$/gm)]
+    .map(([, heading]) => heading!.toLowerCase().replace(/[^\w -]/g, "").replaceAll(" ", "-"));
+}
+
+describe("the Markdown pages", () => {
+  it("link only to files and headings that exist", () => {
+    expect(pages.length).toBeGreaterThan(20);
+    expect(findInvalid(/\]\((?!https?:)([^)\s]+)\)/g, (link, page) => {
+      const [path, anchor] = link.split("#");
+      const target = path ? join(dirname(page), path) : page;
+      return existsSync(target) && (!anchor || listAnchors(target).includes(anchor));
+    })).toEqual([]);
+  });
+
+  it("name only npm scripts that exist", () => {
+    expect(findInvalid(/npm run ([a-z:]+)/g, (name) => name in scripts)).toEqual([]);
+  });
+
+  it("import only entry points that exist", () => {
+    expect(findInvalid(/from "(kafka-wire[^"]*)"/g, (entry) => entry in imports)).toEqual([]);
+  });
+});
