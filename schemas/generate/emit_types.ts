@@ -5,6 +5,7 @@ import { fieldName } from "./names.ts";
 import type { FieldSpec, MessageSpec } from "./spec.ts";
 import { formatType } from "./types.ts";
 import { contains, formatVersions, isEmpty } from "./versions.ts";
+import { WIDTH } from "./wrap.ts";
 
 /** Emits the interfaces `X` and `XInit` for each struct of a message. */
 export function emitTypes(out: Lines, structs: readonly StructModel[], imports: Imports): void {
@@ -135,7 +136,7 @@ const TITLES: { readonly [Type in MessageSpec["type"]]: string } = {
 };
 
 function describeField({ spec, message }: StructModel, field: FieldSpec): string[] {
-  const lines = field.about === "" ? [] : [field.about, ""];
+  const lines = field.about === "" ? [] : [...wrapText(field.about), ""];
   lines.push(`${formatFieldDetails(field)}.`);
   if (field.overlay !== "") {
     lines.push(
@@ -145,6 +146,18 @@ function describeField({ spec, message }: StructModel, field: FieldSpec): string
   }
   const origin = spec === message ? field.name : `${spec.name}.${field.name}`;
   lines.push("", `@generated from ${message.name}.json ${origin}`);
+  return lines;
+}
+
+/** Breaks text at spaces into lines that fit in a field's docstring. */
+function wrapText(text: string): string[] {
+  const width = WIDTH - "   * ".length;
+  const lines: string[] = [];
+  for (const word of text.split(" ")) {
+    const last = lines.at(-1);
+    if (last === undefined || last.length + 1 + word.length > width) lines.push(word);
+    else lines[lines.length - 1] = `${last} ${word}`;
+  }
   return lines;
 }
 

@@ -95,7 +95,8 @@ export const ApiVersionsRequestCodec: MessageCodec<ApiVersionsRequest, ApiVersio
 /** A request with API key 18. Versions: 0-5. Flexible versions: 3+. */
 export interface ApiVersionsRequest {
   /**
-   * Client library, for the broker's statistics; letters, digits, dots and hyphens, else error 42.
+   * Identifies the client library in the broker's metrics. Characters other than letters, digits,
+   * dots and hyphens cause INVALID_REQUEST (42).
    *
    * Type string, versions 3+, ignorable.
    *
@@ -103,7 +104,8 @@ export interface ApiVersionsRequest {
    */
   clientSoftwareName: string;
   /**
-   * Release of the client library, under the same rules as ClientSoftwareName.
+   * Identifies the release of the client library in the broker's metrics. The same characters are
+   * allowed as in `clientSoftwareName`.
    *
    * Type string, versions 3+, ignorable.
    *
@@ -111,7 +113,8 @@ export interface ApiVersionsRequest {
    */
   clientSoftwareVersion: string;
   /**
-   * Cluster that the client expects; a broker of another answers error 129, null skips the check.
+   * The cluster that the client expects to reach, or null to skip the check. A broker of another
+   * cluster returns REBOOTSTRAP_REQUIRED (129).
    *
    * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
@@ -119,7 +122,8 @@ export interface ApiVersionsRequest {
    */
   clusterId: string | null;
   /**
-   * Node that the client expects; a different broker answers error 129, -1 skips the check.
+   * The node that the client expects to reach, or -1 to skip the check. Any other node returns
+   * REBOOTSTRAP_REQUIRED (129).
    *
    * Type int32, versions 5+, default -1, ignorable.
    *
@@ -240,7 +244,7 @@ export const ApiVersionsResponseCodec: MessageCodec<
 /** A struct in ApiVersionsResponse, versions 0-5. */
 export interface ApiVersionsResponseApiVersion {
   /**
-   * Number of the API, such as 3 for Metadata.
+   * The number that identifies the API, such as 3 for Metadata.
    *
    * Type int16, versions 0+.
    *
@@ -248,7 +252,8 @@ export interface ApiVersionsResponseApiVersion {
    */
   apiKey: number;
   /**
-   * Lowest version accepted; for Produce, Kafka 4 says 0 although it needs 3.
+   * The oldest version of this API that the node accepts. For Produce, Kafka 4 reports 0 although
+   * it requires at least 3.
    *
    * Type int16, versions 0+.
    *
@@ -256,7 +261,8 @@ export interface ApiVersionsResponseApiVersion {
    */
   minVersion: number;
   /**
-   * Highest version accepted, inclusive; an unstable version is left out by default.
+   * The newest version of this API that the node accepts. By default, unstable versions are not
+   * reported.
    *
    * Type int16, versions 0+.
    *
@@ -284,7 +290,7 @@ export interface ApiVersionsResponseApiVersionInit {
 /** A struct in ApiVersionsResponse, versions 3-5. */
 export interface ApiVersionsResponseSupportedFeatureKey {
   /**
-   * Key of the feature, such as metadata.version.
+   * Identifies the feature, for example `metadata.version`.
    *
    * Type string, versions 3+.
    *
@@ -292,7 +298,8 @@ export interface ApiVersionsResponseSupportedFeatureKey {
    */
   name: string;
   /**
-   * Lowest level that this node can run; 0 means that it also runs without the feature.
+   * The lowest level of the feature that this node can run. 0 means that it can also run with the
+   * feature disabled.
    *
    * Type int16, versions 3+.
    *
@@ -300,7 +307,7 @@ export interface ApiVersionsResponseSupportedFeatureKey {
    */
   minVersion: number;
   /**
-   * Highest level that this node can run, inclusive.
+   * The highest level of the feature that this node can run.
    *
    * Type int16, versions 3+.
    *
@@ -328,7 +335,7 @@ export interface ApiVersionsResponseSupportedFeatureKeyInit {
 /** A struct in ApiVersionsResponse, versions 3-5. */
 export interface ApiVersionsResponseFinalizedFeatureKey {
   /**
-   * Key of the feature, such as metadata.version.
+   * Identifies the feature, for example `metadata.version`.
    *
    * Type string, versions 3+.
    *
@@ -336,7 +343,7 @@ export interface ApiVersionsResponseFinalizedFeatureKey {
    */
   name: string;
   /**
-   * Upper end of the range in force; KRaft nodes send one level as both ends.
+   * The upper end of the range of levels in effect. KRaft nodes send the same level for both ends.
    *
    * Type int16, versions 3+.
    *
@@ -344,7 +351,7 @@ export interface ApiVersionsResponseFinalizedFeatureKey {
    */
   maxVersionLevel: number;
   /**
-   * Lower end of the range in force; KRaft nodes send one level as both ends.
+   * The lower end of the range of levels in effect. KRaft nodes send the same level for both ends.
    *
    * Type int16, versions 3+.
    *
@@ -372,7 +379,9 @@ export interface ApiVersionsResponseFinalizedFeatureKeyInit {
 /** A response with API key 18. Versions: 0-5. Flexible versions: 3+. */
 export interface ApiVersionsResponse {
   /**
-   * Result: 0 fine, 35 unsupported version (body in version 0 layout), 42 bad software name, 129 wrong node.
+   * 0 on success. Errors include UNSUPPORTED_VERSION (35), which is sent in the layout of version
+   * 0, INVALID_REQUEST (42) for an invalid software name, and REBOOTSTRAP_REQUIRED (129) if the
+   * client reached the wrong node.
    *
    * Type int16, versions 0+.
    *
@@ -380,7 +389,8 @@ export interface ApiVersionsResponse {
    */
   errorCode: number;
   /**
-   * APIs that this listener serves; with error 35 at most the entry of ApiVersions itself.
+   * One entry for each API that this listener serves. With UNSUPPORTED_VERSION (35), at most the
+   * entry for ApiVersions is present.
    *
    * Type []ApiVersion, versions 0+.
    *
@@ -388,7 +398,8 @@ export interface ApiVersionsResponse {
    */
   apiKeys: readonly ApiVersionsResponseApiVersion[];
   /**
-   * Quota delay in milliseconds, 0 for none; from version 2 the client itself has to wait.
+   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 2,
+   * the broker responds at once and the client must wait before its next request.
    *
    * Type int32, versions 1+, ignorable.
    *
@@ -396,7 +407,8 @@ export interface ApiVersionsResponse {
    */
   throttleTimeMs: number;
   /**
-   * Level ranges that this node can run; below version 4, features with minimum 0 are missing.
+   * The range of levels that this node can run for each feature. Before version 4, features whose
+   * minimum level is 0 are omitted.
    *
    * Type []SupportedFeatureKey, versions 3+, tag 0 in 3+, ignorable.
    *
@@ -404,7 +416,8 @@ export interface ApiVersionsResponse {
    */
   supportedFeatures: readonly ApiVersionsResponseSupportedFeatureKey[];
   /**
-   * Grows over time, so that older FinalizedFeatures can be told; -1 when none are known.
+   * Increases over time, so that a client can recognize outdated `finalizedFeatures`. It is -1 if
+   * the node does not know them.
    *
    * Type int64, versions 3+, tag 1 in 3+, default -1, ignorable.
    *
@@ -412,7 +425,7 @@ export interface ApiVersionsResponse {
    */
   finalizedFeaturesEpoch: bigint;
   /**
-   * Levels in force throughout the cluster; without meaning while FinalizedFeaturesEpoch is -1.
+   * The feature levels in effect across the cluster. Ignore them if `finalizedFeaturesEpoch` is -1.
    *
    * Type []FinalizedFeatureKey, versions 3+, tag 2 in 3+, ignorable.
    *
@@ -420,7 +433,7 @@ export interface ApiVersionsResponse {
    */
   finalizedFeatures: readonly ApiVersionsResponseFinalizedFeatureKey[];
   /**
-   * True only when a KRaft quorum stands ready to take a cluster over from ZooKeeper.
+   * Whether the KRaft quorum is ready to take over a cluster from ZooKeeper.
    *
    * Type bool, versions 3+, tag 3 in 3+, default false, ignorable.
    *

@@ -122,7 +122,8 @@ export const BrokerRegistrationRequestCodec: MessageCodec<
 /** A struct in BrokerRegistrationRequest, versions 0-4. */
 export interface BrokerRegistrationRequestListener {
   /**
-   * Listener name from the broker's settings, often the same word as its protocol.
+   * The listener's name in the broker configuration. It is often the same as its security protocol,
+   * such as `PLAINTEXT`.
    *
    * Type string, versions 0+.
    *
@@ -130,7 +131,7 @@ export interface BrokerRegistrationRequestListener {
    */
   name: string;
   /**
-   * Name or IP address to dial for this listener.
+   * The host name or IP address at which this listener can be reached.
    *
    * Type string, versions 0+.
    *
@@ -138,7 +139,7 @@ export interface BrokerRegistrationRequestListener {
    */
   host: string;
   /**
-   * TCP port to dial for this listener, 0 to 65535.
+   * The TCP port at which this listener can be reached, from 0 to 65535.
    *
    * Type uint16, versions 0+.
    *
@@ -146,7 +147,8 @@ export interface BrokerRegistrationRequestListener {
    */
   port: number;
   /**
-   * Protocol code of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT, 3 SASL_SSL.
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * or 3 for SASL_SSL.
    *
    * Type int16, versions 0+.
    *
@@ -176,7 +178,7 @@ export interface BrokerRegistrationRequestListenerInit {
 /** A struct in BrokerRegistrationRequest, versions 0-4. */
 export interface BrokerRegistrationRequestFeature {
   /**
-   * Key of the feature, such as metadata.version.
+   * Identifies the feature, for example `metadata.version`.
    *
    * Type string, versions 0+.
    *
@@ -184,7 +186,8 @@ export interface BrokerRegistrationRequestFeature {
    */
   name: string;
   /**
-   * Lowest level that the broker can run; Kafka accepts 0 here only from version 4.
+   * The lowest level of the feature that the broker can run. Kafka accepts 0 only from version 4 of
+   * the request.
    *
    * Type int16, versions 0+.
    *
@@ -192,7 +195,7 @@ export interface BrokerRegistrationRequestFeature {
    */
   minSupportedVersion: number;
   /**
-   * Highest level that the broker can run, inclusive.
+   * The highest level of the feature that the broker can run.
    *
    * Type int16, versions 0+.
    *
@@ -220,7 +223,8 @@ export interface BrokerRegistrationRequestFeatureInit {
 /** A request with API key 62. Versions: 0-4. Flexible versions: 0+. */
 export interface BrokerRegistrationRequest {
   /**
-   * Node id that the broker registers under; error 101 when a live broker already holds it.
+   * The node ID to register under. If a live broker already uses it, the controller returns
+   * DUPLICATE_BROKER_REGISTRATION (101).
    *
    * Type int32, versions 0+, entity type brokerId.
    *
@@ -228,7 +232,8 @@ export interface BrokerRegistrationRequest {
    */
   brokerId: number;
   /**
-   * Cluster that the broker means to join; error 104 when the controller belongs to another one.
+   * The cluster that the broker wants to join. A controller of another cluster returns
+   * INCONSISTENT_CLUSTER_ID (104).
    *
    * Type string, versions 0+.
    *
@@ -236,7 +241,8 @@ export interface BrokerRegistrationRequest {
    */
   clusterId: string;
   /**
-   * Drawn anew at each start of the process, so that two runs with one node id can be told apart.
+   * A random UUID that the broker generates each time it starts. It distinguishes two processes
+   * with the same node ID.
    *
    * Type uuid, versions 0+.
    *
@@ -244,7 +250,7 @@ export interface BrokerRegistrationRequest {
    */
   incarnationId: string;
   /**
-   * Addresses that the broker advertises, one per listener.
+   * The addresses that the broker advertises, one for each listener.
    *
    * Type []Listener, versions 0+.
    *
@@ -252,7 +258,8 @@ export interface BrokerRegistrationRequest {
    */
   listeners: readonly BrokerRegistrationRequestListener[];
   /**
-   * Level ranges that the broker's software can run; error 35 when a finalized level lies outside.
+   * The range of levels that the broker can run for each feature. If a finalized level is outside
+   * its range, the controller returns UNSUPPORTED_VERSION (35).
    *
    * Type []Feature, versions 0+.
    *
@@ -260,7 +267,7 @@ export interface BrokerRegistrationRequest {
    */
   features: readonly BrokerRegistrationRequestFeature[];
   /**
-   * Rack label from the broker's settings; null when none is set.
+   * The broker's `broker.rack` setting, or null if it is not set.
    *
    * Type string, versions 0+, nullable in 0+.
    *
@@ -268,7 +275,8 @@ export interface BrokerRegistrationRequest {
    */
   rack: string | null;
   /**
-   * True only for a ZooKeeper-mode broker during a migration to KRaft.
+   * Whether the broker still runs in ZooKeeper mode and is registering as part of a migration to
+   * KRaft.
    *
    * Type bool, versions 1+, default false.
    *
@@ -276,7 +284,8 @@ export interface BrokerRegistrationRequest {
    */
   isMigratingZkBroker: boolean;
   /**
-   * Ids of the broker's usable log directories; Kafka 4.4 refuses an empty list with error 119.
+   * The IDs of the broker's usable log directories. Kafka 4.4 rejects an empty list with
+   * INVALID_REGISTRATION (119).
    *
    * Type []uuid, versions 2+, ignorable.
    *
@@ -284,7 +293,8 @@ export interface BrokerRegistrationRequest {
    */
   logDirs: readonly string[];
   /**
-   * Epoch of the last run if it was stopped in order; -1 after a crash or at first start.
+   * The broker's epoch in its previous run, if that ended with a clean shutdown. It is -1 after a
+   * crash and on the first start.
    *
    * Type int64, versions 3+, default -1, ignorable.
    *
@@ -292,7 +302,8 @@ export interface BrokerRegistrationRequest {
    */
   previousBrokerEpoch: bigint;
   /**
-   * The pod of the broker, or null if it is in none.
+   * The pod that the broker belongs to, or null if it has none. A pod is a named group of brokers,
+   * such as the canaries of a rollout (KIP-1095).
    *
    * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null, ignorable.
    *
@@ -556,7 +567,8 @@ export const BrokerRegistrationResponseCodec: MessageCodec<
 /** A response with API key 62. Versions: 0-4. Flexible versions: 0+. */
 export interface BrokerRegistrationResponse {
   /**
-   * Quota delay in milliseconds, 0 for none; the sender has to wait that long.
+   * The delay that a quota imposes, in milliseconds, or 0 for none. The broker must wait this long
+   * before its next request.
    *
    * Type int32, versions 0+.
    *
@@ -564,7 +576,8 @@ export interface BrokerRegistrationResponse {
    */
   throttleTimeMs: number;
   /**
-   * Result of the registration: 0 accepted, 41 ask another controller, 101 id in use, 104 wrong cluster.
+   * 0 if the broker was registered. Errors include NOT_CONTROLLER (41),
+   * DUPLICATE_BROKER_REGISTRATION (101) and INCONSISTENT_CLUSTER_ID (104).
    *
    * Type int16, versions 0+.
    *
@@ -572,7 +585,8 @@ export interface BrokerRegistrationResponse {
    */
   errorCode: number;
   /**
-   * Epoch of the new registration, in KRaft the offset of its record; -1 in an error answer.
+   * The epoch of the new registration, or -1 on an error. In KRaft, it is the offset of the
+   * registration's record in the metadata log.
    *
    * Type int64, versions 0+, default -1.
    *

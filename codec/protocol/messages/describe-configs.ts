@@ -108,7 +108,8 @@ export const DescribeConfigsRequestCodec: MessageCodec<
 /** A struct in DescribeConfigsRequest, versions 0-4. */
 export interface DescribeConfigsRequestResource {
   /**
-   * Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics, 32 group.
+   * The kind of resource to describe: 2 for a topic, 4 for a broker, 8 for a broker's loggers, 16
+   * for a client metrics subscription or 32 for a group.
    *
    * Type int8, versions 0+.
    *
@@ -116,7 +117,8 @@ export interface DescribeConfigsRequestResource {
    */
   resourceType: number;
   /**
-   * Topic, group, metrics subscription or broker id as text; for type 4, empty means all brokers' defaults.
+   * The name of the topic, group or metrics subscription, or the broker ID in decimal. For resource
+   * type 4, an empty string selects the defaults of all brokers.
    *
    * Type string, versions 0+.
    *
@@ -124,7 +126,8 @@ export interface DescribeConfigsRequestResource {
    */
   resourceName: string;
   /**
-   * Settings to return; null, like an empty list, returns all, and unknown keys are skipped.
+   * The names of the settings to return. Null or an empty list returns all settings. Unknown names
+   * are ignored.
    *
    * Type []string, versions 0+, nullable in 0+.
    *
@@ -152,7 +155,7 @@ export interface DescribeConfigsRequestResourceInit {
 /** A request with API key 32. Versions: 0-4. Flexible versions: 4+. */
 export interface DescribeConfigsRequest {
   /**
-   * Resources whose settings are wanted; an empty list gets an empty response.
+   * The resources to return settings for. An empty list produces an empty response.
    *
    * Type []DescribeConfigsResource, versions 0+.
    *
@@ -160,7 +163,7 @@ export interface DescribeConfigsRequest {
    */
   resources: readonly DescribeConfigsRequestResource[];
   /**
-   * True fills Synonyms of each setting; with false that list comes empty.
+   * Set this to true to receive the `synonyms` of each setting. Otherwise those lists are empty.
    *
    * Type bool, versions 1+, default false.
    *
@@ -168,7 +171,7 @@ export interface DescribeConfigsRequest {
    */
   includeSynonyms: boolean;
   /**
-   * True asks for the help text of each setting, which makes the response much larger.
+   * Set this to true to receive the help text of each setting. This makes the response much larger.
    *
    * Type bool, versions 3+, default false.
    *
@@ -344,7 +347,8 @@ export const DescribeConfigsResponseCodec: MessageCodec<
 /** A struct in DescribeConfigsResponse, versions 1-4. */
 export interface DescribeConfigsResponseSynonym {
   /**
-   * Key used in that place; it can differ, as log.retention.ms does from retention.ms.
+   * The key of the setting in this source. It can differ from the requested key, for example
+   * `log.retention.ms` for `retention.ms`.
    *
    * Type string, versions 1+.
    *
@@ -352,7 +356,8 @@ export interface DescribeConfigsResponseSynonym {
    */
   name: string;
   /**
-   * Text given in that place; null when unset or sensitive.
+   * The value in this source, as a string. It is null if there is no value or the setting is
+   * sensitive.
    *
    * Type string, versions 1+, nullable in 0+, secret.
    *
@@ -360,7 +365,7 @@ export interface DescribeConfigsResponseSynonym {
    */
   value: string | null;
   /**
-   * Origin code of that place, from the same list as ConfigSource.
+   * Where this value comes from, with the same codes as `configSource`.
    *
    * Type int8, versions 1+.
    *
@@ -388,7 +393,7 @@ export interface DescribeConfigsResponseSynonymInit {
 /** A struct in DescribeConfigsResponse, versions 0-4. */
 export interface DescribeConfigsResponseResourceResult {
   /**
-   * Key of the setting, such as retention.ms.
+   * The key of the setting, such as `retention.ms`.
    *
    * Type string, versions 0+.
    *
@@ -396,7 +401,8 @@ export interface DescribeConfigsResponseResourceResult {
    */
   name: string;
   /**
-   * Value in effect, as text; null when unset or when IsSensitive is true.
+   * The value in effect, as a string. It is null if the setting has no value or `isSensitive` is
+   * true.
    *
    * Type string, versions 0+, nullable in 0+, secret.
    *
@@ -404,7 +410,7 @@ export interface DescribeConfigsResponseResourceResult {
    */
   value: string | null;
   /**
-   * True when the setting cannot be changed while the broker runs.
+   * Whether the setting is fixed for as long as the broker runs.
    *
    * Type bool, versions 0+.
    *
@@ -412,7 +418,8 @@ export interface DescribeConfigsResponseResourceResult {
    */
   readOnly: boolean;
   /**
-   * True when nobody has set a value; replaced by ConfigSource from version 1.
+   * Whether the setting has its default value because none was configured. From version 1,
+   * `configSource` replaces this field.
    *
    * Type bool, versions 0.
    *
@@ -420,7 +427,8 @@ export interface DescribeConfigsResponseResourceResult {
    */
   isDefault: boolean;
   /**
-   * Origin of the value, such as 1 topic, 4 server properties, 5 built-in default; -1 in version 0.
+   * Where the value comes from, such as 1 for the topic's configuration, 4 for the broker's
+   * properties file or 5 for the built-in default. It is -1 in version 0.
    *
    * Type int8, versions 1+, default -1, ignorable.
    *
@@ -428,7 +436,8 @@ export interface DescribeConfigsResponseResourceResult {
    */
   configSource: number;
   /**
-   * True for secrets such as passwords, whose value the broker keeps back.
+   * Whether the setting is a secret, such as a password. The broker does not return the values of
+   * secrets.
    *
    * Type bool, versions 0+.
    *
@@ -436,7 +445,8 @@ export interface DescribeConfigsResponseResourceResult {
    */
   isSensitive: boolean;
   /**
-   * Every place that gives this setting a value, the strongest first; empty unless asked for.
+   * The setting's value in each source that defines it, highest precedence first. It is empty
+   * unless the request sets `includeSynonyms`.
    *
    * Type []DescribeConfigsSynonym, versions 1+, ignorable.
    *
@@ -444,7 +454,8 @@ export interface DescribeConfigsResponseResourceResult {
    */
   synonyms: readonly DescribeConfigsResponseSynonym[];
   /**
-   * Data type: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list, 8 class, 9 password.
+   * How to interpret `value`: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list, 8
+   * class or 9 password.
    *
    * Type int8, versions 3+, default 0, ignorable.
    *
@@ -452,7 +463,8 @@ export interface DescribeConfigsResponseResourceResult {
    */
   configType: number;
   /**
-   * Help text, which may hold HTML; null or empty when not asked for or not known.
+   * The help text of the setting, which may contain HTML. It is null or empty if it was not
+   * requested or does not exist.
    *
    * Type string, versions 3+, nullable in 0+, ignorable.
    *
@@ -492,7 +504,8 @@ export interface DescribeConfigsResponseResourceResultInit {
 /** A struct in DescribeConfigsResponse, versions 0-4. */
 export interface DescribeConfigsResponseResult {
   /**
-   * Result for this resource alone: 0 fine, 3 unknown topic, 42 bad type or name.
+   * 0 if this resource was described. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), and
+   * INVALID_REQUEST (42) for an invalid resource type or name.
    *
    * Type int16, versions 0+.
    *
@@ -500,7 +513,7 @@ export interface DescribeConfigsResponseResult {
    */
   errorCode: number;
   /**
-   * Explanation of the error for people; null or empty when there is none.
+   * A human-readable explanation of `errorCode`. It is null or empty if there is none.
    *
    * Type string, versions 0+, nullable in 0+.
    *
@@ -508,7 +521,8 @@ export interface DescribeConfigsResponseResult {
    */
   errorMessage: string | null;
   /**
-   * Kind of resource as requested: 2 topic, 4 broker, 8 broker logger, 16 client metrics, 32 group.
+   * The kind of resource, copied from the request: 2 for a topic, 4 for a broker, 8 for a broker's
+   * loggers, 16 for a client metrics subscription or 32 for a group.
    *
    * Type int8, versions 0+.
    *
@@ -516,7 +530,7 @@ export interface DescribeConfigsResponseResult {
    */
   resourceType: number;
   /**
-   * Name as requested, which identifies the resource together with ResourceType.
+   * The name from the request. Together with `resourceType`, it identifies the resource.
    *
    * Type string, versions 0+.
    *
@@ -524,7 +538,7 @@ export interface DescribeConfigsResponseResult {
    */
   resourceName: string;
   /**
-   * Settings with the values now in effect; empty after an error.
+   * The resource's settings with their current values. It is empty on an error.
    *
    * Type []DescribeConfigsResourceResult, versions 0+.
    *
@@ -556,7 +570,8 @@ export interface DescribeConfigsResponseResultInit {
 /** A response with API key 32. Versions: 0-4. Flexible versions: 4+. */
 export interface DescribeConfigsResponse {
   /**
-   * Quota delay in milliseconds, 0 for none; from version 2 the client itself has to wait.
+   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 2,
+   * the broker responds at once and the client must wait before its next request.
    *
    * Type int32, versions 0+.
    *
@@ -564,7 +579,7 @@ export interface DescribeConfigsResponse {
    */
   throttleTimeMs: number;
   /**
-   * Outcome for each resource of the request, failures included.
+   * One entry for each requested resource, including those that failed.
    *
    * Type []DescribeConfigsResult, versions 0+.
    *

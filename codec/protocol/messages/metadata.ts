@@ -102,7 +102,8 @@ export const MetadataRequestCodec: MessageCodec<MetadataRequest, MetadataRequest
 /** A struct in MetadataRequest, versions 0-13. */
 export interface MetadataRequestTopic {
   /**
-   * Looks the topic up by id, reliably only from version 12; all zero to go by name.
+   * Selects the topic by ID, which works reliably only from version 12. Use the zero UUID to select
+   * it by name.
    *
    * Type uuid, versions 10+, ignorable.
    *
@@ -110,7 +111,7 @@ export interface MetadataRequestTopic {
    */
   topicId: string;
   /**
-   * Looks the topic up by name; null to go by TopicId.
+   * Selects the topic by name. Use null to select it by `topicId`.
    *
    * Type string, versions 0+, nullable in 10+, entity type topicName.
    *
@@ -134,7 +135,8 @@ export interface MetadataRequestTopicInit {
 /** A request with API key 3. Versions: 0-13. Flexible versions: 9+. */
 export interface MetadataRequest {
   /**
-   * Topics to look up; null asks for all, and so does an empty list in version 0 only.
+   * The topics to look up, or null for all topics. An empty list requests no topics, except in
+   * version 0, where it requests all of them.
    *
    * Type []MetadataRequestTopic, versions 0+, nullable in 1+.
    *
@@ -142,7 +144,8 @@ export interface MetadataRequest {
    */
   topics: readonly MetadataRequestTopic[] | null;
   /**
-   * False keeps this lookup from creating missing topics; before version 4 that cannot be ruled out.
+   * Set this to false to prevent the request from creating topics that do not exist. Before version
+   * 4, a client cannot prevent that.
    *
    * Type bool, versions 4+, default true.
    *
@@ -150,7 +153,8 @@ export interface MetadataRequest {
    */
   allowAutoTopicCreation: boolean;
   /**
-   * True asks for ClusterAuthorizedOperations in the response; from version 11 DescribeCluster serves that purpose.
+   * Set this to true to receive `clusterAuthorizedOperations`. From version 11, use DescribeCluster
+   * instead.
    *
    * Type bool, versions 8-10.
    *
@@ -158,7 +162,7 @@ export interface MetadataRequest {
    */
   includeClusterAuthorizedOperations: boolean;
   /**
-   * True asks for TopicAuthorizedOperations with every topic of the response.
+   * Set this to true to receive `topicAuthorizedOperations` for each topic.
    *
    * Type bool, versions 8+.
    *
@@ -336,7 +340,7 @@ export const MetadataResponseCodec: MessageCodec<MetadataResponse, MetadataRespo
 /** A struct in MetadataResponse, versions 0-13. */
 export interface MetadataResponseBroker {
   /**
-   * Id by which the leader, replica and controller fields refer to this broker.
+   * The ID by which the leader, replica and controller fields refer to this broker.
    *
    * Type int32, versions 0+, entity type brokerId.
    *
@@ -344,7 +348,7 @@ export interface MetadataResponseBroker {
    */
   nodeId: number;
   /**
-   * Name or IP address that the broker advertises to clients.
+   * The host name or IP address that the broker advertises to clients.
    *
    * Type string, versions 0+.
    *
@@ -352,7 +356,7 @@ export interface MetadataResponseBroker {
    */
   host: string;
   /**
-   * TCP port that goes with Host.
+   * The TCP port that the node advertises.
    *
    * Type int32, versions 0+.
    *
@@ -360,7 +364,7 @@ export interface MetadataResponseBroker {
    */
   port: number;
   /**
-   * Rack label from the broker's settings; null when none is set.
+   * The broker's `broker.rack` setting, or null if it is not set.
    *
    * Type string, versions 1+, nullable in 1+, default null, ignorable.
    *
@@ -368,7 +372,8 @@ export interface MetadataResponseBroker {
    */
   rack: string | null;
   /**
-   * The pod of the broker, or null if it is in none.
+   * The pod that the broker belongs to, or null if it has none. A pod is a named group of brokers,
+   * such as the canaries of a rollout (KIP-1095).
    *
    * Type string, versions 11+, nullable in 11+, tag 0 in 11+, default null, ignorable.
    *
@@ -400,7 +405,8 @@ export interface MetadataResponseBrokerInit {
 /** A struct in MetadataResponse, versions 0-13. */
 export interface MetadataResponsePartition {
   /**
-   * State of the partition: 0 good, 5 no leader now, 72 leader lacks the asked listener.
+   * 0 if the partition is available. Errors include LEADER_NOT_AVAILABLE (5), and
+   * LISTENER_NOT_FOUND (72) if the leader does not have the listener that received the request.
    *
    * Type int16, versions 0+.
    *
@@ -408,7 +414,7 @@ export interface MetadataResponsePartition {
    */
   errorCode: number;
   /**
-   * Number of the partition within its topic, counted from 0.
+   * The number of the partition within its topic, counted from 0.
    *
    * Type int32, versions 0+.
    *
@@ -416,7 +422,8 @@ export interface MetadataResponsePartition {
    */
   partitionIndex: number;
   /**
-   * Broker to produce to and, by default, to fetch from; -1 while there is none.
+   * The node ID of the broker to produce to and, by default, to fetch from. It is -1 while the
+   * partition has no leader.
    *
    * Type int32, versions 0+, entity type brokerId.
    *
@@ -424,7 +431,8 @@ export interface MetadataResponsePartition {
    */
   leaderId: number;
   /**
-   * Grows with each new leader, so that stale metadata can be told; -1 when unknown.
+   * Increases with each new leader, so that a client can recognize stale metadata. It is -1 if it
+   * is not known.
    *
    * Type int32, versions 7+, default -1, ignorable.
    *
@@ -432,7 +440,7 @@ export interface MetadataResponsePartition {
    */
   leaderEpoch: number;
   /**
-   * Brokers assigned to hold a copy, the preferred leader first.
+   * The node IDs of the brokers that are assigned a replica. The first is the preferred leader.
    *
    * Type []int32, versions 0+, entity type brokerId.
    *
@@ -440,7 +448,8 @@ export interface MetadataResponsePartition {
    */
   replicaNodes: readonly number[];
   /**
-   * Brokers whose copy is caught up, the leader among them.
+   * The node IDs of the in-sync replicas, which have caught up with the leader. They include the
+   * leader.
    *
    * Type []int32, versions 0+, entity type brokerId.
    *
@@ -448,7 +457,8 @@ export interface MetadataResponsePartition {
    */
   isrNodes: readonly number[];
   /**
-   * Brokers whose copy cannot be used, because the broker or its log directory is down.
+   * The node IDs of the replicas that are unavailable because their broker or log directory is
+   * down.
    *
    * Type []int32, versions 5+, ignorable, entity type brokerId.
    *
@@ -484,7 +494,8 @@ export interface MetadataResponsePartitionInit {
 /** A struct in MetadataResponse, versions 0-13. */
 export interface MetadataResponseTopic {
   /**
-   * Outcome of this lookup: 0 found, 3 unknown name, 29 not authorized, 100 unknown id.
+   * 0 if the topic was found. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
+   * TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_ID (100).
    *
    * Type int16, versions 0+.
    *
@@ -492,7 +503,8 @@ export interface MetadataResponseTopic {
    */
   errorCode: number;
   /**
-   * Topic name; null, from version 12, for a topic id that could not be resolved.
+   * The name of the topic. From version 12, it is null if a requested topic ID could not be
+   * resolved.
    *
    * Type string, versions 0+, nullable in 12+, entity type topicName.
    *
@@ -500,7 +512,7 @@ export interface MetadataResponseTopic {
    */
   name: string | null;
   /**
-   * Id that stays with the topic until its deletion; all zero when not known.
+   * The ID that the topic keeps until it is deleted, or the zero UUID if it is not known.
    *
    * Type uuid, versions 10+, ignorable.
    *
@@ -508,7 +520,7 @@ export interface MetadataResponseTopic {
    */
   topicId: string;
   /**
-   * True for topics that Kafka keeps for itself, such as __consumer_offsets.
+   * Whether Kafka uses this topic for its own state, as it does `__consumer_offsets`.
    *
    * Type bool, versions 1+, default false, ignorable.
    *
@@ -516,7 +528,8 @@ export interface MetadataResponseTopic {
    */
   isInternal: boolean;
   /**
-   * Leader and replicas of each partition, in no fixed order; empty when the lookup failed.
+   * The leader and replicas of each partition, in no particular order. It is empty if the topic has
+   * an error.
    *
    * Type []MetadataResponsePartition, versions 0+.
    *
@@ -524,7 +537,8 @@ export interface MetadataResponseTopic {
    */
   partitions: readonly MetadataResponsePartition[];
   /**
-   * Set of permissions: bit n allows ACL operation n on this topic; -2147483648 when not asked for.
+   * What the client may do on this topic, as a bit mask in which bit n is set if ACL operation n is
+   * allowed. It is -2147483648 if it was not requested.
    *
    * Type int32, versions 8+, default -2147483648.
    *
@@ -556,7 +570,8 @@ export interface MetadataResponseTopicInit {
 /** A response with API key 3. Versions: 0-13. Flexible versions: 9+. */
 export interface MetadataResponse {
   /**
-   * Quota delay in milliseconds, 0 for none; from version 6 the client itself has to wait.
+   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. From version 6,
+   * the broker responds at once and the client must wait before its next request.
    *
    * Type int32, versions 3+, ignorable.
    *
@@ -564,7 +579,7 @@ export interface MetadataResponse {
    */
   throttleTimeMs: number;
   /**
-   * Live brokers, with their addresses on the listener that was asked.
+   * The live brokers, with their addresses for the listener that received the request.
    *
    * Type []MetadataResponseBroker, versions 0+.
    *
@@ -572,7 +587,8 @@ export interface MetadataResponse {
    */
   brokers: readonly MetadataResponseBroker[];
   /**
-   * Identity of the answering cluster, to notice a wrong one; null when the broker cannot tell.
+   * Identifies the cluster that responded, so that a client can detect that it reached the wrong
+   * one. It is null if the broker does not know the ID.
    *
    * Type string, versions 2+, nullable in 2+, default null, ignorable.
    *
@@ -580,7 +596,8 @@ export interface MetadataResponse {
    */
   clusterId: string | null;
   /**
-   * Node to send controller requests to, in KRaft any live broker; -1 when none is known.
+   * The node to send controller requests to, or -1 if none is known. In KRaft, this can be any live
+   * broker.
    *
    * Type int32, versions 1+, default -1, ignorable, entity type brokerId.
    *
@@ -588,7 +605,7 @@ export interface MetadataResponse {
    */
   controllerId: number;
   /**
-   * Outcome for every topic that was looked up, failures included.
+   * One entry for each topic that was looked up, including those that failed.
    *
    * Type []MetadataResponseTopic, versions 0+.
    *
@@ -596,7 +613,8 @@ export interface MetadataResponse {
    */
   topics: readonly MetadataResponseTopic[];
   /**
-   * Set of permissions: bit n allows ACL operation n on the cluster; -2147483648 when not asked for.
+   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
+   * is allowed. It is -2147483648 if it was not requested.
    *
    * Type int32, versions 8-10, default -2147483648.
    *
@@ -604,7 +622,8 @@ export interface MetadataResponse {
    */
   clusterAuthorizedOperations: number;
   /**
-   * Error of the request as a whole; 129 sends the client back to its bootstrap servers.
+   * An error that applies to the whole request, or 0. REBOOTSTRAP_REQUIRED (129) means that the
+   * client should return to its bootstrap servers.
    *
    * Type int16, versions 13+, ignorable.
    *

@@ -75,7 +75,7 @@ export const RequestHeaderCodec: MessageCodec<RequestHeader, RequestHeaderInit> 
 /** A frame header. Versions: 0-2. Flexible versions: 2+. */
 export interface RequestHeader {
   /**
-   * Number of the API that the body belongs to, such as 3 for Metadata.
+   * The number of the API that the request body belongs to, such as 3 for Metadata.
    *
    * Type int16, versions 0+.
    *
@@ -83,7 +83,8 @@ export interface RequestHeader {
    */
   requestApiKey: number;
   /**
-   * Version of the body; together with the key it settles the version of this header.
+   * The version of the request body. Together with the API key, it determines the version of this
+   * header.
    *
    * Type int16, versions 0+.
    *
@@ -91,7 +92,8 @@ export interface RequestHeader {
    */
   requestApiVersion: number;
   /**
-   * Any number that the client picks; the response repeats it.
+   * A number that the client chooses. The broker copies it into the response, so that the client
+   * can match the two.
    *
    * Type int32, versions 0+.
    *
@@ -99,7 +101,8 @@ export interface RequestHeader {
    */
   correlationId: number;
   /**
-   * Name the client gives itself, for logs and quotas; Kafka takes null for empty.
+   * A name that the client chooses for itself, used in the broker's logs and quotas. Kafka treats
+   * null as an empty string.
    *
    * Type string, versions 1+, nullable in 1+, ignorable.
    *

@@ -70,7 +70,8 @@ export const ResponseHeaderCodec: MessageCodec<ResponseHeader, ResponseHeaderIni
 /** A frame header. Versions: 0-1. Flexible versions: 1+. */
 export interface ResponseHeader {
   /**
-   * Repeats the number of the request, which alone tells how to decode this response.
+   * The number from the request's header. A response contains no API key or version, so the client
+   * needs the matching request to decode it.
    *
    * Type int32, versions 0+.
    *

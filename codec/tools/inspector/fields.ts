@@ -33,7 +33,7 @@ function linesBelow({ fields }: StructSpec, message: MessageSpec, depth: number)
   });
 }
 
-/** "0+ · tag 2 · The pod of the broker, or null if it is in none." */
+/** "0+ · tag 2 · The pod that the broker belongs to…" */
 function textOf({ versions, taggedVersions, tag, about }: FieldSpec): string {
   const tagged = isSame(versions, taggedVersions) ? "" : ` in ${formatVersions(taggedVersions)}`;
   const parts = [formatVersions(versions), tag === null ? "" : `tag ${tag}${tagged}`, about];

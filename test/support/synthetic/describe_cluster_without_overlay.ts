@@ -100,7 +100,7 @@ export const DescribeClusterResponseCodec: MessageCodec<
 /** A struct in DescribeClusterResponse, versions 0-2. */
 export interface DescribeClusterResponseBroker {
   /**
-   * Node id of the broker or, with endpoint type 2, of the controller.
+   * The node ID of the broker, or of the controller if `endpointType` is 2.
    *
    * Type int32, versions 0+, entity type brokerId.
    *
@@ -108,7 +108,7 @@ export interface DescribeClusterResponseBroker {
    */
   brokerId: number;
   /**
-   * Name or IP address that the node advertises.
+   * The host name or IP address that the node advertises.
    *
    * Type string, versions 0+.
    *
@@ -116,7 +116,7 @@ export interface DescribeClusterResponseBroker {
    */
   host: string;
   /**
-   * TCP port that goes with Host.
+   * The TCP port that the node advertises.
    *
    * Type int32, versions 0+.
    *
@@ -124,7 +124,7 @@ export interface DescribeClusterResponseBroker {
    */
   port: number;
   /**
-   * Rack label from the broker's settings; null when none is set and for controllers.
+   * The broker's `broker.rack` setting. It is null if that is not set, and for controllers.
    *
    * Type string, versions 0+, nullable in 0+, default null.
    *
@@ -132,7 +132,8 @@ export interface DescribeClusterResponseBroker {
    */
   rack: string | null;
   /**
-   * True for a registered broker that is out of service; such brokers appear only on demand.
+   * Whether the broker is registered but out of service. Such brokers are listed only if the
+   * request sets `includeFencedBrokers`.
    *
    * Type bool, versions 2+.
    *
@@ -164,7 +165,8 @@ export interface DescribeClusterResponseBrokerInit {
 /** A response with API key 60. Versions: 0-2. Flexible versions: 0+. */
 export interface DescribeClusterResponse {
   /**
-   * Quota delay in milliseconds, 0 for none; Kafka's own client does not wait for it.
+   * The delay that a quota imposes on the client, in milliseconds, or 0 for none. Kafka's Java
+   * client does not wait for it in this API.
    *
    * Type int32, versions 0+.
    *
@@ -172,7 +174,8 @@ export interface DescribeClusterResponse {
    */
   throttleTimeMs: number;
   /**
-   * Result of the request: 0 fine, 114 wrong listener for the endpoint type, 115 unknown endpoint type.
+   * 0 on success. Errors include MISMATCHED_ENDPOINT_TYPE (114) if the listener serves the other
+   * kind of node, and UNSUPPORTED_ENDPOINT_TYPE (115).
    *
    * Type int16, versions 0+.
    *
@@ -180,7 +183,7 @@ export interface DescribeClusterResponse {
    */
   errorCode: number;
   /**
-   * Explanation of the error for people; null when there is none.
+   * A human-readable explanation of `errorCode`, or null if there is none.
    *
    * Type string, versions 0+, nullable in 0+, default null.
    *
@@ -188,7 +191,7 @@ export interface DescribeClusterResponse {
    */
   errorMessage: string | null;
   /**
-   * Kind of the listed nodes: 1 brokers, 2 controllers; stays 1 in an error answer.
+   * Which nodes `brokers` lists: 1 for brokers or 2 for controllers. It is always 1 on an error.
    *
    * Type int8, versions 1+, default 1.
    *
@@ -196,7 +199,7 @@ export interface DescribeClusterResponse {
    */
   endpointType: number;
   /**
-   * Identity of the answering cluster; empty in an error answer.
+   * Identifies the cluster that responded. It is empty on an error.
    *
    * Type string, versions 0+.
    *
@@ -204,7 +207,8 @@ export interface DescribeClusterResponse {
    */
   clusterId: string;
   /**
-   * Active controller for endpoint type 2, else some live broker; -1 when none is known.
+   * The node ID of the active controller if `endpointType` is 2, and otherwise of any live broker.
+   * It is -1 if no such node is known.
    *
    * Type int32, versions 0+, default -1, entity type brokerId.
    *
@@ -212,7 +216,7 @@ export interface DescribeClusterResponse {
    */
   controllerId: number;
   /**
-   * Nodes of the kind that EndpointType tells, with their addresses.
+   * The brokers or the controllers, depending on `endpointType`, with their addresses.
    *
    * Type []DescribeClusterBroker, versions 0+.
    *
@@ -220,7 +224,8 @@ export interface DescribeClusterResponse {
    */
   brokers: readonly DescribeClusterResponseBroker[];
   /**
-   * Set of permissions: bit n allows ACL operation n on the cluster; -2147483648 when not asked for.
+   * What the client may do on the cluster, as a bit mask in which bit n is set if ACL operation n
+   * is allowed. It is -2147483648 if it was not requested.
    *
    * Type int32, versions 0+, default -2147483648.
    *

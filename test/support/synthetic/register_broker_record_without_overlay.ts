@@ -107,7 +107,8 @@ export const RegisterBrokerRecordCodec: MessageCodec<
 /** A struct in RegisterBrokerRecord, versions 0-4. */
 export interface RegisterBrokerRecordBrokerEndpoint {
   /**
-   * Listener name from the broker's settings, often the same word as its protocol.
+   * The listener's name in the broker configuration. It is often the same as its security protocol,
+   * such as `PLAINTEXT`.
    *
    * Type string, versions 0+.
    *
@@ -115,7 +116,7 @@ export interface RegisterBrokerRecordBrokerEndpoint {
    */
   name: string;
   /**
-   * Name or IP address to dial for this listener.
+   * The host name or IP address at which this listener can be reached.
    *
    * Type string, versions 0+.
    *
@@ -123,7 +124,7 @@ export interface RegisterBrokerRecordBrokerEndpoint {
    */
   host: string;
   /**
-   * TCP port to dial for this listener, 0 to 65535.
+   * The TCP port at which this listener can be reached, from 0 to 65535.
    *
    * Type uint16, versions 0+.
    *
@@ -131,7 +132,8 @@ export interface RegisterBrokerRecordBrokerEndpoint {
    */
   port: number;
   /**
-   * Protocol code of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT, 3 SASL_SSL.
+   * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
+   * or 3 for SASL_SSL.
    *
    * Type int16, versions 0+.
    *
@@ -161,7 +163,7 @@ export interface RegisterBrokerRecordBrokerEndpointInit {
 /** A struct in RegisterBrokerRecord, versions 0-4. */
 export interface RegisterBrokerRecordBrokerFeature {
   /**
-   * Key of the feature, such as metadata.version.
+   * Identifies the feature, for example `metadata.version`.
    *
    * Type string, versions 0+.
    *
@@ -169,7 +171,8 @@ export interface RegisterBrokerRecordBrokerFeature {
    */
   name: string;
   /**
-   * Lowest level that the broker can run; 0 means that it also runs without the feature.
+   * The lowest level of the feature that the broker can run. 0 means that it can also run with the
+   * feature disabled.
    *
    * Type int16, versions 0+.
    *
@@ -177,7 +180,7 @@ export interface RegisterBrokerRecordBrokerFeature {
    */
   minSupportedVersion: number;
   /**
-   * Highest level that the broker can run, inclusive.
+   * The highest level of the feature that the broker can run.
    *
    * Type int16, versions 0+.
    *
@@ -205,7 +208,7 @@ export interface RegisterBrokerRecordBrokerFeatureInit {
 /** A metadata record of type 0. Versions: 0-4. Flexible versions: 0+. */
 export interface RegisterBrokerRecord {
   /**
-   * Node id of the broker; a later record with the same id replaces this one.
+   * The node ID of the broker. A later record with the same ID replaces this registration.
    *
    * Type int32, versions 0+, entity type brokerId.
    *
@@ -213,7 +216,7 @@ export interface RegisterBrokerRecord {
    */
   brokerId: number;
   /**
-   * True only for a ZooKeeper-mode broker that registered during a migration to KRaft.
+   * Whether the broker ran in ZooKeeper mode and registered as part of a migration to KRaft.
    *
    * Type bool, versions 2+, default false.
    *
@@ -221,7 +224,8 @@ export interface RegisterBrokerRecord {
    */
   isMigratingZkBroker: boolean;
   /**
-   * Drawn anew at each start of the broker, so that its runs can be told apart.
+   * A random UUID that the broker generates each time it starts. It distinguishes two processes
+   * with the same node ID.
    *
    * Type uuid, versions 0+.
    *
@@ -229,7 +233,8 @@ export interface RegisterBrokerRecord {
    */
   incarnationId: string;
   /**
-   * Number of this registration, by rule the offset of its record, so it grows each time.
+   * Identifies this registration. It is normally the offset of this record, so it increases each
+   * time the broker registers.
    *
    * Type int64, versions 0+.
    *
@@ -237,7 +242,7 @@ export interface RegisterBrokerRecord {
    */
   brokerEpoch: bigint;
   /**
-   * Addresses that the broker advertises, one per listener.
+   * The addresses that the broker advertises, one for each listener.
    *
    * Type []BrokerEndpoint, versions 0+.
    *
@@ -245,7 +250,7 @@ export interface RegisterBrokerRecord {
    */
   endPoints: readonly RegisterBrokerRecordBrokerEndpoint[];
   /**
-   * Level ranges that the broker's software can run.
+   * The range of levels that the broker can run for each feature.
    *
    * Type []BrokerFeature, versions 0+.
    *
@@ -253,7 +258,7 @@ export interface RegisterBrokerRecord {
    */
   features: readonly RegisterBrokerRecordBrokerFeature[];
   /**
-   * Rack label from the broker's settings; null when none is set.
+   * The broker's `broker.rack` setting, or null if it is not set.
    *
    * Type string, versions 0+, nullable in 0+.
    *
@@ -261,7 +266,8 @@ export interface RegisterBrokerRecord {
    */
   rack: string | null;
   /**
-   * True while the broker is out of service: it leads no partition until it is unfenced.
+   * Whether the broker is out of service. A fenced broker cannot lead any partition until it is
+   * unfenced.
    *
    * Type bool, versions 0+, default true.
    *
@@ -269,7 +275,7 @@ export interface RegisterBrokerRecord {
    */
   fenced: boolean;
   /**
-   * True while the broker hands over its leaderships in order to stop.
+   * Whether the broker is handing over the leadership of its partitions in order to shut down.
    *
    * Type bool, versions 1+, default false.
    *
@@ -277,7 +283,7 @@ export interface RegisterBrokerRecord {
    */
   inControlledShutdown: boolean;
   /**
-   * Ids of the broker's usable log directories; empty when it reported none.
+   * The IDs of the broker's usable log directories. It is empty if the broker reported none.
    *
    * Type []uuid, versions 3+, tag 0 in 3+.
    *
@@ -285,7 +291,8 @@ export interface RegisterBrokerRecord {
    */
   logDirs: readonly string[];
   /**
-   * Ids of the log directories that take no new replicas; null when not stated.
+   * The IDs of the log directories that accept no new replicas, or null if the broker did not
+   * report them.
    *
    * Type []uuid, versions 4+, nullable in 4+, tag 1 in 4+, default null.
    *
