@@ -1,11 +1,11 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
-import type { ReplicaPlacer } from "../proposals/pods/place.ts";
+import { aPodName } from "../proposals/pods/canary.ts";
+import type { ReplicaPlacer } from "../proposals/pods/placement.ts";
 import {
   aBoolean,
   aFunction,
   anInteger,
   anObject,
-  anyValue,
   aString,
   type Checks,
   validateOptions,
@@ -65,8 +65,8 @@ export const CONTROLLER_CHECKS: Checks<FakeControllerOptions> = {
   clock: anObject(),
   leaderEpoch: anInteger(1),
   log: { expected: "a Uint8Array", test: (value) => value instanceof Uint8Array },
-  canaryInterval: anyValue, // The canary rules validate these two.
-  canaryPod: anyValue,
+  canaryInterval: anInteger(0),
+  canaryPod: aPodName,
   carryState: aBoolean,
   seed: anInteger(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
   placer: aFunction,

@@ -867,7 +867,7 @@ describe("FakeController.write()", () => {
 describe("new FakeController()", () => {
   it("reports all invalid canary options together", () => {
     expect(() => new FakeController({ canaryInterval: -1, canaryPod: "" }))
-      .toThrow(/canary\.partition\.interval.*canary\.pod\.name/s);
+      .toThrow(/Invalid canaryInterval.*Invalid canaryPod/s);
   });
   it("validates leaderEpoch, directoryId, versions and log", () => {
     for (const leaderEpoch of [0, -1, 1.5, NaN, 2 ** 31]) {

@@ -2,7 +2,11 @@
 // DescribeCluster responses and to replica placement.
 
 import { describe, expect, it } from "vitest";
-import { canaryRules, createStripedPlacer, place } from "../../codec/proposals/pods/mod.ts";
+import {
+  canaryRules,
+  createStripedPlacer,
+  placePartitions,
+} from "../../codec/proposals/pods/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
 import {
@@ -244,7 +248,7 @@ describe("FakeController CreateTopics with a canary interval", () => {
       const request = { brokers, count: 23, replicationFactor: 2, rules, carryState };
       const getLogDir = (id: number) =>
         cluster.brokers[id]!.createRegistrationRequest().logDirs[0]!;
-      const partitions = place(request, createStripedPlacer(7)).assignments
+      const partitions = placePartitions(request, createStripedPlacer(7)).assignments
         .map(({ replicas }, i) =>
           expected.partition(topicId, i, replicas, replicas.map(getLogDir))
         );
@@ -316,7 +320,9 @@ describe("FakeController placement without canaries", () => {
     const placer = createStripedPlacer(3);
     const brokers = withoutPods.map(({ rack }, id) => ({ id, rack }));
     const striped = topics.slice(0, 2).map(([, count, replicationFactor]) =>
-      place({ brokers, count, replicationFactor }, placer).assignments.map((it) => it.replicas)
+      placePartitions({ brokers, count, replicationFactor }, placer).assignments.map((it) =>
+        it.replicas
+      )
     );
     expect(createTopics(MAIN_AND_CANARY).replicas).toEqual(striped);
   });

@@ -80,11 +80,6 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
     return gapMs;
   }
 
-  /** Calls `handler` for each timer that is due, including those that the handler sets. */
-  fire<Context>(context: Context, handler: (context: Context, timer: Timer) => unknown): void {
-    for (let timer; (timer = this.timers.due(this.nowMs)) !== undefined;) handler(context, timer);
-  }
-
   /** Queues an effect. The engine takes over the object and adds `seq` to it. */
   emit(effect: Unnumbered<Effect>): void {
     const numbered = effect as Unnumbered<Effect> & { seq: number };

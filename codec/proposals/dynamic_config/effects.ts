@@ -1,74 +1,93 @@
-/** Ask any node. {@linkcode createDescribeRequest} makes the request; one `described` or `describeFailed` must follow. */
-export interface DescribeAction {
-  /** Counts the effects of the machine from 0. */
-  readonly seq: number;
-  /** Which action this is. */
-  readonly type: "describe";
-  /** The byte that stands for clients. */
-  readonly resourceType: number;
-  /** The client id; empty: the default for all clients. */
-  readonly resourceName: string;
-  /** All keys. */
-  readonly keys: null;
-}
-
-/** What the machine wants and tells. `describe` is an action for the driver, the others are events. */
-export type DynamicConfigEffect = DescribeAction | DynamicConfigEvent;
-
-/** Something the owner learns. */
-export type DynamicConfigEvent =
-  & {
-    /** Counts the effects of the machine from 0. */
+/** An effect of {@linkcode DynamicConfig}: the `describe` action, or an event. */
+export type DynamicConfigEffect =
+  | DynamicConfigEvent
+  /**
+   * Send the request from {@linkcode createDescribeRequest} to any broker, then report `described`
+   * or `describeFailed`. `resourceName` is the client ID, or empty for the default of all clients.
+   */
+  | {
     readonly seq: number;
-  }
+    readonly type: "describe";
+    readonly resourceType: number;
+    readonly resourceName: string;
+    readonly keys: null;
+  };
+
+/** An event for the application. `seq` numbers all effects of a machine, starting at 0. */
+export type DynamicConfigEvent =
+  & { readonly seq: number }
   & (
-    /** From now on these values hold: `acks` for requests built later, the heartbeat from the next one on. */
-    | { readonly type: "applied"; readonly changes: readonly ConfigChange[] }
     /**
-     * A key has no effect: `unknown`, `sensitive`, `null`, `source` (it is no client's), `parse` (it cannot be that),
-     * `locked` (idempotence needs `all`), `broker-managed` (with `group.protocol=consumer`).
+     * New values are in effect. Times are in milliseconds, and `acks=all` is -1. `source` is the
+     * client ID's config, the default for all clients, or the application's static config.
      */
-    | { readonly type: "ignored"; readonly key: string; readonly why: string }
+    | {
+      readonly type: "applied";
+      readonly changes: readonly {
+        readonly key: string;
+        readonly oldValue: number;
+        readonly newValue: number;
+        readonly source: "client" | "default" | "static";
+      }[];
+    }
     /**
-     * The two times of a consumer do not go together: `parse`, `heartbeat-not-positive`, `heartbeat-not-below-session`;
-     * or the group does not take them: `join-rejected`.
+     * An entry has no effect. `source` means that it is not a client config, `parse` that its value
+     * is invalid, `locked` that idempotence requires `acks=all`, and `broker-managed` that the
+     * consumer uses `group.protocol=consumer`.
      */
-    | { readonly type: "refused"; readonly why: string; readonly candidate: Json }
-    /** These keys have the values again that the user configured. */
+    | {
+      readonly type: "ignored";
+      readonly key: string;
+      readonly reason:
+        | "unknown"
+        | "sensitive"
+        | "null"
+        | "source"
+        | "parse"
+        | "locked"
+        | "broker-managed";
+    }
+    /**
+     * The session timeout and heartbeat interval in `candidate` are invalid together, or the group
+     * coordinator rejected them (`join-rejected`).
+     */
+    | {
+      readonly type: "rejected";
+      readonly reason:
+        | "parse"
+        | "heartbeat-not-positive"
+        | "heartbeat-not-below-session"
+        | "join-rejected";
+      readonly candidate: { readonly [key: string]: number | string };
+    }
+    /** These keys have returned to their static values. */
     | { readonly type: "reverted"; readonly keys: readonly string[] }
-    /** The session's timeout is another one: send JoinGroup again, after one that is under way. */
+    /** The session timeout has changed. Send JoinGroup again, after any that is in flight. */
     | { readonly type: "rejoin" }
-    /**
-     * The first JoinGroup may be sent: `described`, `failed`, `timeout`, `disabled`, `off`, `stopped`,
-     * `broker-managed`. Each consumer gets it once.
-     */
-    | { readonly type: "gateOpened"; readonly reason: string }
-    /** The brokers cannot do it: `invalid-request`, `unsupported-version`, `other-resource`. Nothing is reverted. */
-    | { readonly type: "disabled"; readonly reason: string }
-    /** `GENERATED_CLIENT_ID`, `ACKS_0`, `UNSUPPORTED`, `DESCRIBE_ERROR`, and a sentence for people. */
-    | { readonly type: "warning"; readonly code: string; readonly detail: string }
+    /** The consumer may send its first JoinGroup. Emitted exactly once per consumer. */
+    | {
+      readonly type: "gateOpened";
+      readonly reason:
+        | "described"
+        | "failed"
+        | "timeout"
+        | "disabled"
+        | "off"
+        | "stopped"
+        | "broker-managed";
+    }
+    /** The broker does not support client configs. Polling stops and the current values stay. */
+    | {
+      readonly type: "disabled";
+      readonly reason: "invalid-request" | "unsupported-version" | "other-resource";
+    }
+    /** Something worth logging, described in `detail`. */
+    | {
+      readonly type: "warning";
+      readonly code: "GENERATED_CLIENT_ID" | "ACKS_0" | "UNSUPPORTED" | "DESCRIBE_ERROR";
+      readonly detail: string;
+    }
   );
 
-/** One value that is another one now. */
-export interface ConfigChange {
-  /** Such as `acks`. */
-  readonly key: string;
-  /** What held before. Times are in milliseconds, and `acks` is −1 for `all`. */
-  readonly old: Json;
-  /** What holds now. */
-  readonly new: Json;
-  /** Who says so: the configuration of the client id, the default for all clients, or the user's own. */
-  readonly source: ConfigSource;
-}
-
-/** Where a value comes from. */
-export type ConfigSource = "client" | "default" | "static";
-
-/** JSON data. */
-export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [key: string]: Json };
+/** The event of one type. */
+export type EventOf<Type> = Extract<DynamicConfigEvent, { readonly type: Type }>;

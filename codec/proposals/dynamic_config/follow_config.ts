@@ -1,154 +1,135 @@
-import {
-  createDescribeRequest,
-  type DescribeAction,
-  DynamicConfig,
-  type DynamicConfigEvent,
-  type DynamicConfigInput,
-  type DynamicConfigOptions,
-  type DynamicConfigReport,
-  type StaticConfig,
-  toDescribedReport,
-} from "./mod.ts";
-import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
-import { EncodeError } from "../../protocol/wire/mod.ts";
 import type { BrokerClient } from "../../client/promises/broker_client.ts";
-import { anyValue, type Checks, validateOptions } from "../../protocol/options/validate.ts";
 import { aClock, type Clock, DeadlineTimer, systemClock } from "../../client/promises/clock.ts";
 import type { ClusterClient, ClusterClientEvent } from "../../client/promises/cluster_client.ts";
 import { EventHub } from "../../client/promises/event_hub.ts";
 import { randomSeed } from "../../client/promises/options.ts";
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
+import { validateOptions } from "../../protocol/options/validate.ts";
+import { EncodeError } from "../../protocol/wire/mod.ts";
+import { DynamicConfig } from "./dynamic_config.ts";
+import type { DynamicConfigEffect, DynamicConfigEvent } from "./effects.ts";
+import type { DynamicConfigInput } from "./inputs.ts";
+import { HEARTBEAT_INTERVAL, SESSION_TIMEOUT } from "./keys.ts";
+import { createDescribeRequest, toDescribedReport } from "./messages.ts";
+import { type DynamicConfigOptions, SETTINGS, START_CHECKS, type StaticConfig } from "./options.ts";
 
-/** What to follow, and from where: `parseDynamicConfigProperties` gives the machine's part from Kafka's property names. */
-export interface FollowOptions extends Omit<DynamicConfigOptions, "seed"> {
-  /** Where the generator of backoffs begins: 32 bits. Default: another one for each follower. */
-  readonly seed?: number;
-  /** Default: the platform's time. */
-  readonly clock?: Clock;
-  /** What the client is. */
+/** The options of {@linkcode followConfig}. */
+export interface FollowConfigOptions extends Omit<DynamicConfigOptions, "seed"> {
+  /** Selects the keys to follow: `acks`, or the session timeout and heartbeat interval. */
   readonly role: "producer" | "consumer";
-  /** What the user configured. */
+  /** The application's own configuration. */
   readonly config: StaticConfig;
+  /** Seeds the jitter. Defaults to a random seed. */
+  readonly seed?: number;
+  /** The source of time and timers. Defaults to the system clock. */
+  readonly clock?: Clock;
 }
 
-/** The settings that can be kept in the cluster. */
-export type FollowedValues = Pick<
-  StaticConfig,
-  "acks" | "sessionTimeoutMs" | "heartbeatIntervalMs"
->;
-
-/** A client's configuration, as it is kept in the cluster (KIP-649). */
+/** Tracks a client's dynamic configuration. Returned by {@linkcode followConfig}. */
 export interface ConfigFollower {
-  /** What holds now. */
-  readonly values: FollowedValues;
-  /** Resolves when a consumer may send its first JoinGroup, or `stop` was called; for a producer at once. */
+  /** The values in effect now. */
+  readonly values: Pick<StaticConfig, "acks" | "sessionTimeoutMs" | "heartbeatIntervalMs">;
+  /**
+   * Resolves when a consumer may send its first JoinGroup, or on `stop()`. For a producer, it
+   * resolves immediately.
+   */
   readonly gate: Promise<void>;
   /**
-   * What is applied, ignored and refused: for the first one who asks from the start, for others from now on. Bounded as
-   * the events of a client are.
+   * Returns the events. The first iterator starts with the events since the follower was created;
+   * later ones start at the time of the call. Unread events are buffered up to a limit.
    */
   events(): AsyncIterableIterator<DynamicConfigEvent>;
-  /** Follows the configuration, or returns to what the user configured. */
+  /** Resumes polling, or pauses it and reverts to the static config. */
   enable(enabled: boolean): void;
   /**
-   * The client has begun anew with its bootstrap servers, or the cluster is another one. A `ClusterClient` says so
-   * itself.
+   * Polls again because the client may now be connected to a different cluster. With a
+   * `ClusterClient`, this happens automatically.
    */
   rebootstrapped(): void;
-  /** JoinGroup was answered with this error. */
+  /** Reports a JoinGroup error. `INVALID_SESSION_TIMEOUT` undoes the last session timeout change. */
   joinRejected(errorCode: number): void;
-  /** Ends it: no timer is left, and what the user configured holds. */
+  /** Stops polling, cancels the timer, reverts to the static config and ends the events. */
   stop(): void;
 }
 
-/** What a configuration is read with: whatever can call a broker, or a cluster. */
-export type ConfigSource =
+/** The client through which {@linkcode followConfig} sends DescribeConfigs. */
+export type ConfigClient =
   | Pick<BrokerClient, "call">
   | Pick<ClusterClient, "call" | "events" | "view">;
 
 /**
- * Follows a client's configuration in the cluster, over a client's own connections.
+ * Polls the cluster for a client's configuration (KIP-649) over the client's own connections.
  *
- * Released brokers do not know it: they are asked once, and then it is off. In a cluster the node that has least to do
- * is asked, and when the cluster begins anew with its bootstrap servers, so does this.
+ * A broker without KIP-649 rejects the first request. The follower then stops polling and keeps
+ * the static config.
  *
- * @param client A broker's or a cluster's; it stays open at the end.
- * @throws {OptionsError} If the options cannot work; it lists every finding.
- * @throws {TypeError} If the client is none, or an option has a name that means nothing.
- * @throws {RangeError} If the user's own heartbeat interval is not below the session's timeout.
+ * @param client A connected broker or cluster client. Stopping the follower does not close it.
+ * @throws {TypeError} If `client` is not a client.
+ * @throws {OptionsError} If an option is missing, unknown or invalid.
+ * @throws {RangeError} If the static config is inconsistent, for example because the heartbeat
+ *   interval is not less than the session timeout.
  */
-export function followConfig(
-  client: ConfigSource,
-  options: FollowOptions,
-): ConfigFollower {
+export function followConfig(client: ConfigClient, options: FollowConfigOptions): ConfigFollower {
   if (typeof client?.call !== "function") {
-    throw new TypeError("Cannot follow a configuration: the first argument must be a client.");
+    throw new TypeError(
+      "The first argument of followConfig() must be a client. Await connectBroker() or " +
+        "connectCluster() to get one.",
+    );
   }
-  validateOptions(options, NAMES);
+  const seed = { ...SETTINGS.seed, required: false };
+  validateOptions(options, { ...SETTINGS, ...START_CHECKS, seed, clock: aClock });
   return new Follower(client, options);
 }
 
-const NAMES: Checks<FollowOptions> = {
-  seed: anyValue,
-  clock: aClock,
-  role: anyValue,
-  config: anyValue,
-  clientId: anyValue,
-  clientIdGenerated: anyValue,
-  resourceType: anyValue,
-  enabled: anyValue,
-  gateMs: anyValue,
-  acksLock: anyValue,
-  requestTimeoutMs: anyValue,
-  metadataMaxAgeMs: anyValue,
-  retryBackoffMs: anyValue,
-  retryBackoffMaxMs: anyValue,
+const FIELDS_BY_KEY: Readonly<Record<string, keyof ConfigFollower["values"]>> = {
+  acks: "acks",
+  [SESSION_TIMEOUT]: "sessionTimeoutMs",
+  [HEARTBEAT_INTERVAL]: "heartbeatIntervalMs",
 };
 
-const UNSUPPORTED_VERSION = 35;
-
-/** The settings by Kafka's names. */
-const FIELDS: Readonly<Record<string, keyof FollowedValues>> = {
-  "acks": "acks",
-  "session.timeout.ms": "sessionTimeoutMs",
-  "heartbeat.interval.ms": "heartbeatIntervalMs",
-};
-
+/** Drives a {@linkcode DynamicConfig} with a client and a clock. */
 class Follower implements ConfigFollower {
   readonly gate: Promise<void>;
   readonly #client: Pick<ClusterClient, "call">;
   readonly #machine: DynamicConfig;
   readonly #clock: Clock;
-  readonly #alarm: DeadlineTimer;
-  readonly #hub: EventHub<DynamicConfigEvent> = new EventHub();
-  #fromStart: AsyncIterableIterator<DynamicConfigEvent> | undefined = this.#hub.subscribe();
-  readonly #config: StaticConfig;
-  #values: FollowedValues;
+  readonly #timer: DeadlineTimer;
+  readonly #events = new EventHub<DynamicConfigEvent>();
+  readonly #staticValues: ConfigFollower["values"];
+  readonly #clusterEvents: AsyncIterableIterator<ClusterClientEvent> | undefined;
+  #firstSubscription: AsyncIterableIterator<DynamicConfigEvent> | undefined;
+  #values: ConfigFollower["values"];
   #openGate: () => void = () => {};
-  #news: AsyncIterableIterator<ClusterClientEvent> | undefined;
 
-  constructor(client: ConfigSource, options: FollowOptions) {
-    const { clock = systemClock, role, config, seed = randomSeed(), ...settings } = options;
+  constructor(client: ConfigClient, options: FollowConfigOptions) {
+    const { clock = systemClock, role, config, seed = randomSeed(), ...machineOptions } = options;
+    const { acks, sessionTimeoutMs, heartbeatIntervalMs } = config;
     this.#client = client;
     this.#clock = clock;
-    this.#config = this.#values = config;
+    this.#staticValues = this.#values = { acks, sessionTimeoutMs, heartbeatIntervalMs };
+    this.#firstSubscription = this.#events.subscribe();
     this.gate = new Promise((resolve) => this.#openGate = resolve);
-    this.#machine = new DynamicConfig({ ...settings, seed });
-    this.#alarm = new DeadlineTimer(clock, () => this.#handle({ type: "tick" }));
+    this.#machine = new DynamicConfig({ ...machineOptions, seed });
+    this.#timer = new DeadlineTimer(clock, () => this.#handle({ type: "tick" }));
+
     this.#handle({ type: "start", role, config });
     if (role === "producer") this.#openGate();
     this.#handle({ type: "nodeReady" });
-    if ("view" in client) void this.#watch(this.#news = client.events());
+    if ("view" in client) {
+      this.#clusterEvents = client.events();
+      void this.#watchCluster(this.#clusterEvents);
+    }
   }
 
-  get values(): FollowedValues {
-    const { acks, sessionTimeoutMs, heartbeatIntervalMs } = this.#values;
-    return { acks, sessionTimeoutMs, heartbeatIntervalMs };
+  get values(): ConfigFollower["values"] {
+    return { ...this.#values };
   }
 
   events(): AsyncIterableIterator<DynamicConfigEvent> {
-    const first = this.#fromStart;
-    this.#fromStart = undefined;
-    return first ?? this.#hub.subscribe();
+    const subscription = this.#firstSubscription ?? this.#events.subscribe();
+    this.#firstSubscription = undefined;
+    return subscription;
   }
 
   enable(enabled: boolean): void {
@@ -165,55 +146,50 @@ class Follower implements ConfigFollower {
 
   stop(): void {
     this.#handle({ type: "stop" });
-    void this.#news?.return?.();
-    this.#openGate();
-    this.#hub.end();
+    void this.#clusterEvents?.return?.();
+    this.#events.end();
   }
 
-  async #watch(news: AsyncIterable<ClusterClientEvent>): Promise<void> {
-    for await (const { type } of news) if (type === "rebootstrapped") this.rebootstrapped();
+  async #watchCluster(events: AsyncIterable<ClusterClientEvent>): Promise<void> {
+    for await (const { type } of events) if (type === "rebootstrapped") this.rebootstrapped();
   }
 
   #handle(input: DynamicConfigInput): void {
     this.#machine.handle(input, this.#clock.nowMs());
     for (let effect; (effect = this.#machine.poll()) !== undefined;) {
-      if (effect.type === "describe") void this.#describe(effect);
-      else this.#hear(effect);
+      if (effect.type === "describe") void this.#describe(effect).then((it) => this.#handle(it));
+      else this.#handleEvent(effect);
     }
-    this.#alarm.set(this.#machine.deadlineMs ?? Infinity);
+    this.#timer.set(this.#machine.deadlineMs ?? Infinity);
   }
 
-  async #describe(action: DescribeAction): Promise<void> {
-    this.#handle(await this.#answerTo(action));
-  }
-
-  async #answerTo(action: DescribeAction): Promise<DynamicConfigReport> {
+  /** Performs a `describe` action and returns the report of its outcome. */
+  async #describe(
+    action: Extract<DynamicConfigEffect, { readonly type: "describe" }>,
+  ): Promise<DynamicConfigInput> {
     try {
-      return toDescribedReport(
-        await this.#client.call(DescribeConfigs, createDescribeRequest(action), {
-          idempotent: true,
-        }),
-      );
+      const request = createDescribeRequest(action);
+      const response = await this.#client.call(DescribeConfigs, request, { idempotent: true });
+      return toDescribedReport(response);
     } catch (error) {
       if (!(error instanceof EncodeError)) return { type: "describeFailed", reason: `${error}` };
+      // Encoding fails only if the broker supports no version of DescribeConfigs.
       const { resourceType, resourceName } = action;
-      const errorCode = UNSUPPORTED_VERSION; // the broker does not offer it
+      const errorCode = ErrorCode.UNSUPPORTED_VERSION;
       return { type: "described", errorCode, resourceType, resourceName, entries: [] };
     }
   }
 
-  #hear(event: DynamicConfigEvent): void {
+  #handleEvent(event: DynamicConfigEvent): void {
     if (event.type === "applied") {
-      for (const change of event.changes) this.#set(change.key, change.new as number);
+      for (const { key, newValue } of event.changes) {
+        this.#values = { ...this.#values, [FIELDS_BY_KEY[key]!]: newValue };
+      }
+    } else if (event.type === "reverted") {
+      this.#values = this.#staticValues;
+    } else if (event.type === "gateOpened") {
+      this.#openGate();
     }
-    if (event.type === "reverted") {
-      for (const key of event.keys) this.#set(key, this.#config[FIELDS[key]!]);
-    }
-    if (event.type === "gateOpened") this.#openGate();
-    this.#hub.emit(event);
-  }
-
-  #set(key: string, value: number): void {
-    this.#values = { ...this.#values, [FIELDS[key]!]: value };
+    this.#events.emit(event);
   }
 }

@@ -1,116 +1,111 @@
 import type { Tick } from "../../client/machine/machine.ts";
-import type { StaticConfig } from "./options.ts";
+import {
+  aBoolean,
+  anArrayOf,
+  aString,
+  type Check,
+  invalidOption,
+  nullable,
+} from "../../protocol/options/validate.ts";
+import { START_CHECKS, type StaticConfig } from "./options.ts";
 
-/** What the machine takes. */
-export type DynamicConfigInput = DynamicConfigCommand | DynamicConfigReport | Tick;
-
-/** Something the owner wants. It may be refused. */
-export type DynamicConfigCommand =
-  /** Begin, once. */
+/**
+ * An input of {@linkcode DynamicConfig}. `start`, `enable` and `stop` are commands and can be
+ * rejected. The others are reports and are always accepted.
+ */
+export type DynamicConfigInput =
+  /** Starts the machine. Only the first `start` is accepted. */
   | {
     readonly type: "start";
     readonly role: "producer" | "consumer";
     readonly config: StaticConfig;
   }
-  /** Follow the configuration, or return to what the user configured. */
+  /** Resumes polling, or pauses it and reverts to the static config. */
   | { readonly type: "enable"; readonly enabled: boolean }
-  /** End, and return to what the user configured. */
-  | { readonly type: "stop" };
-
-/** Something that has happened. It is never refused. */
-export type DynamicConfigReport =
-  /** There is a node that can be asked. */
+  /** Reverts to the static config and closes the machine. */
+  | { readonly type: "stop" }
+  /** A broker is available for requests. */
   | { readonly type: "nodeReady" }
   | DescribedReport
-  /** A `describe` was not answered. */
+  /** The request for a `describe` action received no response. */
   | { readonly type: "describeFailed"; readonly reason: string }
-  /** The client has begun anew with its bootstrap servers, or the cluster is another one. */
+  /** The client has returned to its bootstrap servers, so the cluster may be a different one. */
   | { readonly type: "rebootstrapped" }
-  /** JoinGroup was answered with this error. */
-  | { readonly type: "joinRejected"; readonly errorCode: number };
+  /** JoinGroup failed with this error code. */
+  | { readonly type: "joinRejected"; readonly errorCode: number }
+  | Tick;
 
-/** A `describe` was answered. {@linkcode toDescribedReport} makes one. */
+/** The response to a `describe` action. Create it with {@linkcode toDescribedReport}. */
 export interface DescribedReport {
-  /** Which report this is. */
+  /** Identifies the input. */
   readonly type: "described";
-  /** Kafka's number; 0: none. */
+  /** The Kafka error code, or 0 on success. */
   readonly errorCode: number;
-  /** As the answer repeats it. */
+  /** The resource type in the response. */
   readonly resourceType: number;
-  /** As the answer repeats it. */
+  /** The resource name in the response. */
   readonly resourceName: string;
-  /** What is set; with an error nothing. */
-  readonly entries: readonly DescribedEntry[];
+  /** The configs. `source` is 7 for the client ID's own value and 8 for the default. */
+  readonly entries: readonly {
+    readonly name: string;
+    readonly value: string | null;
+    readonly isSensitive: boolean;
+    readonly source: number;
+  }[];
 }
 
-/** One setting as a broker tells it. */
-export interface DescribedEntry {
-  /** Such as `acks`. */
-  readonly name: string;
-  /** Null if there is none, or it is a secret. */
-  readonly value: string | null;
-  /** Whether it is a secret: such an entry is not used. */
-  readonly isSensitive: boolean;
-  /** Whose it is: 7 the client id's, 8 the default for all clients. */
-  readonly source: number;
-}
+export type ConfigEntry = DescribedReport["entries"][number];
+export type StartCommand = Extract<DynamicConfigInput, { readonly type: "start" }>;
 
-/** The input of one type. */
-export type Input<T extends DynamicConfigInput["type"]> = Extract<DynamicConfigInput, { type: T }>;
+/** The checks for the fields of an object. Every field is required, and extra ones are ignored. */
+type Fields = { readonly [name: string]: Check };
 
-type Check = (value: unknown) => boolean;
+const INPUT_FIELDS: ReadonlyMap<string, Fields> = /* @__PURE__ */ (() => {
+  const integer: Check = { expected: "an integer", test: Number.isInteger };
+  const entry = { name: aString, value: nullable(aString), isSensitive: aBoolean, source: integer };
+  const anEntry: Check = {
+    expected: "an object with name, value, isSensitive and source",
+    test: (value) => findInvalidField(value, entry) === undefined,
+  };
+  const fields: Record<DynamicConfigInput["type"], Fields> = {
+    start: START_CHECKS,
+    enable: { enabled: aBoolean },
+    stop: {},
+    nodeReady: {},
+    described: {
+      errorCode: integer,
+      resourceType: integer,
+      resourceName: aString,
+      entries: anArrayOf(anEntry),
+    },
+    describeFailed: { reason: aString },
+    rebootstrapped: {},
+    joinRejected: { errorCode: integer },
+    tick: {},
+  };
+  return new Map(Object.entries(fields));
+})();
 
-const isFlag: Check = (value) => typeof value === "boolean";
-const isText: Check = (value) => typeof value === "string";
-const isInteger: Check = (value) => Number.isInteger(value);
-
-/** Fields by input, and what each may be. */
-const FIELDS: { readonly [type: string]: { readonly [name: string]: Check } } = {
-  start: { role: (value) => value === "producer" || value === "consumer", config: isStatic },
-  enable: { enabled: isFlag },
-  stop: {},
-  nodeReady: {},
-  described: {
-    errorCode: isInteger,
-    resourceType: isInteger,
-    resourceName: isText,
-    entries: (value) => Array.isArray(value) && value.every(isEntry),
-  },
-  describeFailed: { reason: isText },
-  rebootstrapped: {},
-  joinRejected: { errorCode: isInteger },
-  tick: {},
-};
-
-function isStatic(value: unknown): boolean {
-  const { acks, acksLocked, sessionTimeoutMs, heartbeatIntervalMs, groupProtocol } =
-    (value ?? {}) as StaticConfig;
-  return [-1, 0, 1].includes(acks) && isFlag(acksLocked?.effective) &&
-    isFlag(acksLocked?.explicit) && isInteger(sessionTimeoutMs) && isInteger(heartbeatIntervalMs) &&
-    ["classic", "consumer"].includes(groupProtocol);
-}
-
-function isEntry(entry: unknown): boolean {
-  const { name, value, isSensitive, source } = (entry ?? {}) as DescribedEntry;
-  return isText(name) && (value === null || isText(value)) && isFlag(isSensitive) &&
-    isInteger(source);
-}
-
-/**
- * Looks whether an input is one.
- *
- * @throws {TypeError} If its type is unknown, or a field is missing or of another type.
- */
+/** Throws a `TypeError` if the type of an input is unknown, or a field is missing or invalid. */
 export function checkInput(input: DynamicConfigInput): void {
-  const type: string = input?.type;
-  if (!Object.hasOwn(FIELDS, type)) {
-    throw new TypeError(`Cannot handle input: expected a known type, found ${type}`);
+  const fields = INPUT_FIELDS.get(input?.type);
+  if (fields === undefined) throw new TypeError(`Unknown input type "${String(input?.type)}"`);
+  const issue = findInvalidField(input, fields);
+  if (issue === undefined) return;
+  throw new TypeError(`Invalid ${issue.setting} in the "${input.type}" input: ${issue.message}`);
+}
+
+function findInvalidField(
+  object: unknown,
+  fields: Fields,
+  prefix = "",
+): ReturnType<typeof invalidOption> | undefined {
+  for (const name in fields) {
+    const check = fields[name]!;
+    const value = (object as Record<string, unknown> | null)?.[name];
+    if (!check.test(value)) return invalidOption(prefix + name, check.expected, value);
+    const nested = check.fields && findInvalidField(value, check.fields, `${prefix}${name}.`);
+    if (nested) return nested;
   }
-  for (const [name, isOf] of Object.entries(FIELDS[type]!)) {
-    const value = (input as { readonly [name: string]: unknown })[name];
-    if (isOf(value)) continue;
-    throw new TypeError(
-      `Cannot handle ${type}: expected ${name} of its type, found ${typeof value}`,
-    );
-  }
+  return undefined;
 }

@@ -1,45 +1,137 @@
-/** What a machine that follows its configuration is made from. All times in milliseconds. */
+import {
+  applyDefaults,
+  aProtocolString,
+  aSeed,
+  parseProperties,
+  setting,
+  type SettingsTable,
+  withDefault,
+} from "../../client/machine/settings.ts";
+import {
+  aBoolean,
+  anInteger,
+  anObject,
+  type Check,
+  type Checks,
+  oneOf,
+  required,
+  throwOnErrors,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
+
+/** The options of {@linkcode DynamicConfig}. Times are in milliseconds. */
 export interface DynamicConfigOptions {
-  /** Where the generator begins: 32 bits. */
+  /** Seeds the jitter. Only the low 32 bits are used. */
   readonly seed: number;
-  /** Whose configuration it is. Empty, or generated: only the default for all clients is read. */
+  /** `client.id`. If it is empty, only the default for all clients is read. */
   readonly clientId: string;
-  /** Whether nobody has chosen the client id, so that no entity can be meant for it. Default false. */
+  /** Set this if `clientId` was generated. Only the default is read then. Defaults to `false`. */
   readonly clientIdGenerated?: boolean;
-  /** `dynamic.config.resource.type`: the byte that stands for clients, of those that no release has taken. Default 9. */
+  /** `dynamic.config.resource.type`: the config resource type of clients. Defaults to 9. */
   readonly resourceType?: number;
   /**
-   * `enable.dynamic.config`: whether the configuration is followed from the start. With `true` it warns if the brokers
-   * cannot do it, with `auto` it is quiet about that. Default `auto`.
+   * `enable.dynamic.config`: whether to poll from the start. If the broker lacks support, `true`
+   * emits a warning and `auto` does not. Defaults to `auto`.
    */
   readonly enabled?: "auto" | boolean;
-  /** `dynamic.config.gate.ms`: how long the first JoinGroup waits for the first read, at most. Default 3000. */
+  /**
+   * `dynamic.config.gate.ms`: how long a consumer's first JoinGroup waits for the first response.
+   * Defaults to 3,000.
+   */
   readonly gateMs?: number;
-  /** `dynamic.acks.lock`: which of {@linkcode StaticConfig.acksLocked} counts. Default `effective`. */
+  /** `dynamic.acks.lock`: the flag of `acksLocked` that applies. Defaults to `effective`. */
   readonly acksLock?: "effective" | "explicit";
-  /** `request.timeout.ms`: the gate does not wait longer than that. Default 30000. */
+  /** `request.timeout.ms`, which caps `gateMs`. Defaults to 30,000. */
   readonly requestTimeoutMs?: number;
-  /** `metadata.max.age.ms`: from one read to the next, within ± 10 %. Default 300000. */
+  /** `metadata.max.age.ms`: the polling interval, with ±10 % jitter. Defaults to 300,000. */
   readonly metadataMaxAgeMs?: number;
-  /** `retry.backoff.ms`: wait after the first read without answer. Default 100. */
+  /** `retry.backoff.ms`: the initial delay after a failed request. Defaults to 100. */
   readonly retryBackoffMs?: number;
-  /** `retry.backoff.max.ms`: what that wait may grow to. Default 1000. */
+  /** `retry.backoff.max.ms`: the longest delay after a failed request. Defaults to 1,000. */
   readonly retryBackoffMaxMs?: number;
 }
 
-/** What the user configured: the values that a missing key returns to. */
+/** The application's own configuration. It applies wherever the cluster sets no value. */
 export interface StaticConfig {
-  /** −1 is `all`. */
+  /** `acks`, where -1 means `all`. */
   readonly acks: -1 | 0 | 1;
   /**
-   * Whether idempotence or transactions need `acks` to be `all`: because they are in effect, or because the user asked
-   * for them.
+   * Whether idempotence or transactions require `acks=all`. `effective` is whether they are in use,
+   * even by default; `explicit` is whether the application enabled them itself.
    */
   readonly acksLocked: { readonly effective: boolean; readonly explicit: boolean };
   /** `session.timeout.ms`. */
   readonly sessionTimeoutMs: number;
-  /** `heartbeat.interval.ms`; below the session's timeout. */
+  /** `heartbeat.interval.ms`, which must be positive and less than the session timeout. */
   readonly heartbeatIntervalMs: number;
-  /** `group.protocol`; with `consumer` both times belong to the broker. */
+  /** `group.protocol`. With `consumer` (KIP-848), the broker controls both times. */
   readonly groupProtocol: "classic" | "consumer";
+}
+
+/** A released broker would report success for these types and describe some other resource. */
+const RESERVED_RESOURCE_TYPES: unknown[] = [2, 4, 8, 16, 32];
+
+const aResourceType: Check = {
+  expected: "an integer from 1 to 127 other than 2, 4, 8, 16 and 32",
+  test: (value) => anInteger(1, 127).test(value) && !RESERVED_RESOURCE_TYPES.includes(value),
+};
+
+export const SETTINGS: SettingsTable<DynamicConfigOptions> = /* @__PURE__ */ (() => ({
+  seed: aSeed,
+  clientIdGenerated: withDefault(aBoolean, false),
+  clientId: setting("client.id", required(aProtocolString)),
+  enabled: setting("enable.dynamic.config", oneOf("auto", true, false), "auto"),
+  resourceType: setting("dynamic.config.resource.type", aResourceType, 9),
+  gateMs: setting("dynamic.config.gate.ms", anInteger(0), 3_000),
+  acksLock: setting("dynamic.acks.lock", oneOf("effective", "explicit"), "effective"),
+  requestTimeoutMs: setting("request.timeout.ms", anInteger(1), 30_000),
+  metadataMaxAgeMs: setting("metadata.max.age.ms", anInteger(0), 300_000),
+  retryBackoffMs: setting("retry.backoff.ms", anInteger(0), 100),
+  retryBackoffMaxMs: setting("retry.backoff.max.ms", anInteger(0), 1_000),
+}))();
+
+/** The checks of `role` and `config`, for the `start` command and for `followConfig`. */
+export const START_CHECKS: { readonly role: Check; readonly config: Check } =
+  /* @__PURE__ */ (() => {
+    const aTime = required({ expected: "an integer", test: Number.isInteger });
+    const config: Checks<StaticConfig> = {
+      acks: required(oneOf(-1, 0, 1)),
+      acksLocked: required(
+        anObject({ effective: required(aBoolean), explicit: required(aBoolean) }),
+      ),
+      sessionTimeoutMs: aTime,
+      heartbeatIntervalMs: aTime,
+      groupProtocol: required(oneOf("classic", "consumer")),
+    };
+    return { role: required(oneOf("producer", "consumer")), config: required(anObject(config)) };
+  })();
+
+/** Validates the options and fills in their defaults. */
+export function resolveOptions(options: DynamicConfigOptions): Required<DynamicConfigOptions> {
+  validateOptions(options, SETTINGS);
+  return applyDefaults(SETTINGS, options);
+}
+
+/**
+ * Converts Kafka properties to options. It reads the properties named in
+ * {@linkcode DynamicConfigOptions} and ignores all others. As in Kafka, an empty `client.id` counts
+ * as unset.
+ *
+ * @throws {OptionsError} If a value is invalid.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { parseDynamicConfigProperties } from "kafka-wire/dynamic-config";
+ *
+ * const properties = { "enable.dynamic.config": "false", "group.id": "billing" };
+ * assert.deepEqual(parseDynamicConfigProperties(properties), { enabled: false });
+ * ```
+ */
+export function parseDynamicConfigProperties(
+  properties: { readonly [name: string]: string },
+): Partial<DynamicConfigOptions> {
+  const { options, issues } = parseProperties(SETTINGS, properties);
+  throwOnErrors(issues);
+  if (options["clientId"] === "") delete options["clientId"];
+  return options;
 }

@@ -1,100 +1,262 @@
-// What is wrong with where partitions lie (connection E.4, audit).
-
-import { clusterFindings } from "./audit_cluster.ts";
-import { brokersById, leaderOf, type PodCluster, type PodPartition } from "./cluster.ts";
-import { describePods, type PodDescription } from "./describe.ts";
-import { finding, type PodFinding, type PodFindingCode } from "./finding.ts";
-import { isolate, type Isolation, type PlacementRules, type PodReadings } from "./isolation.ts";
-
-/** What is to be audited, and by which rules. */
-export interface AuditRequest extends PodCluster {
-  /** Which partitions belong into which pod, see {@linkcode canaryRules}. */
-  readonly rules: PlacementRules;
-  /** A replication factor that is to be possible, even if no partition has it yet. */
-  readonly expectedReplicationFactor?: number;
-  /**
-   * How much brokers of a pod may differ in leaders or replicas, as a share of what they have on average; a difference of
-   * two is always allowed. Default 0.5.
-   */
-  readonly skewLimit?: number;
-  /** How open questions are answered. */
-  readonly readings?: Partial<PodReadings>;
-}
-
-/** What an audit has found. */
-export interface Audit {
-  /** First about brokers, then by topic and partition, in the order in which they came. */
-  readonly findings: readonly PodFinding[];
-  /** What there is in each pod, with the spread of leaders and replicas. */
-  readonly pods: readonly PodDescription[];
-}
+import {
+  anInteger,
+  aNumber,
+  anyValue,
+  required,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
+import {
+  anArray,
+  filterActive,
+  getLeader,
+  indexBrokers,
+  listIds,
+  listPods,
+  listRacks,
+  type PodBroker,
+  type PodCluster,
+  type PodPartition,
+} from "./cluster.ts";
+import { describePods, groupByPod, type PodDescription } from "./describe.ts";
+import {
+  aPolicy,
+  aRuleMap,
+  findSimilarNames,
+  Isolation,
+  type PlacementPolicy,
+  type PlacementRules,
+} from "./isolation.ts";
 
 /**
- * Looks for replicas that lie where the rules do not want them, and for what hides that, or will bring it.
+ * A problem found by {@linkcode auditPlacement}.
  *
- * @throws {RangeError} If a broker is there twice.
+ * | Code | Severity | Meaning |
+ * | --- | --- | --- |
+ * | `POD_UNKNOWN` | warning | No broker has a pod, a pod is stale, or a replica is on an unlisted broker. Other findings may be wrong. |
+ * | `MIXED_CASE` | warning | Pod names differ only in case or surrounding whitespace. |
+ * | `DEAD_RULE` | error | A pod with a rule is not live, so its rule is neither applied nor checked. |
+ * | `UNDERSIZED` | error | A pod with a rule, or the rest of the cluster, has fewer unfenced brokers than the largest replication factor. |
+ * | `RACK_NARROW` | warning | A pod with a rule spans fewer racks than the rest of the cluster. |
+ * | `SKEW` | warning | Leaders or replicas are unevenly distributed within a pod. |
+ * | `NO_CANARY` | info | No rule claims any partition of a topic. |
+ * | `OVERLAP` | error | Several rules claim a partition. |
+ * | `LEAK` | error | A claimed partition has replicas in another pod. |
+ * | `SPILL` | error | An unclaimed partition has replicas in a pod with a rule. |
+ * | `UNLABELLED` | warning | A partition has replicas on brokers without a pod, so isolation is incomplete. |
+ * | `LEADER_OUTSIDE` | warning | A claimed partition is led from outside its pod although a replica inside is in sync. |
+ */
+export interface PodFinding {
+  /** The kind of problem. */
+  readonly code:
+    | "POD_UNKNOWN"
+    | "MIXED_CASE"
+    | "DEAD_RULE"
+    | "UNDERSIZED"
+    | "RACK_NARROW"
+    | "SKEW"
+    | "NO_CANARY"
+    | "OVERLAP"
+    | "LEAK"
+    | "SPILL"
+    | "UNLABELLED"
+    | "LEADER_OUTSIDE";
+  /** The severity, which depends only on the code. */
+  readonly severity: "error" | "warning" | "info";
+  /** The topic, if the finding concerns a topic or partition. */
+  readonly topic?: string;
+  /** The partition, if the finding concerns one. */
+  readonly partition?: number;
+  /** The IDs of the brokers concerned. For `UNDERSIZED`, only the unfenced ones. */
+  readonly brokers: readonly number[];
+  /** The pods concerned. For `LEAK`, where the partition belongs; for `SPILL`, those it must leave. */
+  readonly pods: readonly string[];
+  /** The number of brokers (`UNDERSIZED`) or racks (`RACK_NARROW`) required. */
+  readonly expected?: number;
+}
+
+const ERROR_CODES = ["DEAD_RULE", "UNDERSIZED", "OVERLAP", "LEAK", "SPILL"];
+
+/** A difference this small arises by chance in a small topic, so it never counts as skew. */
+const TOLERATED_SPREAD = 2;
+
+/**
+ * Checks a cluster against placement rules.
+ *
+ * @param options The cluster and its `rules`. `expectedReplicationFactor` is a factor that the pods
+ *   must support even if no topic uses it yet. `skewLimit` (default 0.5) is the largest acceptable
+ *   difference between two brokers of a pod, as a fraction of the mean.
+ * @returns The findings, first for brokers and then by topic and partition, and the result of
+ *   {@linkcode describePods}.
+ * @throws {OptionsError} If an option is invalid or a broker is listed twice.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { auditPlacement, canaryRules } from "kafka-wire/pods";
+ *
  * const { findings } = auditPlacement({
  *   brokers: [{ id: 1, pod: "main" }, { id: 2, pod: "canary-broker" }],
- *   topics: [{
- *     name: "orders",
- *     partitions: [{ partition: 0, replicas: [1] }, { partition: 1, replicas: [1] }],
- *   }],
+ *   topics: [{ name: "orders", partitions: [{ partition: 1, replicas: [1] }] }],
  *   rules: canaryRules({ interval: 2 }),
  * });
- * const [leak] = findings;
- * if (findings.length !== 1 || leak?.code !== "LEAK" || leak.partition !== 1) {
- *   throw new Error("Cannot match: expected that partition 1 leaks");
- * }
+ * assert.deepEqual(findings.map(({ code }) => code), ["LEAK"]);
  * ```
  */
-export function auditPlacement(request: AuditRequest): Audit {
-  const { brokers, topics, rules } = request;
-  const byId = brokersById("audit", brokers);
-  const isolation = isolate(brokers, rules, request.readings);
-  const pods = describePods(request);
-  const findings = clusterFindings(request, isolation, pods);
-  for (const { name: topic, partitions } of topics) {
-    const isClaimed = partitions.some(({ partition }) => isolation.claims(partition).length > 0);
-    if (rules.size > 0 && !isClaimed) {
-      findings.push(finding("NO_CANARY", [], isolation.pods, { topic }));
+export function auditPlacement(
+  options: PodCluster & {
+    readonly rules: PlacementRules;
+    readonly expectedReplicationFactor?: number;
+    readonly skewLimit?: number;
+    readonly policy?: PlacementPolicy;
+  },
+): { readonly findings: readonly PodFinding[]; readonly pods: readonly PodDescription[] } {
+  validateOptions(options, {
+    clusterId: anyValue,
+    brokers: anArray,
+    topics: anArray,
+    rules: required(aRuleMap),
+    expectedReplicationFactor: anInteger(0),
+    skewLimit: aNumber(0),
+    policy: aPolicy(),
+  });
+  const { brokers, topics, rules, expectedReplicationFactor = 0, skewLimit = 0.5 } = options;
+  const audit = new Audit(options, new Isolation(brokers, rules, options.policy));
+  const pods = describePods(options);
+  if (rules.size > 0) audit.checkUnknownPods();
+  audit.checkPodNames();
+  audit.checkDeadRules();
+  audit.checkPodSizes(expectedReplicationFactor);
+  audit.checkRacks();
+  for (const pod of pods) audit.checkSkew(pod, skewLimit);
+  if (rules.size > 0) {
+    for (const { name, partitions } of topics) audit.checkTopic(name, partitions);
+  }
+  return { findings: audit.findings, pods };
+}
+
+/** Runs the checks on one cluster and collects their findings. */
+class Audit {
+  readonly findings: PodFinding[] = [];
+  readonly #brokers: readonly PodBroker[];
+  readonly #brokersById: ReadonlyMap<number, PodBroker>;
+  readonly #partitions: readonly PodPartition[];
+  readonly #isolation: Isolation;
+
+  constructor({ brokers, topics }: PodCluster, isolation: Isolation) {
+    this.#brokers = brokers;
+    this.#brokersById = indexBrokers(brokers);
+    this.#partitions = topics.flatMap(({ partitions }) => partitions);
+    this.#isolation = isolation;
+  }
+
+  checkUnknownPods(): void {
+    const hasPods = listPods(this.#brokers).length > 0;
+    const uncertain = this.#brokers.filter(({ confidence }) => !hasPods || confidence === "stale");
+    const ids = new Set(listIds(uncertain));
+    for (const { replicas } of this.#partitions) {
+      for (const id of replicas) if (!this.#brokersById.has(id)) ids.add(id);
     }
-    if (isolation.live.length === 0) continue;
-    for (const one of partitions) {
-      const place = { topic, partition: one.partition };
-      for (const [code, brokers, pods] of partitionFindings(one, isolation, byId)) {
-        findings.push(finding(code, brokers, pods, place));
+    if (ids.size > 0) this.#report("POD_UNKNOWN", [...ids].sort((a, b) => a - b), []);
+  }
+
+  checkPodNames(): void {
+    const brokersByPod = groupByPod(this.#brokers);
+    for (const names of findSimilarNames([...this.#isolation.pods, ...listPods(this.#brokers)])) {
+      const brokers = names.flatMap((name) => brokersByPod.get(name) ?? []);
+      this.#report("MIXED_CASE", listIds(brokers), names);
+    }
+  }
+
+  checkDeadRules(): void {
+    const { pods, livePods } = this.#isolation;
+    for (const pod of pods) {
+      if (!livePods.includes(pod)) this.#report("DEAD_RULE", listIds(this.#getMembers(pod)), [pod]);
+    }
+  }
+
+  checkPodSizes(minReplicationFactor: number): void {
+    const { livePods } = this.#isolation;
+    const expected = this.#partitions
+      .reduce((max, { replicas }) => Math.max(max, replicas.length), minReplicationFactor);
+    const checkSize = (brokers: readonly PodBroker[], pods: readonly string[]) => {
+      const active = filterActive(brokers);
+      if (active.length < expected) this.#report("UNDERSIZED", listIds(active), pods, { expected });
+    };
+    for (const pod of livePods) checkSize(this.#getMembers(pod), [pod]);
+    const rest = this.#brokers.filter(({ pod }) => this.#isolation.mayHost(pod, null));
+    if (livePods.length > 0 && rest.length > 0) checkSize(rest, [...new Set(listPods(rest))]);
+  }
+
+  checkRacks(): void {
+    const countRacks = (brokers: readonly PodBroker[]) =>
+      listRacks(brokers).filter((rack) => rack !== null).length;
+    for (const pod of this.#isolation.livePods) {
+      const members = this.#getMembers(pod);
+      const expected = countRacks(this.#brokers.filter((broker) => !this.#isIn(broker, pod)));
+      if (countRacks(members) < expected) {
+        this.#report("RACK_NARROW", listIds(members), [pod], { expected });
       }
     }
   }
-  return { findings, pods };
-}
 
-type Found = readonly [code: PodFindingCode, brokers: readonly number[], pods: readonly string[]];
+  checkSkew({ pod, brokers, leaderSpread, replicaSpread }: PodDescription, limit: number): void {
+    const isSkewed = [leaderSpread, replicaSpread]
+      .some(({ min, max, mean }) => max - min > Math.max(TOLERATED_SPREAD, limit * mean));
+    if (pod !== null && isSkewed) this.#report("SKEW", brokers, [pod]);
+  }
 
-/** What is wrong with a partition. Of brokers that are not known nothing is said. */
-function partitionFindings(
-  partition: PodPartition,
-  { keyOf, allows, claimed }: Isolation,
-  byId: ReturnType<typeof brokersById>,
-): readonly Found[] {
-  const { replicas, isr = replicas } = partition;
-  const podOf = (id: number) => byId.get(id)?.pod;
-  const [claim, overlap] = claimed(partition.partition);
-  const isClear = overlap.length === 0;
-  const strays = isClear ? replicas.filter((id) => !allows(podOf(id), claim)) : [];
-  const podless = replicas.filter((id) => byId.has(id) && keyOf(podOf(id)) === null);
-  const isInside = (id: number) => keyOf(podOf(id)) === keyOf(claim);
-  const leader = leaderOf(partition);
-  const isOutside = isClear && claim !== null && byId.has(leader) && !isInside(leader);
-  const spilt = [...new Set(strays.map((id) => podOf(id)!))];
-  const all: readonly Found[] = [
-    claim === null ? ["SPILL", strays, spilt] : ["LEAK", strays, [claim]],
-    ["UNLABELLED", podless, []],
-    ["LEADER_OUTSIDE", isOutside && isr.some(isInside) ? [leader] : [], [claim!]],
-  ];
-  const found = all.filter(([, brokers]) => brokers.length > 0);
-  return isClear ? found : [["OVERLAP", [], overlap], ...found];
+  checkTopic(topic: string, partitions: readonly PodPartition[]): void {
+    const isolation = this.#isolation;
+    if (partitions.every(({ partition }) => isolation.listClaims(partition).length === 0)) {
+      this.#report("NO_CANARY", [], isolation.pods, { topic });
+    }
+    if (isolation.livePods.length === 0) return;
+    for (const partition of partitions) this.#checkPartition(topic, partition);
+  }
+
+  /** Replicas on unlisted brokers are skipped here and reported as `POD_UNKNOWN`. */
+  #checkPartition(topic: string, state: PodPartition): void {
+    const isolation = this.#isolation;
+    const { partition, replicas, isr = replicas } = state;
+    const location = { topic, partition };
+    const getPod = (id: number) => this.#brokersById.get(id)?.pod;
+    const { home, overlap } = isolation.findHome(partition);
+
+    const misplaced = replicas.filter((id) => !isolation.mayHost(getPod(id), home));
+    if (overlap) {
+      this.#report("OVERLAP", [], overlap, location);
+    } else if (misplaced.length > 0 && home !== null) {
+      this.#report("LEAK", misplaced, [home], location);
+    } else if (misplaced.length > 0) {
+      this.#report("SPILL", misplaced, [...new Set(misplaced.map((id) => getPod(id)!))], location);
+    }
+
+    const podless = replicas
+      .filter((id) => this.#brokersById.has(id) && isolation.toKey(getPod(id)) === null);
+    if (podless.length > 0) this.#report("UNLABELLED", podless, [], location);
+
+    const leader = this.#brokersById.get(getLeader(state));
+    if (overlap || home === null || leader === undefined || this.#isIn(leader, home)) return;
+    if (isr.some((id) => this.#isIn(this.#brokersById.get(id), home))) {
+      this.#report("LEADER_OUTSIDE", [leader.id], [home], location);
+    }
+  }
+
+  #isIn(broker: PodBroker | undefined, pod: string): boolean {
+    return this.#isolation.toKey(broker?.pod) === this.#isolation.toKey(pod);
+  }
+
+  #getMembers(pod: string): PodBroker[] {
+    return this.#brokers.filter((broker) => this.#isIn(broker, pod));
+  }
+
+  #report(
+    code: PodFinding["code"],
+    brokers: readonly number[],
+    pods: readonly string[],
+    details: Pick<PodFinding, "topic" | "partition" | "expected"> = {},
+  ): void {
+    const isError = ERROR_CODES.includes(code);
+    const severity = isError ? "error" : code === "NO_CANARY" ? "info" : "warning";
+    this.findings.push({ code, severity, ...details, brokers, pods });
+  }
 }

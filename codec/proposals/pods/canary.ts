@@ -1,80 +1,84 @@
-// Which partitions are canaries: every Nth one (connection E.2).
-
-import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
-import { checkInteger, MOST_INT32 } from "./cluster.ts";
+import {
+  anInteger,
+  type Check,
+  required,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
+import { MAX_INT32, MAX_PARTITIONS } from "./cluster.ts";
 import type { PlacementRules } from "./isolation.ts";
 
+/** Accepts a valid `canary.pod.name`. */
+export const aPodName: Check = {
+  expected: "a non-empty string",
+  test: (value) => typeof value === "string" && value !== "",
+};
+
+/** Accepts any int32 as `canary.partition.interval`. Values below 1 disable canaries. */
+export function anInterval(): Check {
+  return required(anInteger(-MAX_INT32 - 1));
+}
+
 /**
- * Whether a partition is a canary: with an interval of 5 these are 4, 9, 14 …
+ * Returns whether a partition is a canary. With an interval of 5, the canaries are 4, 9, 14 and so
+ * on.
  *
- * @param partition Its index in the topic, also of one that is added later.
- * @param interval `canary.partition.interval`. There is no canary if it is 0 or less; all are if it is 1.
+ * @param interval `canary.partition.interval`. With 1, every partition is a canary; below 1, none is.
  */
 export function isCanary(partition: number, interval: number): boolean {
   return interval > 0 && partition % interval === interval - 1;
 }
 
-/** How many of the first `partitions` partitions of a topic are canaries. */
-export function canaryCount(partitions: number, interval: number): number {
+/** Returns the number of canaries in a topic with this many partitions. */
+export function countCanaries(partitions: number, interval: number): number {
   return interval > 0 ? Math.floor(partitions / interval) : 0;
 }
 
-/** Most partitions that are listed, placed or assigned at a time. */
-export const MOST_PARTITIONS = 1_000_000;
-
 /**
- * The canaries of a topic, in order.
+ * Returns the canary partitions of a topic in ascending order.
  *
- * @param partitions How many partitions the topic has, 0 to 1,000,000.
- * @throws {RangeError} If that is another number, or the interval is no int32.
+ * @param partitions The topic's partition count, from 0 to 1,000,000.
+ * @param interval `canary.partition.interval`.
+ * @throws {OptionsError} If the count is out of range or the interval is not an int32.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { canaryPartitions } from "kafka-wire/pods";
- * if (canaryPartitions(12, 5).join() !== "4,9") throw new Error("Cannot match the canaries");
+ *
+ * assert.deepEqual(canaryPartitions(12, 5), [4, 9]);
  * ```
  */
 export function canaryPartitions(partitions: number, interval: number): number[] {
-  checkInteger("list canaries", "partitions", partitions, 0, MOST_PARTITIONS);
-  checkInterval("list canaries", interval);
-  const length = canaryCount(partitions, interval);
+  validateOptions({ partitions, interval }, {
+    partitions: required(anInteger(0, MAX_PARTITIONS)),
+    interval: anInterval(),
+  });
+  const length = countCanaries(partitions, interval);
   return Array.from({ length }, (_, i) => (i + 1) * interval - 1);
 }
 
-/** @throws {RangeError} If it is no int32: a fraction would give partitions that are none, no number no canaries. */
-export function checkInterval(what: string, interval: number): void {
-  checkInteger(what, "interval", interval, -MOST_INT32 - 1, MOST_INT32);
-}
-
-/** The settings of a controller for canaries. */
-export interface CanarySettings {
-  /** `canary.partition.interval`: every so many partitions one is a canary; 0 switches canaries off. */
-  readonly interval: number;
-  /** `canary.pod.name`. Default "canary-broker". */
-  readonly pod?: string;
-}
-
 /**
- * The rule that puts canaries into their pod, for {@linkcode place}, {@linkcode auditPlacement} and
- * {@linkcode planReassignment}; no rule if the interval is 0.
+ * Returns the placement rules that confine canary partitions to the canary pod. Pass them to
+ * {@linkcode placePartitions}, {@linkcode auditPlacement} or {@linkcode planReassignment}.
  *
- * @throws {OptionsError} If the interval is negative or no int32, or the name is empty; it lists both.
+ * @param options `interval` is `canary.partition.interval`, where 0 disables canaries. `pod` is
+ *   `canary.pod.name` and defaults to `"canary-broker"`.
+ * @throws {OptionsError} If the interval is negative or not an int32, or the pod name is empty.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { canaryRules } from "kafka-wire/pods";
- * const rules = canaryRules({ interval: 5 });
- * if (!rules.get("canary-broker")?.(9)) throw new Error("Cannot match: expected a canary");
+ *
+ * const belongsToPod = canaryRules({ interval: 5 }).get("canary-broker")!;
+ * assert.equal(belongsToPod(9), true);
  * ```
  */
-export function canaryRules({ interval, pod = "canary-broker" }: CanarySettings): PlacementRules {
-  const isValid = Number.isInteger(interval) && interval >= 0 && interval <= MOST_INT32;
-  const findings = [
-    ...isValid ? [] : [wrong("partition.interval", `0 to ${MOST_INT32}, found ${interval}`)],
-    ...typeof pod === "string" && pod !== "" ? [] : [wrong("pod.name", "a name, found none")],
-  ];
-  if (findings.length > 0) throw new OptionsError(findings);
+export function canaryRules(
+  options: { readonly interval: number; readonly pod?: string },
+): PlacementRules {
+  validateOptions(options, {
+    interval: required(anInteger(0)),
+    pod: aPodName,
+  });
+  const { interval, pod = "canary-broker" } = options;
   return new Map(interval === 0 ? [] : [[pod, (partition) => isCanary(partition, interval)]]);
-}
-
-function wrong(name: string, text: string): OptionIssue {
-  return { level: "error", code: "RANGE", setting: `canary.${name}`, message: `expected ${text}` };
 }

@@ -1,144 +1,118 @@
-// What the functions of this room work on: plain data, from wherever it comes.
+// The cluster model that the pod functions share, and its validation.
 
-/**
- * How sure the pod of a broker is. `seen`: the newest answer tells it. `stale`: an earlier answer told it, the newest
- * does not; who gave that may be too old to know. `none`: no pod, as far as anybody has told.
- */
-export type PodConfidence = "seen" | "stale" | "none";
+import { OptionsError } from "../../protocol/options/options_error.ts";
+import { anInteger, type Check, invalidOption, required } from "../../protocol/options/validate.ts";
 
-/** A broker. */
+/** A registered broker. */
 export interface PodBroker {
-  /** Its node id. */
+  /** The node ID. */
   readonly id: number;
-  /** Its rack. Default null: none. */
+  /** The rack. Defaults to `null`. */
   readonly rack?: string | null;
-  /** Its pod (KIP-1095). Default null: none, or not known. The empty text is the name of a pod. */
+  /** The pod, or `null` (the default) if it has none. The empty string is a valid pod name. */
   readonly pod?: string | null;
-  /** Registered, but out of service. Default false. */
+  /** Whether the controller has fenced the broker. Defaults to `false`. */
   readonly isFenced?: boolean;
-  /** How sure the pod is. Default `seen`. */
-  readonly confidence?: PodConfidence;
+  /**
+   * How reliable `pod` is: `seen` (the default) if the latest response contained it, `stale` if only
+   * an earlier one did, and `none` if no pod is known. See {@linkcode observePods}.
+   */
+  readonly confidence?: "seen" | "stale" | "none";
 }
 
-/** A partition and who holds it. */
+/** A partition and its replicas. */
 export interface PodPartition {
-  /** Its index in the topic. */
+  /** The partition index. */
   readonly partition: number;
-  /** Ids of the brokers that hold it; the first one should lead. */
+  /** The broker IDs of the replicas, starting with the preferred leader. */
   readonly replicas: readonly number[];
-  /** Id of the broker that leads it; -1: none does. Default the first replica. */
+  /** The current leader, or -1 if there is none. Defaults to the first replica. */
   readonly leader?: number;
-  /** Ids of the brokers that are in sync. Default all replicas. */
+  /** The in-sync replicas. Defaults to all replicas. */
   readonly isr?: readonly number[];
-  /** Where each replica lies, in the order of `replicas`: a path, or "any". */
+  /** The log directory of each replica, in the order of `replicas`: a path or `"any"`. */
   readonly logDirs?: readonly string[];
 }
 
-/** A topic. */
+/** A topic and its partitions. */
 export interface PodTopic {
-  /** Its name. */
+  /** The topic name. */
   readonly name: string;
-  /** In any order. */
+  /** The partitions, in any order. */
   readonly partitions: readonly PodPartition[];
 }
 
-/** A cluster, as far as pods are concerned. */
+/** The brokers and topics of a cluster. */
 export interface PodCluster {
-  /** Every registered broker that is known. */
+  /** The cluster ID, if known. It does not affect any result. */
+  readonly clusterId?: string | null;
+  /** All known brokers, including fenced ones. */
   readonly brokers: readonly PodBroker[];
-  /** Some or all of its topics. */
+  /** Some or all of the topics. */
   readonly topics: readonly PodTopic[];
 }
 
+export const MAX_INT32 = 2_147_483_647;
+
+/** The most partitions that one call lists, places or assigns. */
+export const MAX_PARTITIONS = 1_000_000;
+
+/** Accepts a required array. */
+export const anArray: Check = /* @__PURE__ */ required({
+  expected: "an array",
+  test: Array.isArray,
+});
+
 /**
- * Brokers by id.
+ * Returns the brokers by ID.
  *
- * @param what What it is for: "audit", "place".
- * @throws {RangeError} If an id is no node id, or is there twice.
+ * @throws {OptionsError} If an ID is invalid or appears twice.
  */
-export function brokersById(
-  what: string,
-  brokers: readonly PodBroker[],
-): ReadonlyMap<number, PodBroker> {
-  for (const { id } of brokers) checkInteger(what, "broker id", id, 0, MOST_INT32);
-  checkUnique(what, "broker", brokers.map(({ id }) => id));
+export function indexBrokers(brokers: readonly PodBroker[]): ReadonlyMap<number, PodBroker> {
+  const { test, expected } = anInteger(0);
+  const ids = brokers.map(({ id }) => id);
+  for (const id of ids) {
+    if (!test(id)) throw new OptionsError([invalidOption("broker ID", expected, id)]);
+  }
+  rejectDuplicates("brokers", ids);
   return new Map(brokers.map((broker) => [broker.id, broker]));
 }
 
-/** The largest int32. */
-export const MOST_INT32 = 2_147_483_647;
-
-/** @throws {RangeError} If the number is no integer of that range. */
-export function checkInteger(
-  what: string,
-  name: string,
-  found: number,
-  least: number,
-  most: number,
-): void {
-  if (Number.isInteger(found) && found >= least && found <= most) return;
-  throw unexpected(what, `${name} ${least} to ${most}`, found);
-}
-
-/** @throws {RangeError} If the value is none of these. */
-export function checkOneOf(
-  what: string,
-  name: string,
-  found: unknown,
-  all: readonly unknown[],
-): void {
-  if (!all.includes(found)) throw unexpected(what, `${name} ${all.join(" or ")}`, found);
-}
-
-function unexpected(what: string, expected: string, found: unknown): RangeError {
-  const text = typeof found === "string" ? JSON.stringify(found) : found;
-  return new RangeError(`Cannot ${what}: expected ${expected}, found ${text}`);
-}
-
-/** @throws {RangeError} If something is there twice. */
-export function checkUnique(
-  what: string,
-  name: string,
-  found: readonly (number | string)[],
-): void {
+/** Throws an `OptionsError` for the option named `setting` if a key appears twice. */
+export function rejectDuplicates(setting: string, keys: readonly (number | string)[]): void {
   const seen = new Set<number | string>();
-  for (const one of found) {
-    if (seen.has(one)) {
-      const text = JSON.stringify(one);
-      throw new RangeError(`Cannot ${what}: expected each ${name} once, found ${text} twice`);
+  for (const key of keys) {
+    if (seen.has(key)) {
+      const message = `${JSON.stringify(key)} is listed twice`;
+      throw new OptionsError([{ level: "error", code: "DUPLICATE", setting, message }]);
     }
-    seen.add(one);
+    seen.add(key);
   }
 }
 
-/** Things by what they have in common, in the order in which they came. */
-export function grouped<T, K>(list: readonly T[], keyOf: (one: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const one of list) {
-    const key = keyOf(one);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [one]);
-    else group.push(one);
-  }
-  return groups;
-}
-
-/** Who leads a partition, or should; -1: nobody does. */
-export function leaderOf({ leader, replicas }: PodPartition): number {
+/** Returns the current leader, else the preferred leader, else -1. */
+export function getLeader({ leader, replicas }: PodPartition): number {
   return leader ?? replicas[0] ?? -1;
 }
 
-/** Ids, ascending. */
-export function idsOf(brokers: readonly PodBroker[]): number[] {
+/** Returns the broker IDs in ascending order. */
+export function listIds(brokers: readonly PodBroker[]): number[] {
   return brokers.map(({ id }) => id).sort((a, b) => a - b);
 }
 
-/** Those in service. */
-export function liveOf(brokers: readonly PodBroker[]): readonly PodBroker[] {
-  return brokers.filter(({ isFenced }) => !isFenced);
+/** Returns the pod of each broker that has one, including repetitions. */
+export function listPods(brokers: readonly PodBroker[]): string[] {
+  return brokers.flatMap(({ pod }) => typeof pod === "string" ? [pod] : []);
 }
 
-/** Text of pods for a sentence: their names in quotes. */
-export function quoted(pods: readonly string[]): string {
-  return pods.map((pod) => JSON.stringify(pod)).join(" and ");
+/** Returns the distinct racks in sorted order, followed by `null` if a broker has no rack. */
+export function listRacks(brokers: readonly PodBroker[]): (string | null)[] {
+  const racks = new Set(brokers.map(({ rack }) => rack ?? null));
+  const names = [...racks].filter((rack) => rack !== null).sort();
+  return racks.has(null) ? [...names, null] : names;
+}
+
+/** Returns the brokers that are not fenced. */
+export function filterActive(brokers: readonly PodBroker[]): PodBroker[] {
+  return brokers.filter(({ isFenced }) => !isFenced);
 }

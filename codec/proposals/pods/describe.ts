@@ -1,145 +1,112 @@
-// What there is in each pod.
-
 import {
-  brokersById,
-  grouped,
-  idsOf,
-  leaderOf,
-  liveOf,
+  filterActive,
+  getLeader,
+  indexBrokers,
+  listIds,
+  listRacks,
   type PodBroker,
   type PodCluster,
   type PodTopic,
 } from "./cluster.ts";
+import { addCount, groupBy } from "./collections.ts";
 
 /**
- * Nodes by pod. Those without one are under null, which is always there and the last one; the others are in the order of
- * their names.
+ * Groups nodes by pod, sorted by pod name. The last entry is always `null`, for the nodes without a
+ * pod.
  *
- * @param nodes Brokers of any message: all that is asked of them is a pod.
+ * @param nodes Any objects with a `pod`, such as the brokers of a Metadata response.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { groupByPod } from "kafka-wire/pods";
+ *
  * const pods = groupByPod([{ nodeId: 1, pod: "main" }, { nodeId: 2, pod: null }]);
- * if (pods.get("main")?.length !== 1 || pods.get(null)?.length !== 1) throw new Error("Cannot match");
+ * assert.deepEqual([...pods.keys()], ["main", null]);
  * ```
  */
 export function groupByPod<Node extends { readonly pod?: string | null }>(
   nodes: readonly Node[],
 ): ReadonlyMap<string | null, readonly Node[]> {
-  const groups = grouped(nodes, ({ pod }) => pod ?? null);
-  const names: (string | null)[] = [...groups.keys()].filter((pod) => pod !== null).sort();
+  const groups = groupBy(nodes, ({ pod }) => pod ?? null);
+  const names = [...groups.keys()].filter((pod) => pod !== null).sort();
   return new Map([...names, null].map((pod) => [pod, groups.get(pod) ?? []]));
 }
 
-/** How much of something brokers in service have; zeros if there is none. */
-export interface Spread {
-  /** The broker that has the fewest. */
-  readonly min: number;
-  /** The broker that has the most. */
-  readonly max: number;
-  /** All of them on average. */
-  readonly mean: number;
-}
-
-/** What there is in a pod. */
+/** The brokers and the load of one pod. */
 export interface PodDescription {
-  /** Its name; null: the brokers without one. */
+  /** The pod name, or `null` for the brokers without a pod. */
   readonly pod: string | null;
-  /** Ids of its brokers, ascending. */
+  /** The IDs of all its brokers, ascending. */
   readonly brokers: readonly number[];
-  /** Ids of those that are fenced, ascending. */
+  /** The IDs of its fenced brokers, ascending. */
   readonly fenced: readonly number[];
-  /** The names of its racks, sorted; null, for brokers without one, comes last. */
+  /** Its racks, sorted, followed by `null` if a broker has no rack. */
   readonly racks: readonly (string | null)[];
-  /** How many partitions its brokers lead. */
+  /** The number of partitions that its brokers lead. */
   readonly leaders: number;
-  /** How many replicas its brokers hold. */
+  /** The number of replicas on its brokers. */
   readonly replicas: number;
-  /** Leaders by broker, of those in service. */
-  readonly leaderSpread: Spread;
-  /** Replicas by broker, likewise. */
-  readonly replicaSpread: Spread;
+  /** Leaders per unfenced broker. All zero if every broker is fenced. */
+  readonly leaderSpread: { readonly min: number; readonly max: number; readonly mean: number };
+  /** Replicas per unfenced broker. */
+  readonly replicaSpread: PodDescription["leaderSpread"];
 }
 
 /**
- * Counts brokers, leaders, replicas and racks of each pod.
+ * Returns the brokers, racks, leaders and replicas of each pod, sorted by pod name. Brokers without
+ * a pod, if any, come last.
  *
- * @returns By name; those without a pod last, if there are any.
- * @throws {RangeError} If a broker is there twice.
+ * @throws {OptionsError} If a broker ID is invalid or listed twice.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { describePods } from "kafka-wire/pods";
- * const [canary, main] = describePods({
- *   brokers: [{ id: 1, pod: "main" }, { id: 2, pod: "main" }, { id: 3, pod: "canary-broker" }],
- *   topics: [{ name: "orders", partitions: [{ partition: 0, replicas: [1, 2], leader: 1 }] }],
+ *
+ * const [main] = describePods({
+ *   brokers: [{ id: 1, pod: "main" }, { id: 2, pod: "main" }],
+ *   topics: [{ name: "orders", partitions: [{ partition: 0, replicas: [1, 2] }] }],
  * });
- * if (main?.leaders !== 1 || main.replicaSpread.min !== 1) throw new Error("Cannot match");
- * if (canary?.brokers.join() !== "3" || canary.replicas !== 0) throw new Error("Cannot match");
+ * assert.deepEqual(main?.leaderSpread, { min: 0, max: 1, mean: 0.5 });
  * ```
  */
-export function describePods({ brokers, topics }: PodCluster): readonly PodDescription[] {
-  brokersById("describe pods", brokers);
-  const load = loadOf(topics);
-  return [...groupByPod(brokers)].filter(([, { length }]) => length > 0)
-    .map(([pod, brokers]) => descriptionOf(pod, brokers, load));
+export function describePods(cluster: PodCluster): readonly PodDescription[] {
+  indexBrokers(cluster.brokers); // Validates the IDs.
+  const { leaders, replicas } = countLoad(cluster.topics);
+  const pods = [...groupByPod(cluster.brokers)].filter(([, brokers]) => brokers.length > 0);
+  return pods.map(([pod, brokers]) => ({
+    pod,
+    brokers: listIds(brokers),
+    fenced: listIds(brokers.filter(({ isFenced }) => isFenced)),
+    racks: listRacks(brokers),
+    leaders: sumCounts(brokers, leaders),
+    replicas: sumCounts(brokers, replicas),
+    leaderSpread: measureSpread(filterActive(brokers), leaders),
+    replicaSpread: measureSpread(filterActive(brokers), replicas),
+  }));
 }
 
 type Counts = Map<number, number>;
 
-/** How much each broker has, by id. */
-export interface Load {
-  readonly leaders: Counts;
-  readonly replicas: Counts;
-}
-
-/** What brokers lead and hold. */
-export function loadOf(topics: readonly PodTopic[]): Load {
-  const load: Load = { leaders: new Map(), replicas: new Map() };
+/** Returns the number of leaders and replicas by broker ID. */
+export function countLoad(topics: readonly PodTopic[]): { leaders: Counts; replicas: Counts } {
+  const leaders: Counts = new Map();
+  const replicas: Counts = new Map();
   for (const { partitions } of topics) {
     for (const partition of partitions) {
-      add(load.leaders, leaderOf(partition), 1);
-      for (const id of partition.replicas) add(load.replicas, id, 1);
+      addCount(leaders, getLeader(partition), 1);
+      for (const id of partition.replicas) addCount(replicas, id, 1);
     }
   }
-  return load;
+  return { leaders, replicas };
 }
 
-/** Adds to a number of a broker. */
-export function add(counts: Counts, id: number, n: number): void {
-  counts.set(id, (counts.get(id) ?? 0) + n);
+function sumCounts(brokers: readonly PodBroker[], counts: Counts): number {
+  return brokers.reduce((sum, { id }) => sum + (counts.get(id) ?? 0), 0);
 }
 
-function descriptionOf(
-  pod: string | null,
-  brokers: readonly PodBroker[],
-  { leaders, replicas }: Load,
-): PodDescription {
-  const live = liveOf(brokers);
-  return {
-    pod,
-    brokers: idsOf(brokers),
-    fenced: idsOf(brokers.filter(({ isFenced }) => isFenced)),
-    racks: racksOf(brokers),
-    leaders: sum(brokers, leaders),
-    replicas: sum(brokers, replicas),
-    leaderSpread: spreadOf(live, leaders),
-    replicaSpread: spreadOf(live, replicas),
-  };
-}
-
-/** The racks of brokers; null comes last. */
-export function racksOf(brokers: readonly PodBroker[]): readonly (string | null)[] {
-  const racks = new Set(brokers.map(({ rack }) => rack ?? null));
-  const named = [...racks].filter((rack) => rack !== null).sort();
-  return racks.has(null) ? [...named, null] : named;
-}
-
-function sum(brokers: readonly PodBroker[], counts: Counts): number {
-  return brokers.reduce((n, { id }) => n + (counts.get(id) ?? 0), 0);
-}
-
-function spreadOf(brokers: readonly PodBroker[], counts: Counts): Spread {
-  const all = brokers.map(({ id }) => counts.get(id) ?? 0).sort((a, b) => a - b);
-  const [min = 0] = all;
-  return { min, max: all.at(-1) ?? 0, mean: sum(brokers, counts) / (all.length || 1) };
+function measureSpread(brokers: PodBroker[], counts: Counts): PodDescription["leaderSpread"] {
+  if (brokers.length === 0) return { min: 0, max: 0, mean: 0 };
+  const sorted = brokers.map(({ id }) => counts.get(id) ?? 0).sort((a, b) => a - b);
+  const mean = sumCounts(brokers, counts) / brokers.length;
+  return { min: sorted[0]!, max: sorted.at(-1)!, mean };
 }

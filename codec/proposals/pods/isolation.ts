@@ -1,127 +1,143 @@
-// Who may hold a partition: the semantics of the pull request (connection E.3, steps 1 and 2).
+// Decides which brokers may host which partitions, following the pull request for KIP-1095.
+//
+// A pod's rule claims partitions for that pod. It is in effect only while the pod is live, which by
+// default means that the pod has an unfenced broker. A claimed partition must stay inside its pod,
+// and an unclaimed one outside every pod whose rule is in effect. Brokers without a pod may host
+// any partition.
 
-import { checkOneOf, grouped, type PodBroker } from "./cluster.ts";
+import {
+  aBoolean,
+  anObject,
+  type Check,
+  type Checks,
+  oneOf,
+} from "../../protocol/options/validate.ts";
+import { filterActive, type PodBroker } from "./cluster.ts";
+import { groupBy } from "./collections.ts";
 
-/** Rules by pod: which partitions belong into it. */
+/** Maps a pod name to a predicate that returns whether a partition index belongs in that pod. */
 export type PlacementRules = ReadonlyMap<string, (partition: number) => boolean>;
 
-/**
- * How the questions are answered that KIP-1095 and its pull request leave open. Where an answer may have mattered, a note
- * of the placement says so. A question or an answer that is not here is a `RangeError`.
- */
-export interface PodReadings {
-  /** A pod is live if it has brokers, fenced ones too. Default false: it needs one that is in service. */
-  readonly fencedKeepsPod: boolean;
-  /** Brokers in service without a pod keep every pod live. Default false. */
-  readonly podlessKeepsPod: boolean;
-  /** When two rules that claim a partition are an error: "after" those of dead pods are dropped, or "before". */
-  readonly overlap: "after" | "before";
-  /** What becomes of a partition that no broker may hold: it is an "error", or "anybody" may. Default "error". */
-  readonly nobody: "error" | "anybody";
-  /** Adjacent partitions are placed together if they have the same "brokers" (default), or the same "rule". */
-  readonly joinedBy: "brokers" | "rule";
-  /** A pod of the empty name is a "pod" (default), or "none". */
-  readonly emptyPod: "pod" | "none";
-  /** Names of pods are equal if they are the same text ("exact", default), or but for case and outer blanks ("folded"). */
-  readonly names: "exact" | "folded";
+/** Choices for the cases that KIP-1095 and its pull request leave open. */
+export interface PlacementPolicy {
+  /** Whether a pod with only fenced brokers is live, so its rule applies. Defaults to `false`. */
+  readonly countFencedBrokers?: boolean;
+  /** Whether an unfenced broker without a pod makes every pod live. Defaults to `false`. */
+  readonly countPodlessBrokers?: boolean;
+  /** Which rules must not claim the same partition. Defaults to `live-rules`. */
+  readonly overlapCheck?: "live-rules" | "all-rules";
+  /** What placement does if no broker may host a partition. Defaults to `error`. */
+  readonly noEligibleBrokers?: "error" | "use-all";
+  /** What adjacent partitions must share to be placed as one range. Defaults to `brokers`. */
+  readonly mergeRangesBy?: "brokers" | "rule";
+  /** Whether the empty string names a pod or means no pod. Defaults to `pod`. */
+  readonly emptyPodName?: "pod" | "none";
+  /** `normalized` ignores case and surrounding whitespace in pod names. Defaults to `exact`. */
+  readonly nameMatching?: "exact" | "normalized";
 }
 
-/** The answers to each question, its default first. */
-const ANSWERS: { readonly [Q in keyof PodReadings]: readonly PodReadings[Q][] } = {
-  fencedKeepsPod: [false, true],
-  podlessKeepsPod: [false, true],
-  overlap: ["after", "before"],
-  nobody: ["error", "anybody"],
-  joinedBy: ["brokers", "rule"],
-  emptyPod: ["pod", "none"],
-  names: ["exact", "folded"],
+/** Accepts {@linkcode PlacementRules}. */
+export const aRuleMap: Check = {
+  expected: "a Map from pod name to predicate, such as the result of canaryRules()",
+  test: (value) => typeof (value as PlacementRules | null)?.get === "function",
 };
 
-/** A pod as brokers have it. */
-export type Pod = string | null | undefined;
+/** Accepts a {@linkcode PlacementPolicy}. */
+export function aPolicy(): Check {
+  const checks: Checks<PlacementPolicy> = {
+    countFencedBrokers: aBoolean,
+    countPodlessBrokers: aBoolean,
+    overlapCheck: oneOf("live-rules", "all-rules"),
+    noEligibleBrokers: oneOf("error", "use-all"),
+    mergeRangesBy: oneOf("brokers", "rule"),
+    emptyPodName: oneOf("pod", "none"),
+    nameMatching: oneOf("exact", "normalized"),
+  };
+  return anObject(checks);
+}
 
-/** Which brokers may hold which partitions. */
-export interface Isolation {
-  readonly readings: PodReadings;
-  /** Pods that have a rule. */
+type Pod = PodBroker["pod"];
+
+/** Placement rules applied to a particular set of brokers. */
+export class Isolation {
+  readonly policy: Required<PlacementPolicy>;
+  /** The pods that have a rule. */
   readonly pods: readonly string[];
-  /** Those that are live: their rules are in force. */
-  readonly live: readonly string[];
-  /** What pods are compared by; null: none. */
-  keyOf(pod: Pod): string | null;
-  /** Whether a pod has a broker in service. */
-  isServed(pod: Pod): boolean;
-  /** The pods whose rules claim a partition. */
-  claims(partition: number): readonly string[];
-  /** The pod that a partition belongs into, null if into none; and those that claim it against the rules, or none. */
-  claimed(partition: number): readonly [claim: string | null, overlap: readonly string[]];
-  /** Whether a broker of a pod may hold a partition that belongs into another, or, null, into none. */
-  allows(pod: Pod, claim: string | null): boolean;
+  /** The pods whose rule is in effect. */
+  readonly livePods: readonly string[];
+  readonly #rules: PlacementRules;
+  readonly #activeKeys: ReadonlySet<string | null>;
+  readonly #liveKeys: ReadonlySet<string | null>;
+
+  constructor(brokers: readonly PodBroker[], rules: PlacementRules, policy: PlacementPolicy = {}) {
+    this.policy = {
+      countFencedBrokers: policy.countFencedBrokers ?? false,
+      countPodlessBrokers: policy.countPodlessBrokers ?? false,
+      overlapCheck: policy.overlapCheck ?? "live-rules",
+      noEligibleBrokers: policy.noEligibleBrokers ?? "error",
+      mergeRangesBy: policy.mergeRangesBy ?? "brokers",
+      emptyPodName: policy.emptyPodName ?? "pod",
+      nameMatching: policy.nameMatching ?? "exact",
+    };
+    this.#rules = rules;
+    this.#activeKeys = new Set(filterActive(brokers).map(({ pod }) => this.toKey(pod)));
+    const countedKeys = policy.countFencedBrokers
+      ? new Set(brokers.map(({ pod }) => this.toKey(pod)))
+      : this.#activeKeys;
+    const areAllLive = policy.countPodlessBrokers && this.hasActiveBroker(null);
+    this.pods = [...rules.keys()];
+    this.livePods = this.pods.filter((pod) => areAllLive || countedKeys.has(this.toKey(pod)));
+    this.#liveKeys = new Set(this.livePods.map((pod) => this.toKey(pod)));
+  }
+
+  /** Returns the value by which pod names are compared, or `null` for no pod. */
+  toKey(pod: Pod): string | null {
+    if (pod === undefined || pod === null) return null;
+    if (pod === "" && this.policy.emptyPodName === "none") return null;
+    return this.policy.nameMatching === "normalized" ? normalizeName(pod) : pod;
+  }
+
+  hasActiveBroker(pod: Pod): boolean {
+    return this.#activeKeys.has(this.toKey(pod));
+  }
+
+  /** Returns the pods whose rules claim a partition, including pods that are not live. */
+  listClaims(partition: number): string[] {
+    return this.pods.filter((pod) => this.#rules.get(pod)!(partition));
+  }
+
+  /**
+   * Returns the pod in which a partition belongs, or `null` if it is unclaimed. If several rules
+   * conflict over the partition, `overlap` lists their pods.
+   */
+  findHome(partition: number): { readonly home: string | null; readonly overlap?: string[] } {
+    const claims = this.listClaims(partition);
+    const liveClaims = claims.filter((pod) => this.#liveKeys.has(this.toKey(pod)));
+    const competing = this.policy.overlapCheck === "all-rules" ? claims : liveClaims;
+    const home = liveClaims[0] ?? null;
+    return competing.length > 1 ? { home, overlap: competing } : { home };
+  }
+
+  /** Returns whether a broker in `pod` may host a partition that belongs in `home`. */
+  mayHost(pod: Pod, home: string | null): boolean {
+    const key = this.toKey(pod);
+    if (key === null) return true;
+    return home === null ? !this.#liveKeys.has(key) : key === this.toKey(home);
+  }
+
+  /** Returns the pod that a partition must be in or, if it is unclaimed, those it must avoid. */
+  listConstraints(home: string | null): readonly string[] {
+    return home === null ? this.livePods : [home];
+  }
 }
 
-/** The rules for these brokers. */
-export function isolate(
-  brokers: readonly PodBroker[],
-  rules: PlacementRules,
-  given: Partial<PodReadings> = {},
-): Isolation {
-  const readings = readingsOf(given);
-  const { fencedKeepsPod, podlessKeepsPod, overlap, emptyPod, names } = readings;
-  const keyOf = (pod: Pod) => {
-    if (pod === undefined || pod === null || pod === "" && emptyPod === "none") return null;
-    return names === "folded" ? foldedName(pod) : pod;
-  };
-  const keysOf = (some: readonly PodBroker[]) => new Set(some.map(({ pod }) => keyOf(pod)));
-  const served = keysOf(brokers.filter(({ isFenced }) => !isFenced));
-  const present = fencedKeepsPod ? keysOf(brokers) : served;
-  const isLive = (pod: string) => present.has(keyOf(pod)) || podlessKeepsPod && served.has(null);
-  const pods = [...rules.keys()];
-  const live = pods.filter(isLive);
-  const ruled = new Set(live.map(keyOf));
-  const claims = (partition: number) => pods.filter((pod) => rules.get(pod)!(partition));
-  return {
-    readings,
-    pods,
-    live,
-    keyOf,
-    isServed: (pod) => served.has(keyOf(pod)),
-    claims,
-    claimed: (partition) => {
-      const all = claims(partition);
-      const [claim = null, ...others] = all.filter(isLive);
-      const isOverlap = others.length > 0 || overlap === "before" && all.length > 1;
-      return [claim, !isOverlap ? [] : overlap === "before" ? all : all.filter(isLive)];
-    },
-    allows: (pod, claim) => {
-      const key = keyOf(pod);
-      return key === null || (claim === null ? !ruled.has(key) : key === keyOf(claim));
-    },
-  };
+/** Returns the groups of distinct pod names that differ only in case or surrounding whitespace. */
+export function findSimilarNames(pods: readonly string[]): string[][] {
+  return [...groupBy([...new Set(pods)], normalizeName).values()].filter(({ length }) =>
+    length > 1
+  );
 }
 
-function readingsOf(given: Partial<PodReadings>): PodReadings {
-  const questions = Object.keys(ANSWERS) as (keyof PodReadings)[];
-  for (const name of Object.keys(given)) checkOneOf("use readings", "question", name, questions);
-  const answered = questions.map((question) => {
-    const answer = given[question] ?? ANSWERS[question][0];
-    checkOneOf("use readings", question, answer, ANSWERS[question]);
-    return [question, answer];
-  });
-  return Object.fromEntries(answered);
-}
-
-/** A name without what people get wrong. */
-function foldedName(pod: string): string {
+function normalizeName(pod: string): string {
   return pod.trim().toLowerCase();
-}
-
-/** The names of pods of brokers. */
-export function namesOf(brokers: readonly PodBroker[]): string[] {
-  return brokers.flatMap(({ pod }) => typeof pod === "string" ? [pod] : []);
-}
-
-/** Names that are equal but for case or blanks, together. */
-export function mixedNames(pods: readonly string[]): readonly (readonly string[])[] {
-  const names = grouped([...new Set(pods)], foldedName);
-  return [...names.values()].filter(({ length }) => length > 1);
 }

@@ -1,19 +1,250 @@
-/** New replicas for some partitions. As JSON it is the file that Kafka's kafka-reassign-partitions reads and prints. */
+import { Random } from "../../client/machine/random.ts";
+import { anInteger, anyValue, required, validateOptions } from "../../protocol/options/validate.ts";
+import {
+  anArray,
+  filterActive,
+  getLeader,
+  indexBrokers,
+  type PodBroker,
+  type PodCluster,
+  type PodPartition,
+} from "./cluster.ts";
+import { addCount, shuffle } from "./collections.ts";
+import { countLoad } from "./describe.ts";
+import {
+  aPolicy,
+  aRuleMap,
+  Isolation,
+  type PlacementPolicy,
+  type PlacementRules,
+} from "./isolation.ts";
+
+/** The JSON format that `kafka-reassign-partitions` reads and prints. */
 export interface Reassignment {
-  /** The version of the form. There is only one. */
+  /** The format version. */
   readonly version: 1;
-  /** Each partition once. */
-  readonly partitions: readonly ReassignedPartition[];
+  /** The replicas of each partition. `log_dirs` is present if the input had `logDirs`. */
+  readonly partitions: readonly {
+    readonly topic: string;
+    readonly partition: number;
+    readonly replicas: readonly number[];
+    readonly log_dirs?: readonly string[];
+  }[];
 }
 
-/** A partition and who is to hold it. */
-export interface ReassignedPartition {
-  /** The name of the topic. */
-  readonly topic: string;
-  /** Its index in the topic. */
-  readonly partition: number;
-  /** Ids of brokers; the first one should lead. */
-  readonly replicas: readonly number[];
-  /** Where each replica is to lie, in the order of `replicas`: a path, or "any". Default: anywhere. */
-  readonly log_dirs?: readonly string[];
+/** The result of {@linkcode planReassignment}. */
+export interface ReassignmentPlan {
+  /** The input for `kafka-reassign-partitions`. It lists only the partitions that move. */
+  readonly reassignment: Reassignment;
+  /** The current replicas of the same partitions, to undo the reassignment. */
+  readonly rollback: Reassignment;
+  /** The broker IDs that each partition loses and gains, in the order of `reassignment`. */
+  readonly moves: readonly {
+    readonly topic: string;
+    readonly partition: number;
+    readonly removed: readonly number[];
+    readonly added: readonly number[];
+  }[];
+  /**
+   * The partitions that the plan cannot fix, because several rules claim them or too few unfenced
+   * brokers are eligible. `pods` lists the pods whose rules apply.
+   */
+  readonly impossible: readonly {
+    readonly topic: string;
+    readonly partition: number;
+    readonly reason: "PLACEMENT_OVERLAP" | "TOO_FEW_BROKERS";
+    readonly pods: readonly string[];
+  }[];
+}
+
+/**
+ * Plans the fewest replica moves that fix every `LEAK` and `SPILL` of {@linkcode auditPlacement}.
+ *
+ * Only misplaced replicas move, and only to unfenced brokers. The plan prefers, in this order,
+ * brokers that have a pod, racks that the partition does not use yet, the racks that it is leaving,
+ * and brokers with fewer replicas. Pass all topics so that these counts are accurate.
+ *
+ * The order of replicas is kept. If the preferred leader moves, a remaining replica takes its
+ * position: the current leader if possible, otherwise one that is in sync.
+ *
+ * @param options The cluster and its `rules`. `seed` (default 0) breaks ties between brokers.
+ * @throws {OptionsError} If an option is invalid or a broker is listed twice.
+ * @throws {RangeError} If moving replicas times eligible brokers exceeds 200,000,000.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { canaryRules, planReassignment } from "kafka-wire/pods";
+ *
+ * const { reassignment } = planReassignment({
+ *   brokers: [{ id: 1, pod: "main" }, { id: 2, pod: "canary-broker" }],
+ *   topics: [{ name: "orders", partitions: [{ partition: 1, replicas: [1] }] }],
+ *   rules: canaryRules({ interval: 2 }),
+ * });
+ * assert.deepEqual(reassignment.partitions, [{ topic: "orders", partition: 1, replicas: [2] }]);
+ * ```
+ */
+export function planReassignment(
+  options: PodCluster & {
+    readonly rules: PlacementRules;
+    readonly seed?: number;
+    readonly policy?: PlacementPolicy;
+  },
+): ReassignmentPlan {
+  validateOptions(options, {
+    clusterId: anyValue,
+    brokers: anArray,
+    topics: anArray,
+    rules: required(aRuleMap),
+    seed: anInteger(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+    policy: aPolicy(),
+  });
+  const { brokers, topics, rules, seed = 0 } = options;
+  const brokersById = indexBrokers(brokers);
+  const isolation = new Isolation(brokers, rules, options.policy);
+  const selector = new ReplacementSelector(options, isolation, new Random(seed));
+  const before: Reassignment["partitions"][number][] = [];
+  const after: typeof before = [];
+  const moves: ReassignmentPlan["moves"][number][] = [];
+  const impossible: ReassignmentPlan["impossible"][number][] = [];
+
+  for (const { name: topic, partitions } of topics) {
+    for (const current of partitions) {
+      const { partition, replicas } = current;
+      const { home, overlap } = isolation.findHome(partition);
+      if (overlap) {
+        impossible.push({ topic, partition, reason: "PLACEMENT_OVERLAP", pods: overlap });
+        continue;
+      }
+      // An unlisted broker has no known pod, so its replica stays.
+      const mayStay = (id: number) => isolation.mayHost(brokersById.get(id)?.pod, home);
+      const removed = [...new Set(replicas.filter((id) => !mayStay(id)))];
+      if (removed.length === 0) continue;
+      const added = selector.replace(removed, replicas.filter(mayStay), home);
+      if (added === undefined) {
+        const pods = isolation.listConstraints(home);
+        impossible.push({ topic, partition, reason: "TOO_FEW_BROKERS", pods });
+        continue;
+      }
+      moves.push({ topic, partition, removed, added });
+      before.push(toEntry(topic, current, replicas));
+      after.push(toEntry(topic, current, orderReplicas(current, removed, added)));
+    }
+  }
+  return {
+    reassignment: { version: 1, partitions: after },
+    rollback: { version: 1, partitions: before },
+    moves,
+    impossible,
+  };
+}
+
+/** Replicas that stay keep their log directory. New ones may use any. */
+function toEntry(
+  topic: string,
+  current: PodPartition,
+  replicas: readonly number[],
+): Reassignment["partitions"][number] {
+  const { partition, logDirs } = current;
+  if (!logDirs) return { topic, partition, replicas };
+  const dirsById = new Map(current.replicas.map((id, i) => [id, logDirs[i]]));
+  return { topic, partition, replicas, log_dirs: replicas.map((id) => dirsById.get(id) ?? "any") };
+}
+
+/** Substitutes the new brokers, and prefers a leader that already has the data. */
+function orderReplicas(
+  current: PodPartition,
+  removed: readonly number[],
+  added: readonly number[],
+): number[] {
+  const { replicas, isr = replicas } = current;
+  const replacements = new Map(removed.map((id, i) => [id, added[i]!]));
+  const result = replicas.map((id) => replacements.get(id) ?? id);
+  if (result[0] === replicas[0]) return result;
+  const kept = new Set(replicas.filter((id) => !replacements.has(id)));
+  const leader = [getLeader(current), ...isr, ...kept].find((id) => kept.has(id));
+  return leader === undefined ? result : [leader, ...result.filter((id) => id !== leader)];
+}
+
+/** Bounds the running time for hostile input. */
+const MAX_COMPARISONS = 200_000_000;
+
+/** Chooses the brokers that replicas move to, and tracks the resulting load. */
+class ReplacementSelector {
+  readonly #isolation: Isolation;
+  /** Shuffled, so that ties are broken at random. */
+  readonly #activeBrokers: PodBroker[];
+  readonly #racksById: ReadonlyMap<number, string | null>;
+  readonly #replicaCounts: Map<number, number>;
+  readonly #candidatesByHome = new Map<string | null, readonly PodBroker[]>();
+  #comparisons = 0;
+
+  constructor({ brokers, topics }: PodCluster, isolation: Isolation, random: Random) {
+    this.#isolation = isolation;
+    this.#activeBrokers = filterActive(brokers);
+    shuffle(this.#activeBrokers, random);
+    this.#racksById = new Map(brokers.map(({ id, rack }) => [id, rack ?? null]));
+    this.#replicaCounts = countLoad(topics).replicas;
+  }
+
+  /** Returns one new broker ID for each removed one, or `undefined` if too few are eligible. */
+  replace(
+    removed: readonly number[],
+    kept: readonly number[],
+    home: string | null,
+  ): number[] | undefined {
+    const candidates = this.#getCandidates(home);
+    this.#comparisons += candidates.length * removed.length;
+    if (this.#comparisons > MAX_COMPARISONS) {
+      throw new RangeError(
+        `Cannot plan the reassignment: it needs more than ${MAX_COMPARISONS} comparisons of ` +
+          "replicas and brokers. Plan fewer topics at a time.",
+      );
+    }
+
+    const getRack = (id: number) => this.#racksById.get(id);
+    const usedIds = new Set(kept);
+    const usedRacks = new Set(kept.map(getRack));
+    const vacatedRacks = new Set(removed.map(getRack));
+    const added: number[] = [];
+    for (const removedRack of removed.map(getRack)) {
+      const id = this.#findBest(candidates, usedIds, ({ rack = null, pod }) => {
+        const podPenalty = this.#isolation.toKey(pod) === null ? 4 : 0;
+        if (usedRacks.has(rack)) return podPenalty + 3;
+        if (rack === removedRack) return podPenalty;
+        return podPenalty + (vacatedRacks.has(rack) ? 1 : 2);
+      });
+      if (id === undefined) return undefined;
+      usedIds.add(id);
+      usedRacks.add(getRack(id));
+      added.push(id);
+    }
+    for (const id of removed) addCount(this.#replicaCounts, id, -1);
+    for (const id of added) addCount(this.#replicaCounts, id, 1);
+    return added;
+  }
+
+  #getCandidates(home: string | null): readonly PodBroker[] {
+    const candidates = this.#candidatesByHome.get(home) ??
+      this.#activeBrokers.filter(({ pod }) => this.#isolation.mayHost(pod, home));
+    this.#candidatesByHome.set(home, candidates);
+    return candidates;
+  }
+
+  /** Returns the unused broker with the lowest penalty and, among those, the fewest replicas. */
+  #findBest(
+    candidates: readonly PodBroker[],
+    usedIds: ReadonlySet<number>,
+    getPenalty: (broker: PodBroker) => number,
+  ): number | undefined {
+    let best: { id: number; penalty: number; load: number } | undefined;
+    for (const broker of candidates) {
+      if (usedIds.has(broker.id)) continue;
+      const penalty = getPenalty(broker);
+      const load = this.#replicaCounts.get(broker.id) ?? 0;
+      if (!best || penalty < best.penalty || penalty === best.penalty && load < best.load) {
+        best = { id: broker.id, penalty, load };
+      }
+    }
+    return best?.id;
+  }
 }

@@ -1,130 +1,141 @@
-// Where partitions lie if there are no pods: as Kafka's controller places them (StripedReplicaPlacer.java).
-
-import { grouped, idsOf, liveOf, type PodBroker } from "./cluster.ts";
-import type { NextReplicas, PlacerRun, ReplicaPlacer } from "./place.ts";
-import { PlacementError } from "./placement_error.ts";
-import { type Below, drawing, shuffle } from "./shuffle.ts";
+import { Random } from "../../client/machine/random.ts";
+import { filterActive, listIds, type PodBroker } from "./cluster.ts";
+import { groupBy, randomIndex, shuffle } from "./collections.ts";
+import { PlacementError, type ReplicaPlacer } from "./placement.ts";
 
 /**
- * A placer that does what Kafka's controller does: replicas in as many racks as there are, leaders in turn, brokers in
- * service first. Every run begins at random offsets.
+ * Returns a placer that behaves like the `StripedReplicaPlacer` of Kafka's controller. It spreads
+ * the replicas of a partition over as many racks as possible, rotates leadership, and prefers
+ * unfenced brokers.
  *
- * For the same draws it gives what Kafka gives, but for one thing: Kafka draws for racks in the order of a hash table,
- * this in the order of their names, that without a name first.
+ * With the same random numbers it returns the same replicas as Kafka, except that it initialises
+ * racks in name order while Kafka uses hash table order.
  *
- * @param seed An integer; its low 32 bits count. What is drawn goes on from run to run.
- * @example
- * ```ts
- * import { place, createStripedPlacer } from "kafka-wire/pods";
- * const brokers = [{ id: 0, rack: "a" }, { id: 1, rack: "a" }, { id: 2, rack: "b" }];
- * const { assignments } = place({ brokers, count: 3, replicationFactor: 2 }, createStripedPlacer(1));
- * if (!assignments.every(({ replicas }) => replicas.includes(2))) throw new Error("Cannot match");
- * ```
+ * @param seed Seeds the random offsets. Only the low 32 bits are used. Reusing a placer continues
+ *   its random sequence.
  */
 export function createStripedPlacer(seed: number): ReplicaPlacer {
-  const below = drawing(seed);
-  return (run) => {
-    const next = stripe(run.brokers, run.replicationFactor, below);
-    checkFactor(run);
-    return next;
-  };
-}
-
-function checkFactor(run: PlacerRun): void {
-  const { replicationFactor: factor, brokers: { length } } = run;
-  if (factor < 1) throw refused(run, `a replication factor of 1 or more, found ${factor}`);
-  if (liveOf(run.brokers).length === 0) throw refused(run, "a broker in service, found none");
-  if (factor > length) throw refused(run, `${factor} brokers, one a replica, found ${length}`);
-}
-
-function refused(run: PlacerRun, text: string): PlacementError {
-  const { start, brokers, replicationFactor, pods, where } = run;
-  const details = { partition: start, pods, replicationFactor, brokers: brokers.length };
-  return new PlacementError("INVALID_REPLICATION_FACTOR", details, `${where}: expected ${text}`);
-}
-
-/** The replicas of one partition after the other. */
-function stripe(brokers: readonly PodBroker[], factor: number, below: Below): NextReplicas {
-  const live = liveOf(brokers).length;
-  const racks = racksOf(brokers);
-  const rings = racks.flat();
-  let order: Rack[];
-  let offset: number;
-  let epoch: number;
-  const begin = () => {
-    for (const ring of rings) beginRing(ring, below);
-    order = [...racks];
-    offset = below(order.length);
-    epoch = 0;
-  };
-  begin();
-  return (anew = false) => {
-    if (anew) begin();
-    if (epoch === live && live > 1) { // lest assignments are repeated
-      shuffle(order, below);
-      for (const { ids } of rings) shuffle(ids, below);
-      epoch = 0;
+  const random = new Random(seed);
+  return ({ start, replicationFactor, brokers, pods, location }) => {
+    // Kafka draws its offsets before it validates, so a failed call also consumes random numbers.
+    const racks = new RackRotation(brokers, random);
+    const problem = checkReplicationFactor(replicationFactor, brokers);
+    if (problem !== undefined) {
+      throw new PlacementError(
+        "INVALID_REPLICATION_FACTOR",
+        { partition: start, pods, replicationFactor, brokers: brokers.length },
+        `Cannot place partition ${start}${location && ` ${location}`}: ${problem}`,
+      );
     }
-    if (offset === order.length) offset = 0;
-    const visited = [...order.slice(offset), ...order.slice(0, offset)];
-    offset++;
-    return replicasOf(visited, factor, epoch++);
+    return (restart = false) => {
+      if (restart) racks.restart();
+      return racks.nextReplicas(replicationFactor);
+    };
   };
 }
 
-/** A leader in service, then followers from the other racks and again from all, as long as they have any. */
-function replicasOf(racks: readonly Rack[], factor: number, epoch: number): number[] {
-  const replicas: number[] = [];
-  const add = (ring: Ring) => {
-    const id = next(ring, epoch);
-    return id !== undefined && replicas.push(id) > 0;
-  };
-  const first = racks.find(([, live]) => add(live));
-  const follows = ([fenced, live]: Rack) => replicas.length < factor && (add(live) || add(fenced));
-  let left = racks.filter((rack) => rack === first || follows(rack));
-  while (replicas.length < factor) left = left.filter(follows);
-  return replicas;
+function checkReplicationFactor(factor: number, brokers: readonly PodBroker[]): string | undefined {
+  if (factor < 1) return `replication factor ${factor} is less than 1`;
+  if (filterActive(brokers).length === 0) return "no unfenced broker is eligible";
+  if (factor <= brokers.length) return undefined;
+  return `replication factor ${factor} exceeds the number of eligible brokers (${brokers.length})`;
 }
 
-/** The brokers of a rack. */
-type Rack = readonly [fenced: Ring, live: Ring];
-
-/** The racks by name, that without one first. */
-function racksOf(brokers: readonly PodBroker[]): readonly Rack[] {
-  const racks = grouped(brokers, ({ rack }) => rack ?? null);
-  const names = [...racks.keys()].sort((a, b) => b === null || a !== null && a > b ? 1 : -1);
-  return names.map((name) => {
-    const own = racks.get(name)!;
-    return [ringOf(own.filter(({ isFenced }) => isFenced)), ringOf(liveOf(own))];
-  });
+interface Rack {
+  readonly fenced: BrokerRotation;
+  readonly active: BrokerRotation;
 }
 
-/** Brokers that are taken in turn. */
-interface Ring {
-  readonly ids: number[];
-  offset: number;
-  epoch: number;
-  /** How many have been taken in this epoch. */
-  taken: number;
-}
+/** Visits the racks round-robin, starting one rack later for each partition. */
+class RackRotation {
+  readonly #random: Random;
+  readonly #activeCount: number;
+  /** Sorted by name, starting with the brokers that have no rack. */
+  readonly #racks: readonly Rack[];
+  readonly #brokerRotations: readonly BrokerRotation[];
+  #order: Rack[] = [];
+  #offset = 0;
+  /** The number of partitions placed since the last restart or shuffle. */
+  #epoch = 0;
 
-function ringOf(brokers: readonly PodBroker[]): Ring {
-  return { ids: idsOf(brokers), offset: 0, epoch: 0, taken: 0 };
-}
-
-function beginRing(ring: Ring, below: Below): void {
-  ring.ids.sort((a, b) => a - b);
-  ring.offset = below(ring.ids.length);
-  ring.epoch = ring.taken = 0;
-}
-
-/** The next one of this epoch; undefined if all have been taken. A new epoch begins one broker further. */
-function next(ring: Ring, epoch: number): number | undefined {
-  const { ids } = ring;
-  if (epoch !== ring.epoch) {
-    ring.epoch = epoch;
-    ring.taken = 0;
-    ring.offset++;
+  constructor(brokers: readonly PodBroker[], random: Random) {
+    this.#random = random;
+    this.#activeCount = filterActive(brokers).length;
+    this.#racks = [...groupBy(brokers, ({ rack }) => rack ?? null)]
+      .sort(([a], [b]) => b === null || a !== null && a > b ? 1 : -1)
+      .map(([, members]) => ({
+        fenced: new BrokerRotation(members.filter(({ isFenced }) => isFenced)),
+        active: new BrokerRotation(filterActive(members)),
+      }));
+    this.#brokerRotations = this.#racks.flatMap(({ fenced, active }) => [fenced, active]);
+    this.restart();
   }
-  return ring.taken < ids.length ? ids[(ring.taken++ + ring.offset) % ids.length] : undefined;
+
+  /** Starts again from random offsets. */
+  restart(): void {
+    for (const rotation of this.#brokerRotations) rotation.restart(this.#random);
+    this.#order = [...this.#racks];
+    this.#offset = randomIndex(this.#random, this.#order.length);
+    this.#epoch = 0;
+  }
+
+  /** Returns an unfenced leader, then one follower per rack in rounds until there are enough. */
+  nextReplicas(replicationFactor: number): number[] {
+    // After every unfenced broker has had a turn, shuffle so that assignments do not repeat.
+    if (this.#epoch === this.#activeCount && this.#activeCount > 1) {
+      shuffle(this.#order, this.#random);
+      for (const rotation of this.#brokerRotations) rotation.shuffle(this.#random);
+      this.#epoch = 0;
+    }
+    const epoch = this.#epoch++;
+    const offset = this.#offset++ % this.#order.length;
+    const racks = [...this.#order.slice(offset), ...this.#order.slice(0, offset)];
+
+    const replicas: number[] = [];
+    const addFrom = (rotation: BrokerRotation): boolean => {
+      const id = rotation.next(epoch);
+      if (id !== undefined) replicas.push(id);
+      return id !== undefined;
+    };
+    const addFollower = ({ active, fenced }: Rack): boolean =>
+      replicas.length < replicationFactor && (addFrom(active) || addFrom(fenced));
+
+    const leaderRack = racks.find(({ active }) => addFrom(active));
+    // Each round drops the racks that have run out of brokers.
+    let remaining = racks.filter((rack) => rack === leaderRack || addFollower(rack));
+    while (replicas.length < replicationFactor) remaining = remaining.filter(addFollower);
+    return replicas;
+  }
+}
+
+/** Returns each broker at most once per epoch, starting one broker later in each new epoch. */
+class BrokerRotation {
+  readonly #ids: number[];
+  #offset = 0;
+  #epoch = 0;
+  #usedCount = 0;
+
+  constructor(brokers: readonly PodBroker[]) {
+    this.#ids = listIds(brokers);
+  }
+
+  restart(random: Random): void {
+    this.#ids.sort((a, b) => a - b);
+    this.#offset = randomIndex(random, this.#ids.length);
+    this.#epoch = this.#usedCount = 0;
+  }
+
+  shuffle(random: Random): void {
+    shuffle(this.#ids, random);
+  }
+
+  next(epoch: number): number | undefined {
+    if (epoch !== this.#epoch) {
+      this.#epoch = epoch;
+      this.#usedCount = 0;
+      this.#offset++;
+    }
+    if (this.#usedCount === this.#ids.length) return undefined;
+    return this.#ids[(this.#usedCount++ + this.#offset) % this.#ids.length];
+  }
 }

@@ -1,7 +1,10 @@
 import { canaryRules } from "../../proposals/pods/canary.ts";
 import type { PlacementRules } from "../../proposals/pods/isolation.ts";
-import { place, type ReplicaPlacer } from "../../proposals/pods/place.ts";
-import { PlacementError } from "../../proposals/pods/placement_error.ts";
+import {
+  PlacementError,
+  placePartitions,
+  type ReplicaPlacer,
+} from "../../proposals/pods/placement.ts";
 import { createStripedPlacer } from "../../proposals/pods/striped_placer.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
@@ -57,7 +60,7 @@ export class TopicPlacer {
       .map(({ node: { nodeId, rack, pod, isFenced } }) => ({ id: nodeId, rack, pod, isFenced }));
     const request = { brokers, count: partitions, replicationFactor, rules: this.#rules };
     try {
-      const placed = place({ ...request, carryState: this.#carryState }, this.#placer);
+      const placed = placePartitions({ ...request, carryState: this.#carryState }, this.#placer);
       const assignments = placed.assignments.map(({ replicas }) => replicas);
       return findLeaderless(assignments, registrations) < 0
         ? { assignments }

@@ -112,15 +112,6 @@ export const Echo: Api<string, string> = {
   decodeResponse: (body) => new TextDecoder("utf-8", { fatal: true }).decode(body),
 };
 
-/** A static client configuration, for the tests of `followConfig`. */
-export const STATIC_CONFIG = {
-  acks: 1,
-  acksLocked: { effective: false, explicit: false },
-  sessionTimeoutMs: 45_000,
-  heartbeatIntervalMs: 3_000,
-  groupProtocol: "classic",
-} as const;
-
 /** The API versions that a `TestBroker` supports by default. */
 export const SUPPORTED_VERSIONS: VersionTable = {
   0: { min: 0, max: 13 },

@@ -3,7 +3,7 @@ import { type BrokerClient, connectBroker } from "../../../codec/client/promises
 import {
   type ConfigFollower,
   followConfig,
-  type FollowOptions,
+  type FollowConfigOptions,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
 import type {
   ClientConfigStore,
@@ -16,29 +16,32 @@ import {
   memoryDial,
   VirtualClock,
 } from "../../../codec/testing/mod.ts";
-import { STATIC_CONFIG } from "../../client/promises/kit.ts";
+import { STATIC } from "./harness.ts";
 
 const MAX_AGE_MS = 300_000;
 
-/** A client that follows its configuration, the broker that keeps it, and what was told. */
-class Scene {
+/** A fake broker, a client and a follower, with the types of the follower's events. */
+class Fixture {
   readonly clock = new VirtualClock();
   readonly broker: FakeBroker;
   readonly store: ClientConfigStore | undefined;
-  readonly told: string[] = [];
+  readonly eventTypes: string[] = [];
   client!: BrokerClient;
   follower!: ConfigFollower;
 
-  constructor(broker = new FakeBroker(), isKept = true) {
+  constructor(broker = new FakeBroker(), supportsClientConfigs = true) {
     this.broker = broker;
-    if (isKept) this.store = enableClientConfigs(broker);
+    if (supportsClientConfigs) this.store = enableClientConfigs(broker);
   }
 
-  async begin(role: "producer" | "consumer", options: Partial<FollowOptions> = {}): Promise<this> {
+  async start(
+    role: "producer" | "consumer",
+    options: Partial<FollowConfigOptions> = {},
+  ): Promise<this> {
     const { clock } = this;
     const dial = memoryDial(this.broker, { clock });
     this.client = await connectBroker(dial, { host: "localhost", port: 9092, clock });
-    const config = { seed: 1, clientId: "shop", role, config: STATIC_CONFIG, clock, ...options };
+    const config = { seed: 1, clientId: "shop", role, config: STATIC, clock, ...options };
     this.follower = followConfig(this.client, config);
     void this.#listen(this.follower.events());
     await clock.advance(0);
@@ -51,94 +54,94 @@ class Scene {
     expect(this.clock.pending).toBe(0);
   }
 
-  /** The next periodic read, at the latest. */
-  async read(): Promise<void> {
+  /** Advances the clock past the next poll. */
+  async poll(): Promise<void> {
     await this.clock.advance(1.1 * MAX_AGE_MS + 1);
   }
 
-  get reads(): number {
+  get describeCount(): number {
     return this.broker.requests.filter(({ apiName }) => apiName === "DescribeConfigs").length;
   }
 
   async #listen(events: AsyncIterable<DynamicConfigEvent>): Promise<void> {
-    for await (const event of events) this.told.push(event.type);
+    for await (const event of events) this.eventTypes.push(event.type);
   }
 }
 
-describe("followConfig()", () => {
-  it("connection D.8: a producer follows the default, its own id, and comes back", async () => {
-    const scene = new Scene();
-    scene.store!.put("", "acks", "0");
-    await scene.begin("producer");
-    await scene.follower.gate; // a producer does not wait
-    expect(scene.follower.values).toEqual({
+describe("followConfig", () => {
+  it("applies the default, then the client ID's value, then the static value again", async () => {
+    const fixture = new Fixture();
+    fixture.store!.put("", "acks", "0");
+    await fixture.start("producer");
+    await fixture.follower.gate;
+    expect(fixture.follower.values).toEqual({
       acks: 0,
       sessionTimeoutMs: 45_000,
       heartbeatIntervalMs: 3_000,
     });
-    scene.store!.put("shop", "acks", "all");
-    await scene.read();
-    expect(scene.follower.values.acks).toBe(-1);
-    scene.store!.put("shop", "acks", null);
-    scene.store!.put("", "acks", null);
-    await scene.read();
-    expect(scene.follower.values.acks).toBe(1);
-    expect(scene.told.filter((type) => type === "applied").length).toBe(3);
-    await scene.end();
+    fixture.store!.put("shop", "acks", "all");
+    await fixture.poll();
+    expect(fixture.follower.values.acks).toBe(-1);
+    fixture.store!.put("shop", "acks", null);
+    fixture.store!.put("", "acks", null);
+    await fixture.poll();
+    expect(fixture.follower.values.acks).toBe(1);
+    expect(fixture.eventTypes.filter((type) => type === "applied").length).toBe(3);
+    await fixture.end();
   });
-  it("connection D.5, D.6: a consumer waits for its gate, and joins again", async () => {
-    const scene = new Scene();
-    scene.store!.put("shop", "session.timeout.ms", "10000");
-    await scene.begin("consumer");
-    await scene.clock.run(scene.follower.gate);
-    expect(scene.clock.nowMs()).toBe(0);
-    expect(scene.follower.values.sessionTimeoutMs).toBe(10_000);
-    expect(scene.told).toEqual(["applied", "rejoin", "gateOpened"]);
-    scene.follower.joinRejected(26);
-    expect(scene.follower.values.sessionTimeoutMs).toBe(45_000);
-    await scene.end();
+  it("opens a consumer's gate after the first response and rolls back a rejected session timeout", async () => {
+    const fixture = new Fixture();
+    fixture.store!.put("shop", "session.timeout.ms", "10000");
+    await fixture.start("consumer");
+    await fixture.clock.run(fixture.follower.gate);
+    expect(fixture.clock.nowMs()).toBe(0);
+    expect(fixture.follower.values.sessionTimeoutMs).toBe(10_000);
+    expect(fixture.eventTypes).toEqual(["applied", "rejoin", "gateOpened"]);
+    fixture.follower.joinRejected(26);
+    expect(fixture.follower.values.sessionTimeoutMs).toBe(45_000);
+    await fixture.end();
   });
-  it("connection D.5: a broker that is silent opens the gate late, and is asked again", async () => {
-    const scene = new Scene();
-    scene.broker.injectFault({ kind: "silence", api: "DescribeConfigs" });
-    await scene.begin("consumer", { gateMs: 2_000 });
-    await scene.clock.run(scene.follower.gate);
-    expect(scene.clock.nowMs()).toBe(2_000);
-    scene.store!.put("", "heartbeat.interval.ms", "5000");
-    await scene.clock.advance(60_000);
-    expect(scene.follower.values.heartbeatIntervalMs).toBe(5_000);
-    await scene.end();
+  it("opens the gate after gateMs if the broker does not respond, and retries", async () => {
+    const fixture = new Fixture();
+    fixture.broker.injectFault({ kind: "silence", api: "DescribeConfigs" });
+    await fixture.start("consumer", { gateMs: 2_000 });
+    await fixture.clock.run(fixture.follower.gate);
+    expect(fixture.clock.nowMs()).toBe(2_000);
+    fixture.store!.put("", "heartbeat.interval.ms", "5000");
+    await fixture.clock.advance(60_000);
+    expect(fixture.follower.values.heartbeatIntervalMs).toBe(5_000);
+    await fixture.end();
   });
-  it("connection D.5, broker facts 4: error 42 of Kafka 4.4 turns it off, and quietly", async () => {
-    const scene = await new Scene(new FakeBroker(), false).begin("consumer");
-    await scene.clock.run(scene.follower.gate);
-    expect(scene.told).toEqual(["disabled", "gateOpened"]);
-    await scene.read();
-    expect(scene.reads).toBe(1);
-    scene.follower.rebootstrapped();
-    await scene.clock.advance(0);
-    expect(scene.reads).toBe(2);
-    await scene.end();
+  it("stops polling without a warning when a broker responds as Kafka 4.4 does", async () => {
+    const fixture = await new Fixture(new FakeBroker(), false).start("consumer");
+    await fixture.clock.run(fixture.follower.gate);
+    expect(fixture.eventTypes).toEqual(["disabled", "gateOpened"]);
+    await fixture.poll();
+    expect(fixture.describeCount).toBe(1);
+    fixture.follower.rebootstrapped();
+    await fixture.clock.advance(0);
+    expect(fixture.describeCount).toBe(2);
+    await fixture.end();
   });
-  it("connection D.5: a broker that does not offer DescribeConfigs turns it off, too", async () => {
-    const scene = new Scene(new FakeBroker({ versions: { DescribeConfigs: null } }), false);
-    await scene.begin("producer", { enabled: true });
-    expect(scene.told).toEqual(["warning", "disabled"]);
-    await scene.end();
+  it("stops polling if the broker does not support DescribeConfigs", async () => {
+    const fixture = new Fixture(new FakeBroker({ versions: { DescribeConfigs: null } }), false);
+    await fixture.start("producer", { enabled: true });
+    expect(fixture.eventTypes).toEqual(["warning", "disabled"]);
+    await fixture.end();
   });
-  it("connection D14: turned off, what the user configured holds", async () => {
-    const scene = new Scene();
-    scene.store!.put("", "acks", "all");
-    await scene.begin("producer");
-    expect(scene.follower.values.acks).toBe(-1);
-    scene.follower.enable(false);
-    expect(scene.follower.values.acks).toBe(1);
-    await scene.end();
+  it("reverts to the static config when switched off", async () => {
+    const fixture = new Fixture();
+    fixture.store!.put("", "acks", "all");
+    await fixture.start("producer");
+    expect(fixture.follower.values.acks).toBe(-1);
+    fixture.follower.enable(false);
+    expect(fixture.follower.values.acks).toBe(1);
+    await fixture.end();
   });
-  it("connection D.7: what a client alters, another one follows", async () => {
-    const scene = await new Scene().begin("producer");
+  it("applies a value set with IncrementalAlterConfigs", async () => {
+    const fixture = await new Fixture().start("producer");
     const alter = (value: string) =>
-      scene.client.call(IncrementalAlterConfigs, {
+      fixture.client.call(IncrementalAlterConfigs, {
         resources: [{
           resourceType: 9,
           resourceName: "shop",
@@ -148,26 +151,25 @@ describe("followConfig()", () => {
       });
     expect((await alter("2")).responses).toMatchObject([{ errorCode: 42, resourceType: 9 }]);
     expect((await alter("all")).responses).toMatchObject([{ errorCode: 0, resourceName: "shop" }]);
-    await scene.read();
-    expect(scene.follower.values.acks).toBe(-1);
-    await scene.end();
+    await fixture.poll();
+    expect(fixture.follower.values.acks).toBe(-1);
+    await fixture.end();
   });
-  it("stopped, or closed under it, leaves nothing", async () => {
-    const scene = await new Scene().begin("consumer");
-    await scene.clock.run(scene.client.close());
-    await scene.read();
-    expect(scene.follower.values.acks).toBe(1);
-    await scene.end();
+  it("keeps its values if the client is closed first", async () => {
+    const fixture = await new Fixture().start("consumer");
+    await fixture.clock.run(fixture.client.close());
+    await fixture.poll();
+    expect(fixture.follower.values.acks).toBe(1);
+    await fixture.end();
   });
-  it("tells the first one who asks what happened at the start", async () => {
+  it("delivers the events from startup to the first subscriber", async () => {
     const client = { call: () => new Promise<never>(() => {}) };
     const clock = new VirtualClock();
-    const options = { clientIdGenerated: true, clientId: "made-up", seed: undefined } as const;
     const follower = followConfig(client, {
-      ...options as object,
-      clientId: "made-up",
+      clientIdGenerated: true,
+      clientId: "producer-1",
       role: "producer",
-      config: STATIC_CONFIG,
+      config: STATIC,
       clock,
     });
     const first = await follower.events().next();
@@ -176,9 +178,9 @@ describe("followConfig()", () => {
     expect(clock.pending).toBe(0);
   });
 
-  it("throws if there is no client, or an option that nobody knows", () => {
-    const call = () => Promise.reject(new Error("not asked"));
-    const options = { clientId: "shop", role: "producer", config: STATIC_CONFIG } as const;
+  it("rejects an invalid client and unknown or invalid options", () => {
+    const call = () => Promise.reject(new Error("Unexpected call"));
+    const options = { clientId: "shop", role: "producer", config: STATIC } as const;
     for (
       const [client, given, expected] of [
         [Promise.resolve({ call }), options, "must be a client"],
@@ -188,6 +190,7 @@ describe("followConfig()", () => {
           { ...options, clientID: "shop" },
           'Unknown option "clientID"',
         ],
+        [{ call }, { ...options, config: { ...STATIC, acks: 2 } }, "Invalid config.acks"],
         [{ call }, null, "expected an object, found null"],
       ] as const
     ) {
@@ -196,16 +199,16 @@ describe("followConfig()", () => {
     }
   });
 
-  it("throws what the machine throws", () => {
-    const client = { call: () => Promise.reject(new Error("Cannot call")) };
-    const config = { ...STATIC_CONFIG, heartbeatIntervalMs: 45_000 };
+  it("rejects an inconsistent static config and a reserved resource type", () => {
+    const client = { call: () => Promise.reject(new Error("Unexpected call")) };
+    const config = { ...STATIC, heartbeatIntervalMs: 45_000 };
     expect(() => followConfig(client, { clientId: "shop", role: "consumer", config }))
       .toThrow(RangeError);
     expect(() =>
       followConfig(client, {
         clientId: "shop",
         role: "consumer",
-        config: STATIC_CONFIG,
+        config: STATIC,
         resourceType: 2,
       })
     ).toThrow("Invalid resourceType");

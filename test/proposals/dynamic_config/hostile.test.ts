@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { stateKey } from "../../support/machine_state.ts";
 import {
-  type DescribedEntry,
   type DynamicConfigInput,
   toDescribedReport,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
@@ -10,12 +10,19 @@ import {
   encodeDescribeConfigsResponse,
 } from "../../../codec/protocol/messages/describe-configs.ts";
 import { leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
-import { active, entriesOf, HEARTBEAT, pair, reading, SESSION } from "./follower.ts";
-import { takeSnapshot } from "./snapshot.ts";
+import {
+  type Entry,
+  HEARTBEAT,
+  SESSION,
+  startActive,
+  startProbing,
+  times,
+  toEntries,
+} from "./harness.ts";
 
 const NAMES = ["acks", SESSION, HEARTBEAT, "__proto__", "constructor", "toString", "", "base64"];
 
-const anyEntry: fc.Arbitrary<DescribedEntry> = fc.record({
+const anyEntry: fc.Arbitrary<Entry> = fc.record({
   name: fc.oneof(fc.constantFrom(...NAMES), fc.string()),
   value: fc.oneof(
     fc.constant(null),
@@ -27,7 +34,7 @@ const anyEntry: fc.Arbitrary<DescribedEntry> = fc.record({
   source: fc.oneof(fc.constantFrom(7, 8), fc.integer({ min: -128, max: 127 })),
 });
 
-const anyAnswer: fc.Arbitrary<DynamicConfigInput> = fc.oneof(
+const anyReport: fc.Arbitrary<DynamicConfigInput> = fc.oneof(
   fc.record({
     type: fc.constant("described" as const),
     errorCode: fc.oneof(fc.constant(0), fc.integer({ min: -32_768, max: 32_767 })),
@@ -39,32 +46,30 @@ const anyAnswer: fc.Arbitrary<DynamicConfigInput> = fc.oneof(
   fc.record({ type: fc.constant("joinRejected" as const), errorCode: fc.integer() }),
 );
 
-describe("hostile answers", () => {
-  it("connection M8: none makes it throw; connection F50 holds; a snapshot is JSON", () => {
+describe("DynamicConfig with hostile responses", () => {
+  it("never throws and keeps valid values for random reports", () => {
     fc.assert(
       fc.property(
         fc.constantFrom("producer" as const, "consumer" as const),
-        fc.array(anyAnswer, { maxLength: 8 }),
-        (role, answers) => {
-          const follower = reading(role);
-          for (const answer of answers) {
-            expect(follower.answer(answer)).toEqual({ ok: true });
-            follower.take();
-            const snapshot = takeSnapshot(follower.machine);
-            expect(JSON.parse(JSON.stringify(snapshot))).toEqual(snapshot);
+        fc.array(anyReport, { maxLength: 8 }),
+        (role, reports) => {
+          const harness = startProbing(role);
+          for (const report of reports) {
+            expect(harness.handle(report)).toEqual({ ok: true });
+            harness.drain();
             const { acks = 1, [SESSION]: session = 2, [HEARTBEAT]: heartbeat = 1 } =
-              follower.effective;
+              harness.effective;
             expect([-1, 0, 1]).toContain(acks);
             expect(heartbeat).toBeGreaterThan(0);
             expect(heartbeat).toBeLessThan(session);
-            if (follower.machine.deadlineMs !== undefined) follower.wake();
+            if (harness.machine.deadlineMs !== undefined) harness.tickAtDeadline();
           }
         },
       ),
       { numRuns: 150 },
     );
   });
-  it("connection M8: bytes of a peer that decode are an answer", () => {
+  it("accepts every response that still decodes after a bit flip", () => {
     const model = encodeDescribeConfigsResponse({
       throttleTimeMs: 0,
       results: [{
@@ -72,7 +77,7 @@ describe("hostile answers", () => {
         errorMessage: null,
         resourceType: 9,
         resourceName: "shop",
-        configs: entriesOf({ acks: "all", ...pair(10_000, 1_000) }).map(
+        configs: toEntries({ acks: "all", ...times(10_000, 1_000) }).map(
           ({ name, value, isSensitive, source }) => ({
             name,
             value,
@@ -88,48 +93,48 @@ describe("hostile answers", () => {
       for (const bit of [0, 3, 7]) {
         const body = model.slice();
         body[at] = body[at]! ^ 1 << bit;
-        const report = reportOf(body);
+        const report = tryDecode(body);
         if (report === undefined) continue;
         decoded++;
-        expect(reading("consumer").answer(report)).toEqual({ ok: true });
+        expect(startProbing("consumer").handle(report)).toEqual({ ok: true });
       }
     }
     expect(decoded).toBeGreaterThan(100);
   });
-  it("connection M8: a huge answer takes little time, and leaves little behind", () => {
+  it("bounds its events and state for a response with 100,000 entries", () => {
     const entries = Array.from({ length: 100_000 }, (_, i) => ({
       name: i % 2 === 0 ? `key.${i}` : "acks",
       value: "x".repeat(200),
       isSensitive: false,
       source: 7 + i % 2,
     }));
-    const follower = reading("producer");
-    const effects = follower.entries(entries);
+    const harness = startProbing("producer");
+    const effects = harness.respondEntries(entries);
     expect(effects).toHaveLength(101);
-    expect(JSON.stringify(takeSnapshot(follower.machine)).length).toBeLessThan(5_000);
-    expect(follower.next({})).toEqual([]);
+    expect(stateKey(harness.machine).length).toBeLessThan(5_000);
+    expect(harness.respondNext({})).toEqual([]);
   });
-  it("connection M8: a huge text leaves only its beginning", () => {
+  it("keeps only the start of a huge name or value", () => {
     const huge = "7".repeat(3_000_000);
-    const follower = reading("consumer");
-    follower.describe({ [huge]: huge, [SESSION]: huge });
-    expect(JSON.stringify(follower.effects).length).toBeLessThan(600);
-    expect(JSON.stringify(takeSnapshot(follower.machine)).length).toBeLessThan(1_500);
+    const harness = startProbing("consumer");
+    harness.respond({ [huge]: huge, [SESSION]: huge });
+    expect(JSON.stringify(harness.effects).length).toBeLessThan(600);
+    expect(stateKey(harness.machine).length).toBeLessThan(1_500);
   });
-  it("connection M8: keys that every object has are unknown", () => {
+  it("treats the names of Object.prototype members as unknown keys", () => {
     const names = ["__proto__", "constructor", "toString", "hasOwnProperty", "valueOf"];
-    const follower = reading("producer");
+    const harness = startProbing("producer");
     const entries = names.map((name) => ({ name, value: "0", isSensitive: false, source: 7 }));
-    expect(follower.entries(entries)).toEqual(
-      names.map((key) => ({ type: "ignored", key, why: "unknown" })),
+    expect(harness.respondEntries(entries)).toEqual(
+      names.map((key) => ({ type: "ignored", key, reason: "unknown" })),
     );
-    expect(follower.effective).toEqual({ acks: 1 });
+    expect(harness.effective).toEqual({ acks: 1 });
     expect(({} as { acks?: unknown }).acks).toBeUndefined();
-    expect(follower.next({})).toEqual([]);
+    expect(harness.respondNext({})).toEqual([]);
   });
 });
 
-function reportOf(body: Uint8Array): DynamicConfigInput | undefined {
+function tryDecode(body: Uint8Array): DynamicConfigInput | undefined {
   try {
     return toDescribedReport(decodeDescribeConfigsResponse(body, 4));
   } catch {
@@ -137,24 +142,24 @@ function reportOf(body: Uint8Array): DynamicConfigInput | undefined {
   }
 }
 
-describe("secrets", () => {
+describe("DynamicConfig with sensitive entries", () => {
   const entries = NAMES.map((name) => ({ name, value: SECRET, isSensitive: true, source: 7 }));
-  it("connection D.6: the value of a sensitive entry is in no effect and in no snapshot", () => {
+  it("keeps their values out of its effects and state", () => {
     for (const role of ["producer", "consumer"] as const) {
-      const follower = reading(role);
-      follower.entries(entries);
-      follower.entries(entries.map((entry) => ({ ...entry, source: 5 })));
-      expect(leaks(JSON.stringify(follower.effects))).toBe(false);
-      expect(leaks(JSON.stringify(takeSnapshot(follower.machine)))).toBe(false);
-      expect(follower.told("ignored").length).toBe(NAMES.length);
+      const harness = startProbing(role);
+      harness.respondEntries(entries);
+      harness.respondEntries(entries.map((entry) => ({ ...entry, source: 5 })));
+      expect(leaks(JSON.stringify(harness.effects))).toBe(false);
+      expect(leaks(stateKey(harness.machine))).toBe(false);
+      expect(harness.emitted("ignored").length).toBe(NAMES.length);
     }
   });
-  it("connection D.6: nor in an error of a wrong entry", () => {
-    const follower = active("producer");
+  it("keeps their values out of the error for a malformed entry", () => {
+    const harness = startActive("producer");
     const wrong = [{ name: SECRET, value: SECRET, isSensitive: "yes", source: 7 }];
     let error: unknown;
     try {
-      follower.machine.handle(follower.described({ entries: wrong as never }), 0);
+      harness.machine.handle(harness.createReport({ entries: wrong as never }), 0);
     } catch (thrown) {
       error = thrown;
     }

@@ -7,13 +7,13 @@ import org.apache.kafka.metadata.placement.*;
 import org.apache.kafka.tools.reassign.ReassignPartitionsCommand;
 
 /**
- * What Apache Kafka 4.4.0 itself does: placements by its StripedReplicaPlacer, hashes by its murmur2, and the text of its
- * reassignment tool. One JSON object a line.
+ * Prints test vectors from Apache Kafka 4.4.0's StripedReplicaPlacer, murmur2 and reassignment tool,
+ * as one JSON object per line.
  *
  * javac -cp "LIB/*" Vectors.java && java -cp "LIB/*:." Vectors | gzip -9n > kafka-4.4.jsonl.gz
  */
 public class Vectors {
-    /** The draws of this library in the place of Java's. */
+    /** Replaces Java's random number generator with the one that this library uses. */
     static class Draws extends Random {
         int state;
         Draws(int seed) { state = seed; }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { describePods, groupByPod } from "../../../codec/proposals/pods/describe.ts";
+import { describePods, groupByPod } from "../../../codec/proposals/pods/mod.ts";
 
-describe("connection E.4: nodes by pod", () => {
-  it("are in a map with a bucket for null, whatever there is", () => {
+describe("groupByPod", () => {
+  it("always includes an entry for null", () => {
     expect([...groupByPod([])]).toEqual([[null, []]]);
     expect([...groupByPod([{ id: 1, pod: "b" }])]).toEqual([["b", [{ id: 1, pod: "b" }]], [
       null,
       [],
     ]]);
   });
-  it("are in the order of names; the empty name is no null, nor is another case the same", () => {
+  it("sorts pods by name and keeps the empty name, null and different cases apart", () => {
     const nodes = ["b", null, "", "a", "B", undefined, "a"].map((pod, id) => ({
       id,
       ...pod !== undefined && { pod },
@@ -17,13 +17,13 @@ describe("connection E.4: nodes by pod", () => {
     const found = Array.from(groupByPod(nodes), ([pod, own]) => [pod, own.map(({ id }) => id)]);
     expect(found).toEqual([["", [2]], ["B", [4]], ["a", [3, 6]], ["b", [0]], [null, [1, 5]]]);
   });
-  it("keep whatever else they have", () => {
+  it("returns the original node objects", () => {
     const node = { nodeId: 7, host: "h", port: 9092, rack: null, pod: "p" };
     expect(groupByPod([node]).get("p")).toEqual([node]);
   });
 });
 
-describe("connection E.4: a description of pods", () => {
+describe("describePods", () => {
   const brokers = [
     { id: 3, rack: "r1", pod: "c" },
     { id: 2, rack: null, pod: "m", isFenced: true },
@@ -43,7 +43,7 @@ describe("connection E.4: a description of pods", () => {
     },
     { name: "u", partitions: [{ partition: 0, replicas: [2] }] },
   ];
-  it("counts brokers, leaders, replicas, racks, and spreads of those in service", () => {
+  it("counts brokers, racks, leaders and replicas, and measures the spread over unfenced brokers", () => {
     expect(describePods({ brokers, topics })).toEqual([
       {
         pod: "c",
@@ -77,17 +77,17 @@ describe("connection E.4: a description of pods", () => {
       },
     ]);
   });
-  it("of nothing is nothing", () => {
+  it("returns no pods for a cluster without brokers", () => {
     expect(describePods({ brokers: [], topics })).toEqual([]);
   });
-  it("of a pod that is fenced has no spread", () => {
+  it("reports a spread of zero for a pod whose brokers are all fenced", () => {
     const [pod] = describePods({ brokers: [{ id: 2, pod: "m", isFenced: true }], topics });
     expect([pod!.leaders, pod!.replicas, pod!.leaderSpread])
       .toEqual([1, 2, { min: 0, max: 0, mean: 0 }]);
   });
-  it("refuses a broker that is there twice", () => {
+  it("rejects a duplicate broker ID", () => {
     expect(() => describePods({ brokers: [{ id: 1 }, { id: 1 }], topics })).toThrow(
-      new RangeError("Cannot describe pods: expected each broker once, found 1 twice"),
+      "Invalid brokers: 1 is listed twice",
     );
   });
 });

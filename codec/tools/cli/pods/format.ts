@@ -2,7 +2,7 @@
 
 import { formatCount, formatFirst, formatString } from "../../../analysis/text/strings.ts";
 import { formatNumber } from "../../../capture/format.ts";
-import type { ImpossibleMove, PodDescription, PodFinding } from "../../../proposals/pods/mod.ts";
+import type { PodDescription, PodFinding, ReassignmentPlan } from "../../../proposals/pods/mod.ts";
 import type { KnownCluster } from "./cluster_collector.ts";
 
 const MAX_LISTED = 8;
@@ -115,7 +115,9 @@ export function formatIssueRow(
 }
 
 /** Returns why a partition is left out of a reassignment plan. */
-export function formatImpossibleMove({ topic, partition, reason, pods }: ImpossibleMove): string {
+export function formatImpossibleMove(
+  { topic, partition, reason, pods }: ReassignmentPlan["impossible"][number],
+): string {
   const cause = reason === "PLACEMENT_OVERLAP"
     ? `the placement rules of pods ${formatPods(pods)} overlap`
     : `too few eligible brokers to satisfy the rule of pod ${formatPods(pods)}`;

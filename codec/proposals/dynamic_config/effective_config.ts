@@ -1,0 +1,210 @@
+import type { Engine } from "../../client/machine/engine.ts";
+import type { DynamicConfigEffect, EventOf } from "./effects.ts";
+import type { ConfigEntry, StartCommand } from "./inputs.ts";
+import {
+  type ConfigKey,
+  HEARTBEAT_INTERVAL,
+  isConfigKey,
+  parseInt32,
+  SESSION_TIMEOUT,
+  SOURCE_CLIENT,
+  SOURCE_CLIENT_DEFAULT,
+} from "./keys.ts";
+import type { DynamicConfigOptions } from "./options.ts";
+
+type ConfigOrigin = EventOf<"applied">["changes"][number]["source"];
+type IgnoreReason = EventOf<"ignored">["reason"];
+type RejectReason = EventOf<"rejected">["reason"];
+type AcksLock = Required<DynamicConfigOptions>["acksLock"];
+type Emitter = Pick<Engine<DynamicConfigEffect, string>, "emit">;
+
+/** Values by key. In a response, a string stands for a value that could not be parsed. */
+type Values<Value = number | string> = {
+  [Key in ConfigKey]?: { readonly value: Value; readonly source: ConfigOrigin };
+};
+
+/** These limits bound the memory and the events that a hostile response can cause. */
+const MAX_IGNORED_KEYS = 100;
+const MAX_TEXT_LENGTH = 99;
+
+/**
+ * The values in effect for one producer or consumer. It validates the values in each response,
+ * applies the valid ones and emits the resulting events.
+ */
+export class EffectiveConfig {
+  private readonly engine: Emitter;
+  /** The keys of this role. For a consumer, the session timeout comes first. */
+  private readonly keys: readonly ConfigKey[];
+  private readonly staticValues: Values<number>;
+  private readonly isAcksLocked: boolean;
+  private readonly isBrokerManaged: boolean;
+
+  private current: Values<number>;
+  /** The values before the last change of the session timeout, in case the group rejects it. */
+  private fallback: Values<number> | null = null;
+  /** The values in the last response, applied or not. Repeating them causes no events. */
+  private lastResponse: Values | null = null;
+  private lastIgnored: ReadonlyMap<string, IgnoreReason> = new Map();
+
+  constructor({ role, config }: StartCommand, acksLock: AcksLock, engine: Emitter) {
+    const source = "static";
+    this.engine = engine;
+    this.staticValues = this.current = role === "producer"
+      ? { acks: { value: config.acks, source } }
+      : {
+        [SESSION_TIMEOUT]: { value: config.sessionTimeoutMs, source },
+        [HEARTBEAT_INTERVAL]: { value: config.heartbeatIntervalMs, source },
+      };
+    this.keys = Object.keys(this.staticValues) as ConfigKey[];
+    this.isAcksLocked = config.acksLocked[acksLock];
+    this.isBrokerManaged = config.groupProtocol === "consumer";
+  }
+
+  /** Handles the entries of a successful response. Missing keys return to their static values. */
+  update(entries: readonly ConfigEntry[]): void {
+    const response = this.selectValues(entries);
+    if (this.lastResponse && this.diff(response, this.lastResponse).length === 0) return;
+    this.lastResponse = response;
+    const candidate = { ...this.staticValues, ...response };
+
+    if (candidate.acks) {
+      const { value } = candidate.acks;
+      if (typeof value === "string") return this.ignore("acks", "parse");
+      if (this.isAcksLocked && value !== -1) return this.ignore("acks", "locked");
+    } else if (this.isBrokerManaged) {
+      for (const key of this.keys) if (response[key]) this.ignore(key, "broker-managed");
+      return;
+    } else {
+      const reason = checkTimes(
+        candidate[SESSION_TIMEOUT]!.value,
+        candidate[HEARTBEAT_INTERVAL]!.value,
+      );
+      if (reason) return this.reject(candidate, reason);
+    }
+    this.apply(candidate as Values<number>);
+  }
+
+  /** Undoes the last change of the session timeout, at most once. */
+  rollBackSessionTimeout(): void {
+    if (!this.fallback) return;
+    this.reject(this.current, "join-rejected");
+    this.apply(this.fallback);
+    this.fallback = null;
+  }
+
+  /** Returns to the static values. */
+  revert(): void {
+    const keys = this.diff(this.current, this.staticValues);
+    this.current = this.staticValues;
+    this.fallback = null;
+    if (keys.length > 0) this.engine.emit({ type: "reverted", keys });
+    if (keys.includes(SESSION_TIMEOUT)) this.engine.emit({ type: "rejoin" });
+  }
+
+  /** Ensures that the next response is evaluated and reported even if it repeats the last one. */
+  forgetLastResponse(): void {
+    this.lastResponse = null;
+    this.lastIgnored = new Map();
+  }
+
+  /** Returns the usable values for this role, and reports entries that have become unusable. */
+  private selectValues(entries: readonly ConfigEntry[]): Values {
+    const values: Values = {};
+    const ignored = new Map<string, IgnoreReason>();
+    for (const entry of entries) {
+      const reason = checkEntry(entry);
+      if (reason) {
+        if (ignored.size < MAX_IGNORED_KEYS) ignored.set(truncate(entry.name), reason);
+        continue;
+      }
+      const key = entry.name as ConfigKey;
+      const source = entry.source === SOURCE_CLIENT ? "client" : "default";
+      // The client ID's value overrides the default. Otherwise the first entry wins.
+      const takesPrecedence = !values[key] ||
+        values[key].source === "default" && source === "client";
+      if (!this.keys.includes(key) || !takesPrecedence) continue;
+      const value = key === "acks" ? parseAcks(entry.value!) : parseInt32(entry.value!);
+      values[key] = { value: value ?? truncate(entry.value!), source };
+    }
+    for (const [key, reason] of ignored) {
+      if (this.lastIgnored.get(key) !== reason) this.ignore(key, reason);
+    }
+    this.lastIgnored = ignored;
+    return values;
+  }
+
+  private apply(next: Values<number>): void {
+    const previous = this.current;
+    const keys = this.diff(previous, next);
+    this.current = next;
+    if (keys.length === 0) return;
+    const changes = keys.map((key) => {
+      const { value, source } = next[key]!;
+      return { key, oldValue: previous[key]!.value, newValue: value, source };
+    });
+    this.engine.emit({ type: "applied", changes });
+    if (next.acks?.value === 0) {
+      const detail = "With acks=0, the producer receives neither offsets nor errors";
+      this.engine.emit({ type: "warning", code: "ACKS_0", detail });
+    }
+    if (keys.includes(SESSION_TIMEOUT)) {
+      this.engine.emit({ type: "rejoin" });
+      this.fallback = previous;
+    }
+  }
+
+  /** Returns the keys whose values differ. */
+  private diff(a: Values, b: Values): ConfigKey[] {
+    return this.keys.filter((key) => a[key]?.value !== b[key]?.value);
+  }
+
+  private ignore(key: string, reason: IgnoreReason): void {
+    this.engine.emit({ type: "ignored", key, reason });
+  }
+
+  private reject(values: Values, reason: RejectReason): void {
+    const candidate = Object.fromEntries(this.keys.map((key) => [key, values[key]!.value]));
+    this.engine.emit({ type: "rejected", reason, candidate });
+  }
+}
+
+/** Throws a `RangeError` if the static config breaks a rule that dynamic values must follow. */
+export function validateStaticConfig({ role, config }: StartCommand, acksLock: AcksLock): void {
+  const { acks, acksLocked, sessionTimeoutMs, heartbeatIntervalMs } = config;
+  if (role === "producer" && acksLocked[acksLock] && acks !== -1) {
+    throw new RangeError(`Invalid acks ${acks}: it must be -1 (all) when acksLocked is set`);
+  }
+  if (role === "consumer" && checkTimes(sessionTimeoutMs, heartbeatIntervalMs)) {
+    throw new RangeError(
+      `Invalid heartbeatIntervalMs ${heartbeatIntervalMs}: it must be positive and less than ` +
+        `sessionTimeoutMs (${sessionTimeoutMs})`,
+    );
+  }
+}
+
+function checkEntry({ name, value, isSensitive, source }: ConfigEntry): IgnoreReason | undefined {
+  if (!isConfigKey(name)) return "unknown";
+  if (isSensitive) return "sensitive";
+  if (value === null) return "null";
+  return source === SOURCE_CLIENT || source === SOURCE_CLIENT_DEFAULT ? undefined : "source";
+}
+
+function checkTimes(
+  sessionTimeout: number | string,
+  heartbeatInterval: number | string,
+): RejectReason | undefined {
+  if (typeof sessionTimeout === "string" || typeof heartbeatInterval === "string") return "parse";
+  if (heartbeatInterval <= 0) return "heartbeat-not-positive";
+  return heartbeatInterval >= sessionTimeout ? "heartbeat-not-below-session" : undefined;
+}
+
+function parseAcks(text: string): number | undefined {
+  const normalized = text.trim().toLowerCase();
+  if (normalized === "all") return -1;
+  return ["-1", "0", "1"].includes(normalized) ? Number(normalized) : undefined;
+}
+
+/** Keeps only 12 characters, because in V8 a longer slice retains the whole original string. */
+function truncate(text: string): string {
+  return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, 12)}…` : text;
+}

@@ -1,0 +1,280 @@
+import { aBoolean, anInteger, required, validateOptions } from "../../protocol/options/validate.ts";
+import {
+  anArray,
+  indexBrokers,
+  listIds,
+  listPods,
+  MAX_INT32,
+  MAX_PARTITIONS,
+  type PodBroker,
+} from "./cluster.ts";
+import {
+  aPolicy,
+  aRuleMap,
+  findSimilarNames,
+  Isolation,
+  type PlacementPolicy,
+  type PlacementRules,
+} from "./isolation.ts";
+
+/** The partitions to place, and the brokers to place them on. */
+export interface PlacementRequest {
+  /** All registered brokers, including fenced ones. */
+  readonly brokers: readonly PodBroker[];
+  /** The number of partitions, at most 1,000,000. */
+  readonly count: number;
+  /** The index of the first partition. Defaults to 0. Set it when adding partitions to a topic. */
+  readonly start?: number;
+  /** The number of replicas of each partition. */
+  readonly replicationFactor: number;
+  /** The placement rules, usually from {@linkcode canaryRules}. Defaults to no rules. */
+  readonly rules?: PlacementRules;
+  /**
+   * Continues each range where the previous range on the same brokers ended, which keeps the load
+   * even. Defaults to `false`: as in the pull request, each range starts at a random offset.
+   */
+  readonly carryState?: boolean;
+  /** Choices for the cases that the proposal leaves open. */
+  readonly policy?: PlacementPolicy;
+}
+
+/** The result of {@linkcode placePartitions}. */
+export interface Placement {
+  /** The broker IDs for each partition, starting with the preferred leader. */
+  readonly assignments: readonly {
+    readonly partition: number;
+    readonly replicas: readonly number[];
+  }[];
+  /**
+   * The ranges of adjacent partitions that were placed together, with their pod (`null` if no rule
+   * claims them) and the IDs of the eligible brokers.
+   */
+  readonly ranges: readonly {
+    readonly start: number;
+    readonly count: number;
+    readonly pod: string | null;
+    readonly brokers: readonly number[];
+  }[];
+  /** The policy options that may have affected the result, and the pods concerned. */
+  readonly notes: readonly {
+    readonly option: keyof PlacementPolicy;
+    readonly value: boolean | string;
+    readonly pods: readonly string[];
+  }[];
+}
+
+/**
+ * Chooses replicas from a set of eligible brokers, like Kafka's `ReplicaPlacer`.
+ *
+ * It is called once per set, with the first partition (`start`) and the eligible `brokers`,
+ * including fenced ones. `pods` and `location` (such as `in pod "canary"`) are for error messages,
+ * and are empty if no rule is in effect. It throws a {@linkcode PlacementError} if the brokers
+ * cannot satisfy the replication factor.
+ *
+ * It returns a function that returns the replicas of the next partition, leader first. `restart`
+ * is `true` at the start of each later range, unless `carryState` is set.
+ */
+export type ReplicaPlacer = (request: {
+  readonly start: number;
+  readonly replicationFactor: number;
+  readonly brokers: readonly PodBroker[];
+  readonly pods: readonly string[];
+  readonly location: string;
+}) => (restart?: boolean) => readonly number[];
+
+/** Thrown when a partition cannot be placed. */
+export class PlacementError extends RangeError {
+  /** Always `"PlacementError"`. */
+  override readonly name = "PlacementError";
+  /**
+   * `PLACEMENT_OVERLAP` if several rules claim the partition. `INVALID_REPLICATION_FACTOR` if the
+   * factor is below 1 or above the number of eligible brokers, or all of them are fenced.
+   */
+  readonly reason: "PLACEMENT_OVERLAP" | "INVALID_REPLICATION_FACTOR";
+  /**
+   * The first partition that failed and the pods whose rules apply to it. For
+   * `INVALID_REPLICATION_FACTOR`, also the factor and the number of eligible brokers.
+   */
+  readonly details: {
+    readonly partition: number;
+    readonly pods: readonly string[];
+    readonly replicationFactor?: number;
+    readonly brokers?: number;
+  };
+
+  /** Creates the error. A custom {@linkcode ReplicaPlacer} can throw it. */
+  constructor(
+    reason: PlacementError["reason"],
+    details: PlacementError["details"],
+    message: string,
+  ) {
+    super(message);
+    this.reason = reason;
+    this.details = details;
+  }
+}
+
+/** Bounds the running time. It allows, for example, 10,000 partitions on 2,000 brokers. */
+const MAX_COMPARISONS = 20_000_000;
+
+/** The brokers on which the partitions of one pod, or the unclaimed partitions, are placed. */
+interface BrokerSet {
+  readonly brokers: readonly PodBroker[];
+  readonly ids: readonly number[];
+  /** Equal for sets that contain the same brokers. */
+  readonly key: string;
+  /** Whether the rules allow no broker at all. The policy may have substituted all brokers. */
+  readonly isUnsatisfiable: boolean;
+}
+
+type BrokerSets = Map<string | null, BrokerSet>;
+
+/**
+ * Places new partitions so that a pod with a rule hosts the partitions that its rule claims, and no
+ * others (KIP-1095). Brokers without a pod may host any partition.
+ *
+ * @param placer Chooses among the eligible brokers, usually {@linkcode createStripedPlacer}.
+ * @throws {PlacementError} If several rules claim a partition, or too few brokers are eligible.
+ * @throws {OptionsError} If an option is invalid or a broker is listed twice.
+ * @throws {RangeError} If `count` times the number of brokers and rules exceeds 20,000,000.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { canaryRules, createStripedPlacer, placePartitions } from "kafka-wire/pods";
+ *
+ * const { assignments } = placePartitions({
+ *   brokers: [{ id: 1, pod: "main" }, { id: 2, pod: "canary-broker" }],
+ *   rules: canaryRules({ interval: 3 }),
+ *   count: 6,
+ *   replicationFactor: 1,
+ * }, createStripedPlacer(1));
+ * assert.deepEqual(assignments.map(({ replicas }) => replicas[0]), [1, 1, 2, 1, 1, 2]);
+ * ```
+ */
+export function placePartitions(request: PlacementRequest, placer: ReplicaPlacer): Placement {
+  validateRequest(request);
+  const { brokers, rules = new Map(), replicationFactor, carryState } = request;
+  const isolation = new Isolation(brokers, rules, request.policy);
+  const { ranges, sets } = splitIntoRanges(request, isolation);
+
+  const generators = new Map<string, ReturnType<ReplicaPlacer>>();
+  const assignments = ranges.flatMap(({ start, count, pod }) => {
+    const { key, brokers } = sets.get(pod)!;
+    let nextReplicas = generators.get(key);
+    const restart = nextReplicas !== undefined && !carryState;
+    if (nextReplicas === undefined) {
+      const pods = isolation.listConstraints(pod);
+      const preposition = pod === null ? "outside" : "in";
+      const location = pods.length === 0 ? "" : `${preposition} pod ${formatPods(pods)}`;
+      nextReplicas = placer({ start, replicationFactor, brokers, pods, location });
+      generators.set(key, nextReplicas);
+    }
+    return Array.from({ length: count }, (_, i) => ({
+      partition: start + i,
+      replicas: nextReplicas(restart && i === 0),
+    }));
+  });
+  return { assignments, ranges, notes: listNotes(request, isolation, sets) };
+}
+
+function validateRequest(request: PlacementRequest): void {
+  validateOptions(request, {
+    brokers: anArray,
+    count: required(anInteger(0, MAX_PARTITIONS)),
+    start: anInteger(0),
+    replicationFactor: required(anInteger(-MAX_INT32)), // The placer rejects a factor below 1.
+    rules: aRuleMap,
+    carryState: aBoolean,
+    policy: aPolicy(),
+  });
+  const { brokers, count, start = 0, rules } = request;
+  validateOptions({ start }, { start: anInteger(0, MAX_INT32 - count) });
+  if (count * (brokers.length + (rules?.size ?? 0)) > MAX_COMPARISONS) {
+    throw new RangeError(
+      `Cannot place ${count} partitions on ${brokers.length} brokers: that needs more than ` +
+        `${MAX_COMPARISONS} comparisons. Place fewer partitions per call.`,
+    );
+  }
+  indexBrokers(brokers); // Validates the IDs.
+}
+
+/** Splits the partitions into ranges of adjacent partitions with the same eligible brokers. */
+function splitIntoRanges(
+  { brokers, start = 0, count }: PlacementRequest,
+  isolation: Isolation,
+): { ranges: Placement["ranges"]; sets: BrokerSets } {
+  const sets: BrokerSets = new Map();
+  const ranges: (Placement["ranges"][number] & { count: number })[] = [];
+  let previousKey: string | null | undefined;
+  for (let partition = start; partition < start + count; partition++) {
+    const { home, overlap } = isolation.findHome(partition);
+    if (overlap) {
+      throw new PlacementError(
+        "PLACEMENT_OVERLAP",
+        { partition, pods: overlap },
+        `Cannot place partition ${partition}: the rules of pods ${formatPods(overlap)} overlap`,
+      );
+    }
+    const set = sets.get(home) ?? selectBrokers(brokers, home, isolation);
+    sets.set(home, set);
+    const key = isolation.policy.mergeRangesBy === "rule" ? home : set.key;
+    if (key === previousKey) ranges.at(-1)!.count++;
+    else ranges.push({ start: partition, count: 1, pod: home, brokers: set.ids });
+    previousKey = key;
+  }
+  return { ranges, sets };
+}
+
+function selectBrokers(
+  all: readonly PodBroker[],
+  home: string | null,
+  isolation: Isolation,
+): BrokerSet {
+  const eligible = all.filter(({ pod }) => isolation.mayHost(pod, home));
+  const isUnsatisfiable = eligible.length === 0;
+  const useAll = isUnsatisfiable && isolation.policy.noEligibleBrokers === "use-all";
+  const brokers = useAll ? all : eligible;
+  const ids = listIds(brokers);
+  return { brokers, ids, key: ids.join(), isUnsatisfiable };
+}
+
+/** Returns a note for each policy option whose other value might have changed the placement. */
+function listNotes(
+  request: PlacementRequest,
+  isolation: Isolation,
+  sets: BrokerSets,
+): Placement["notes"] {
+  const { pods, livePods, policy } = isolation;
+  if (pods.length === 0) return [];
+  const brokerPods = listPods(request.brokers);
+  const registeredKeys = new Set(request.brokers.map(({ pod }) => isolation.toKey(pod)));
+  const inactivePods = pods.filter((pod) => !isolation.hasActiveBroker(pod));
+  const distinctSets = new Set(Array.from(sets.values(), ({ key }) => key));
+  const affectedPods: Record<keyof PlacementPolicy, readonly string[]> = {
+    countFencedBrokers: inactivePods.filter((pod) => registeredKeys.has(isolation.toKey(pod))),
+    countPodlessBrokers: isolation.hasActiveBroker(null) ? inactivePods : [],
+    overlapCheck: livePods.length < pods.length ? findFirstOverlap(request, isolation) : [],
+    noEligibleBrokers: [...sets].flatMap(([home, { isUnsatisfiable }]) =>
+      isUnsatisfiable ? isolation.listConstraints(home) : []
+    ),
+    mergeRangesBy: distinctSets.size < sets.size ? livePods : [],
+    emptyPodName: brokerPods.includes("") ? [""] : [],
+    nameMatching: findSimilarNames([...pods, ...brokerPods]).flat(),
+  };
+  return (Object.keys(affectedPods) as (keyof PlacementPolicy)[])
+    .map((option) => ({ option, value: policy[option], pods: affectedPods[option] }))
+    .filter(({ pods }) => pods.length > 0);
+}
+
+/** Returns the pods, live or not, that claim the first partition with more than one claim. */
+function findFirstOverlap({ start = 0, count }: PlacementRequest, isolation: Isolation): string[] {
+  for (let partition = start; partition < start + count; partition++) {
+    const claims = isolation.listClaims(partition);
+    if (claims.length > 1) return claims;
+  }
+  return [];
+}
+
+function formatPods(pods: readonly string[]): string {
+  return pods.map((pod) => JSON.stringify(pod)).join(" and ");
+}

@@ -1,0 +1,90 @@
+// A Kafka 4.4.0 controller drops the pod tag, so these tests add pods to the broker registrations
+// of a recorded metadata log.
+
+import { describe, expect, it } from "vitest";
+import { readClusterFromLog } from "../../../codec/tools/cli/pods/metadata_log.ts";
+import type { RegisterBrokerRecord } from "../../../codec/protocol/messages/register-broker-record.ts";
+import { RegisterBrokerRecordCodec } from "../../../codec/protocol/messages/register-broker-record.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { auditPlacement, canaryRules, groupByPod } from "../../../codec/proposals/pods/mod.ts";
+import {
+  decodeMetadataRecord,
+  encodeMetadataRecord,
+  readRegistrations,
+} from "../../../codec/protocol/records/mod.ts";
+import { encodePlainBatch, readBatches, readRecords } from "../../../codec/protocol/records/mod.ts";
+import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
+import { concat } from "../../support/capture_writer.ts";
+import { bytesOf } from "../../support/read_file.ts";
+
+const SNAPSHOT =
+  "test/fixtures/captures/logs/__cluster_metadata-0/00000000000000000441-0000000001.checkpoint";
+const PODS: Readonly<Record<number, string | null>> = { 1: "main", 2: "main", 3: "canary-broker" };
+const REGISTER_BROKER = 0;
+
+/** Re-encodes the log with the given pods in its registrations. */
+function withPods(log: Uint8Array, pods: typeof PODS): Uint8Array {
+  const batches = [...readBatches(log)].map((batch) => {
+    if (batch.isControl) return batch.bytes;
+    const records = readRecords(batch).map((record) => ({
+      ...record,
+      value: record.value && addPod(record.value, pods),
+    }));
+    const { baseOffset, partitionLeaderEpoch, timestampType } = batch;
+    return encodePlainBatch({ records, baseOffset, partitionLeaderEpoch, timestampType });
+  });
+  return concat(...batches);
+}
+
+function addPod(value: Uint8Array, pods: typeof PODS): Uint8Array {
+  const { type, version, data } = decodeMetadataRecord(value, registry);
+  if (type !== REGISTER_BROKER) return value;
+  const registration = data as RegisterBrokerRecord;
+  const pod = pods[registration.brokerId] ?? null;
+  return encodeMetadataRecord(RegisterBrokerRecordCodec, { ...registration, pod }, version);
+}
+
+describe("a recorded metadata log with pods added", () => {
+  it("is byte-identical to the recording if no pod is added", async () => {
+    const log = await bytesOf(SNAPSHOT);
+    expect(withPods(log, {})).toEqual(new Uint8Array(log));
+  });
+  it("yields the pod of each broker and otherwise unchanged registrations", async () => {
+    const log = await bytesOf(SNAPSHOT);
+    const [before, after] = await Promise.all(
+      [log, withPods(log, PODS)].map((one) => readRegistrations(one, registry)),
+    );
+    const listPods = (brokers: typeof before) =>
+      brokers!.map(({ brokerId, registrations }) => [brokerId, registrations[0]!.record!.pod]);
+    expect(listPods(before)).toEqual([[1, null], [2, null], [3, null]]);
+    expect(listPods(after)).toEqual([[1, "main"], [2, "main"], [3, "canary-broker"]]);
+    const withoutPods = (brokers: typeof before) =>
+      brokers!.map(({ registrations }) => ({ ...registrations[0]!.record!, pod: null }));
+    expect(withoutPods(after)).toEqual(withoutPods(before));
+  });
+  it("can be grouped by pod and audited", async () => {
+    const cluster = await readClusterFromLog(withPods(await bytesOf(SNAPSHOT), PODS), {});
+    const groups = [...groupByPod(cluster.brokers)].map(([pod, brokers]) => [
+      pod,
+      brokers.map(({ id }) => id),
+    ]);
+    expect(groups.sort()).toEqual([[null, []], ["canary-broker", [3]], ["main", [1, 2]]]);
+    const { findings } = auditPlacement({ ...cluster, rules: canaryRules({ interval: 2 }) });
+    const codes = new Set(findings.map(({ code }) => code));
+    expect([...codes].sort()).toEqual(
+      ["LEADER_OUTSIDE", "LEAK", "NO_CANARY", "RACK_NARROW", "SKEW", "SPILL", "UNDERSIZED"],
+    );
+  });
+  it("causes a DecodeError if a batch has a wrong checksum or length", async () => {
+    const log = await bytesOf(SNAPSHOT);
+    const second = [...readBatches(log)][1]!;
+    const checksum = log.slice();
+    checksum[second.offset + second.bytes.length - 1]! ^= 1;
+    const length = log.slice();
+    length[second.offset + 8] = 255; // negative
+    for (const broken of [checksum, length]) {
+      await expect(readRegistrations(broken, registry)).rejects.toThrow(DecodeError);
+      await expect(readClusterFromLog(broken, {})).rejects.toThrow(DecodeError);
+    }
+  });
+});
