@@ -1,10 +1,10 @@
 import type { CaptureEvent } from "../capture/event.ts";
-import type { Endpoint } from "../capture/packet.ts";
+import type { TcpEndpoint } from "../capture/packet.ts";
 
 /** What the events so far have shown about a connection. */
 export interface KnownConnection {
-  client?: Endpoint;
-  server?: Endpoint;
+  client?: TcpEndpoint;
+  server?: TcpEndpoint;
   /** The client ID in the most recent request header. */
   clientId?: string | null;
 }

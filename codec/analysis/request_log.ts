@@ -1,5 +1,5 @@
 import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../capture/event.ts";
-import type { Endpoint } from "../capture/packet.ts";
+import type { TcpEndpoint } from "../capture/packet.ts";
 import { formatLogJson } from "../protocol/json/format.ts";
 import type { Shape } from "../protocol/json/shape.ts";
 import { escapeControls } from "./text/strings.ts";
@@ -27,8 +27,8 @@ export function formatRequestLog(
   findShape: (name: string) => Shape | undefined,
   context: {
     readonly pairedWith?: MessageEvent | UndecodableEvent;
-    readonly client?: Endpoint;
-    readonly server?: Endpoint;
+    readonly client?: TcpEndpoint;
+    readonly server?: TcpEndpoint;
     readonly software?: { readonly name: string; readonly version: string };
   } = {},
 ): string | undefined {

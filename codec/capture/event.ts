@@ -7,14 +7,14 @@ import type {
   SegmentWarningEvent,
 } from "../protocol/records/mod.ts";
 import type { DecodeReason, Path } from "../protocol/wire/mod.ts";
-import type { CaptureTime, Endpoint } from "./packet.ts";
+import type { CaptureTime, TcpEndpoint } from "./packet.ts";
 
 /** Anything found in a capture, byte stream or log segment. Switch on `kind` to narrow it. */
 export type CaptureEvent =
   | MessageEvent
   | UndecodableEvent
   | SaslEvent
-  | ConnectionEvent
+  | TcpConnectionEvent
   | GapEvent
   | LogBatchEvent
   | LogRecordEvent
@@ -235,15 +235,15 @@ export interface SaslEvent extends ConnectionEventBase {
 }
 
 /** The start or end of a connection, or the discovery that it carries another protocol. */
-export interface ConnectionEvent extends ConnectionEventBase {
+export interface TcpConnectionEvent extends ConnectionEventBase {
   /** The type of the event. */
   readonly kind: "connection";
   /** The new state. `midstream` replaces `open` if the start of the connection was not captured. */
   readonly state: "open" | "midstream" | "closed" | "reset" | "not-kafka";
   /** The client's address, if it is known. */
-  readonly client?: Endpoint;
+  readonly client?: TcpEndpoint;
   /** The broker's address, if it is known. */
-  readonly server?: Endpoint;
+  readonly server?: TcpEndpoint;
   /**
    * More about the state.
    *

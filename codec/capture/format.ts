@@ -1,6 +1,6 @@
 // Formats addresses and numbers for events and warnings.
 
-import type { Endpoint } from "./packet.ts";
+import type { TcpEndpoint } from "./packet.ts";
 
 /** Formats an IPv4 address, given as an int32, in dotted-decimal notation. */
 export function formatIPv4(address: number): string {
@@ -29,7 +29,7 @@ export function formatIPv6(words: Int32Array): string {
 }
 
 /** Formats an endpoint as `10.0.0.2:9092` or `[::1]:9092`. */
-export function formatEndpoint({ address, port }: Endpoint): string {
+export function formatEndpoint({ address, port }: TcpEndpoint): string {
   return address.includes(":") ? `[${address}]:${port}` : `${address}:${port}`;
 }
 

@@ -9,4 +9,4 @@ export type * from "./event.ts";
 export { type ConnectionInfo, KafkaTracker } from "./kafka/kafka_tracker.ts";
 export { openBatches } from "./kafka/record_sets.ts";
 export type { CaptureLimits, CaptureOptions } from "./options.ts";
-export type { CaptureTime, Endpoint } from "./packet.ts";
+export type { CaptureTime, TcpEndpoint } from "./packet.ts";

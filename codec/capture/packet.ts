@@ -9,7 +9,7 @@ export interface CaptureTime {
 }
 
 /** One end of a TCP connection. */
-export interface Endpoint {
+export interface TcpEndpoint {
   /** An IPv4 address in dotted-decimal notation, or an IPv6 address in the form of RFC 5952. */
   readonly address: string;
   /** The TCP port. */
@@ -59,8 +59,8 @@ export interface CaptureNote {
 
 /** One direction of a connection. All its packets share the same object. */
 export interface Flow {
-  readonly source: Endpoint;
-  readonly destination: Endpoint;
+  readonly source: TcpEndpoint;
+  readonly destination: TcpEndpoint;
   /** Both endpoints as a string, such as `10.0.0.1:40000 > 10.0.0.2:9092`. */
   readonly key: string;
 }
@@ -109,7 +109,7 @@ export interface TcpConnection {
   /** Counts from 0 in order of first appearance, like Wireshark's `tcp.stream`. */
   readonly number: number;
   /** The endpoints, indexed by side. */
-  readonly ends: readonly [Endpoint, Endpoint];
+  readonly ends: readonly [TcpEndpoint, TcpEndpoint];
   /** The side that sent the SYN, if it was captured. */
   readonly opener?: Side;
 }

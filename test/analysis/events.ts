@@ -2,10 +2,10 @@
 
 import type {
   CaptureEvent,
-  ConnectionEvent,
   GapEvent,
   MessageEvent,
   SaslEvent,
+  TcpConnectionEvent,
   UndecodableEvent,
 } from "../../codec/capture/event.ts";
 
@@ -79,7 +79,7 @@ export function undecodable(overrides: Partial<UndecodableEvent> = {}): Undecoda
   };
 }
 
-export function connectionEvent(overrides: Partial<ConnectionEvent> = {}): ConnectionEvent {
+export function connectionEvent(overrides: Partial<TcpConnectionEvent> = {}): TcpConnectionEvent {
   return {
     kind: "connection",
     id: 1,

@@ -4,10 +4,10 @@ import { describe, expect, it } from "vitest";
 import { type CaptureSummary, Summary } from "../../codec/analysis/summary/summary.ts";
 import {
   type CaptureEvent,
-  type ConnectionEvent,
   decodeCapture,
   type MessageEvent,
   type RecordBatch,
+  type TcpConnectionEvent,
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
@@ -70,7 +70,7 @@ function once<T>(create: () => Promise<T>): () => Promise<T> {
   return () => result ??= create();
 }
 
-function isNotKafka(event: CaptureEvent): event is ConnectionEvent {
+function isNotKafka(event: CaptureEvent): event is TcpConnectionEvent {
   return event.kind === "connection" && event.state === "not-kafka";
 }
 

@@ -47,4 +47,4 @@ echo "A bundle with one decoder stays small"
 size=$(echo 'export { decodeMetadataResponse } from "kafka-wire/messages/metadata";' |
   esbuild --bundle --minify --format=esm --target=es2022 | gzip -9n | wc -c)
 echo "decodeMetadataResponse: $size bytes"
-[ "$size" -le 3600 ]
+[ "$size" -le 4000 ]

@@ -1,6 +1,6 @@
 import { concatBytes } from "../../capture/bytes.ts";
 import type { Direction } from "../../capture/event.ts";
-import type { CaptureTime, Endpoint } from "../../capture/packet.ts";
+import type { CaptureTime, TcpEndpoint } from "../../capture/packet.ts";
 import { anInteger, anObject, required, validateOptions } from "../../protocol/options/validate.ts";
 import { buildPacket, parseIpAddress, TcpFlag, type TcpPeer } from "./packet.ts";
 
@@ -19,9 +19,9 @@ export interface ConnectionChunk {
 /** Options for {@linkcode exportConnection}. */
 export interface ExportConnectionOptions {
   /** The client's IP address and port. Defaults to 10.0.0.1:40000. */
-  readonly client?: Endpoint;
+  readonly client?: TcpEndpoint;
   /** The broker's IP address and port. Defaults to 10.0.0.2:9092. */
-  readonly server?: Endpoint;
+  readonly server?: TcpEndpoint;
   /** The maximum TCP payload of a packet, from 1 to 65,000 bytes. Defaults to 1,460. */
   readonly segmentBytes?: number;
 }
@@ -97,7 +97,7 @@ export function exportConnection(
   return concatBytes([encodeFileHeader(), ...packets]);
 }
 
-function createPeer({ address, port }: Endpoint, sequence: number): TcpPeer {
+function createPeer({ address, port }: TcpEndpoint, sequence: number): TcpPeer {
   return { address: parseIpAddress(address)!, port, sequence };
 }
 

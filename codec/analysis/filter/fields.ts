@@ -2,14 +2,14 @@
 
 import type {
   CaptureEvent,
-  ConnectionEvent,
   Direction,
   FrameFlag,
   GapEvent,
+  TcpConnectionEvent,
   UndecodableEvent,
 } from "../../capture/event.ts";
 import { formatEndpoint } from "../../capture/format.ts";
-import type { Endpoint } from "../../capture/packet.ts";
+import type { TcpEndpoint } from "../../capture/packet.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import type { KnownConnection } from "../connection_table.ts";
@@ -69,7 +69,7 @@ const FLAGS = listMembers<FrameFlag>({
   "deprecated-version": true,
   retransmitted: true,
 });
-const STATES = listMembers<ConnectionEvent["state"]>({
+const STATES = listMembers<TcpConnectionEvent["state"]>({
   open: true,
   midstream: true,
   closed: true,
@@ -283,7 +283,7 @@ function readApiKey(event: CaptureEvent): readonly unknown[] {
   return "header" in event ? toList(event.apiKey ?? event.header.apiKey) : [];
 }
 
-function readEndpoint(endpoint: Endpoint | undefined): readonly string[] {
+function readEndpoint(endpoint: TcpEndpoint | undefined): readonly string[] {
   return endpoint ? [endpoint.address, formatEndpoint(endpoint)] : [];
 }
 

@@ -1,4 +1,4 @@
-import type { ConnectionEvent } from "../../capture/event.ts";
+import type { TcpConnectionEvent } from "../../capture/event.ts";
 import { formatEndpoint } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { elapsedMs } from "../../capture/time.ts";
@@ -43,7 +43,7 @@ export class ConnectionStatistics {
   }
 
   /** Applies a change in the state of a connection. */
-  update({ connection: id, state, client, server, detail, time }: ConnectionEvent): void {
+  update({ connection: id, state, client, server, detail, time }: TcpConnectionEvent): void {
     if (state === "open" || state === "midstream") {
       const connection = this.#getOrAdd(id);
       if (client) connection.clientAddress = client.address;

@@ -18,7 +18,11 @@ export class MemoryBudget {
   }
 
   /** Returns whether `collection` has or may add `key`. A new key is charged to the budget. */
-  admit<Key>(collection: Set<Key> | Map<Key, unknown>, key: Key, maxSize = Infinity): boolean {
+  admit<Key>(
+    collection: Set<Key> | Map<Key, unknown>,
+    key: Key,
+    maxSize: number = Infinity,
+  ): boolean {
     if (collection.has(key)) return true;
     const length = typeof key === "string" ? key.length : 0;
     if (collection.size >= maxSize || this.#entries === 0 || length > this.#characters) {

@@ -1,4 +1,4 @@
-import type { CaptureEvent, ConnectionEvent, Direction, GapEvent } from "../../capture/event.ts";
+import type { CaptureEvent, Direction, GapEvent, TcpConnectionEvent } from "../../capture/event.ts";
 import { formatEndpoint, formatNumber } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { findShape } from "../../protocol/catalog/shapes.ts";
@@ -41,7 +41,7 @@ const GAP_CAUSES: Readonly<Record<GapEvent["cause"], string>> = {
   "stream-end": "the stream ends in the middle of a frame",
 };
 
-const CONNECTION_STATES: Readonly<Record<ConnectionEvent["state"], string>> = {
+const CONNECTION_STATES: Readonly<Record<TcpConnectionEvent["state"], string>> = {
   "open": "opened",
   "midstream": "opened before the capture started",
   "closed": "closed",
@@ -135,7 +135,7 @@ export class EventFormatter {
     }
   }
 
-  #formatConnection(event: ConnectionEvent, { client, server }: KnownConnection): string[] {
+  #formatConnection(event: TcpConnectionEvent, { client, server }: KnownConnection): string[] {
     const { state, detail, advice } = event;
     const endpoints = [client, server].map((end) => end ? formatEndpoint(end) : "?").join(" → ");
     const description = CONNECTION_STATES[state] + (detail ? `: ${detail}` : "");

@@ -3,7 +3,7 @@
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { readInt32 } from "../bytes.ts";
-import type { ByteRange, ConnectionEvent, Direction } from "../event.ts";
+import type { ByteRange, Direction, TcpConnectionEvent } from "../event.ts";
 import { formatEndpoint } from "../format.ts";
 import type { CaptureTime } from "../packet.ts";
 import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
@@ -29,7 +29,7 @@ import type { FrameMatcher, Match } from "./resync.ts";
 import { SaslTokenExchange } from "./sasl_tokens.ts";
 
 export interface ConversationStart {
-  readonly endpoints: Pick<ConnectionEvent, "client" | "server">;
+  readonly endpoints: Pick<TcpConnectionEvent, "client" | "server">;
   /** Whether the first captured bytes may be in the middle of a frame. */
   readonly midstream: boolean;
   /** The length of the PROXY protocol header that precedes the first request, or 0. */

@@ -3,7 +3,7 @@ import type { Registry } from "../../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics, Direction, WarningEvent } from "../event.ts";
 import { formatEndpoint } from "../format.ts";
 import { captureLimits, type CaptureOptions, validateCaptureOptions } from "../options.ts";
-import type { CaptureTime, Endpoint, Side, TcpChunk } from "../packet.ts";
+import type { CaptureTime, Side, TcpChunk, TcpEndpoint } from "../packet.ts";
 import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
 import { BufferBudget, maxOverhead } from "./buffer_budget.ts";
 import { type Chunk, CHUNK_OVERHEAD, skipBytes } from "./chunk.ts";
@@ -18,14 +18,14 @@ import { RequestHistory } from "./inference.ts";
 /** Describes a connection to {@linkcode KafkaTracker.open}. */
 export interface ConnectionInfo {
   /** The client's address. */
-  readonly client?: Endpoint;
+  readonly client?: TcpEndpoint;
   /** The broker's address. */
-  readonly server?: Endpoint;
+  readonly server?: TcpEndpoint;
   /** Whether the first bytes may be in the middle of a frame. Defaults to `false`. */
   readonly midstream?: boolean;
 }
 
-type Endpoints = readonly [Endpoint | undefined, Endpoint | undefined];
+type Endpoints = readonly [TcpEndpoint | undefined, TcpEndpoint | undefined];
 
 interface Connection {
   readonly number: number;
@@ -147,7 +147,7 @@ export class KafkaTracker {
   openUnknown(
     connection: number,
     t: CaptureTime | undefined,
-    endpoints: readonly [Endpoint | undefined, Endpoint | undefined],
+    endpoints: readonly [TcpEndpoint | undefined, TcpEndpoint | undefined],
   ): readonly CaptureEvent[] {
     this.#addUndetected(connection, endpoints, undefined);
     return this.#flush(t);
@@ -425,7 +425,7 @@ export class KafkaTracker {
     }
   }
 
-  #getBrokerHint(endpoint: Endpoint | undefined): number {
+  #getBrokerHint(endpoint: TcpEndpoint | undefined): number {
     if (!endpoint) return BrokerHint.NONE;
     const isKnown = this.#brokerPorts.has(endpoint.port) || this.#brokers.has(endpoint.address) ||
       this.#brokers.has(formatEndpoint(endpoint));

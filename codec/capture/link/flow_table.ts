@@ -1,7 +1,7 @@
 // Interns flows, so that addresses are formatted once per flow rather than once per packet.
 
 import { formatEndpoint, formatIPv4, formatIPv6 } from "../format.ts";
-import type { Endpoint, Flow } from "../packet.ts";
+import type { Flow, TcpEndpoint } from "../packet.ts";
 import { readUint32 } from "./packet_cursor.ts";
 
 const INITIAL_SLOTS = 256;
@@ -124,7 +124,7 @@ export class FlowTable {
     };
   }
 
-  #createEndpoint(from: number, port: number): Endpoint {
+  #createEndpoint(from: number, port: number): TcpEndpoint {
     const key = this.#key;
     const address = this.#addressSize === 4
       ? formatIPv4(key[from]!)

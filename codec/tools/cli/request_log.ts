@@ -1,14 +1,14 @@
 import { type FrameEvent, getClientSoftware } from "../../analysis/event_fields.ts";
-import type { CaptureEvent, ConnectionEvent } from "../../capture/event.ts";
-import type { Endpoint } from "../../capture/packet.ts";
+import type { CaptureEvent, TcpConnectionEvent } from "../../capture/event.ts";
+import type { TcpEndpoint } from "../../capture/packet.ts";
 import { findShape } from "../../protocol/catalog/shapes.ts";
 import { formatRequestLog } from "../../analysis/request_log.ts";
 
 interface TrackedConnection {
   /** What a log line reports about the connection. */
   readonly info: {
-    client?: Endpoint;
-    server?: Endpoint;
+    client?: TcpEndpoint;
+    server?: TcpEndpoint;
     software?: { name: string; version: string };
   };
   /** The event IDs of its unpaired frames. */
@@ -58,7 +58,7 @@ export class RequestLog {
     return [...this.#unpaired.keys()].flatMap((id) => this.#evict(id));
   }
 
-  #updateConnection({ connection: id, state, client, server }: ConnectionEvent): string[] {
+  #updateConnection({ connection: id, state, client, server }: TcpConnectionEvent): string[] {
     const { info, unpaired } = this.#getConnection(id);
     if (client) info.client = client;
     if (server) info.server = server;

@@ -1,13 +1,13 @@
 // What is known of each connection, counted as its events come.
 
-import type { CaptureEvent, Endpoint } from "kafka-wire/capture";
+import type { CaptureEvent, TcpEndpoint } from "kafka-wire/capture";
 import type { ConnectionView } from "../protocol.ts";
 import { endText } from "./rows.ts";
 
 interface Known {
   readonly number: number;
-  client: Endpoint | undefined;
-  server: Endpoint | undefined;
+  client: TcpEndpoint | undefined;
+  server: TcpEndpoint | undefined;
   clientId: string | null | undefined;
   state: string;
   requests: number;
@@ -61,7 +61,7 @@ export class Connections {
   }
 
   /** The ends of a connection. */
-  ends(number: number): { readonly client?: Endpoint; readonly server?: Endpoint } {
+  ends(number: number): { readonly client?: TcpEndpoint; readonly server?: TcpEndpoint } {
     const { client, server } = this.#known.get(number) ?? {};
     return { ...(client && { client }), ...(server && { server }) };
   }
