@@ -122,6 +122,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     return deadlineMs === Infinity ? undefined : deadlineMs;
   }
 
+  /** Performs the transition for one input. */
   private dispatch(input: DynamicConfigInput): CommandResult {
     const { state } = this;
     if (state === "closed") {
@@ -164,6 +165,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     return OK;
   }
 
+  /** Adopts the static config, closes a consumer's gate and begins polling if enabled. */
   private start(command: StartCommand): void {
     const { engine, options } = this;
     this.state = "off";
@@ -178,6 +180,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     if (command.config.groupProtocol === "consumer") this.openGate("broker-managed");
   }
 
+  /** Leaves `off` and begins polling. */
   private switchOn(): void {
     if (this.options.clientIdGenerated && !this.hasWarnedOfGeneratedId) {
       this.hasWarnedOfGeneratedId = true;
@@ -186,6 +189,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     this.probe();
   }
 
+  /** Stops polling and reverts to the static config. */
   private switchOff(reason: "off" | "stopped"): void {
     this.state = "off";
     this.resetPolling();
@@ -200,6 +204,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     this.sendRequest();
   }
 
+  /** Discards the polling history, the scheduled request and the outcome of one in flight. */
   private resetPolling(): void {
     this.config?.forgetLastResponse();
     this.lastErrorCode = ErrorCode.NONE;
@@ -208,6 +213,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     this.engine.timers.clear("nextRequest");
   }
 
+  /** Emits `describe` if the machine is polling, a node is ready and nothing is in flight. */
   private sendRequest(): void {
     const isPolling = this.state === "probing" || this.state === "active";
     if (!isPolling || !this.isNodeReady || this.request !== "none") return;
@@ -224,6 +230,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     return request === "inFlight";
   }
 
+  /** Applies a response and schedules the next poll, or stops polling if it is unsupported. */
   private handleResponse(response: DescribedReport): void {
     const { errorCode, resourceType, resourceName } = response;
     this.consecutiveFailures = 0;
@@ -245,6 +252,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     this.openGate("described");
   }
 
+  /** Schedules a retry with exponential backoff. */
   private handleFailure(): void {
     const { retryBackoffMs, retryBackoffMaxMs } = this.options;
     const failures = this.consecutiveFailures++;
@@ -269,6 +277,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     this.openGate("disabled");
   }
 
+  /** Lets a waiting consumer send its first JoinGroup. */
   private openGate(reason: EventOf<"gateOpened">["reason"]): void {
     if (!this.isGateClosed) return;
     this.isGateClosed = false;
@@ -276,6 +285,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     this.engine.emit({ type: "gateOpened", reason });
   }
 
+  /** Emits a `warning` event. */
   private warn(code: EventOf<"warning">["code"], detail: string): void {
     this.engine.emit({ type: "warning", code, detail });
   }

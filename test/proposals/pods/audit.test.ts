@@ -161,7 +161,7 @@ describe("auditPlacement", () => {
     });
   }
 
-  it("gives each code a fixed severity", () => {
+  it("assigns a fixed severity to each code", () => {
     const severities: Record<PodFinding["code"], PodFinding["severity"]> = {
       POD_UNKNOWN: "warning",
       MIXED_CASE: "warning",

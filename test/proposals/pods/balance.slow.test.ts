@@ -39,7 +39,7 @@ function means(carryState: boolean): number[] {
 }
 
 describe("the balance of placePartitions", () => {
-  it("gives 12 brokers exactly 8 of 96 leaders each if there is a single range", () => {
+  it("is exactly 8 leaders on each of 12 brokers if there is a single range", () => {
     for (let seed = 0; seed < 50; seed++) {
       const main = brokers.filter(({ pod }) => pod === "main");
       const request = { brokers: main, count: 96, replicationFactor: 3 };
