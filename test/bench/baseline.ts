@@ -1,6 +1,6 @@
-// The yardstick: MetadataResponse v12 decoded by one function that breaks the rules of this library. It sizes
-// arrays by numbers from the wire, has no limits, refuses no ill-formed text, knows no path and no tagged field.
-// Nobody would ship it; it shows what the engine can do with the same result to build.
+// Decodes MetadataResponse v12 in a single function, to show how fast V8 can build the same result
+// as the library. It is unsafe: it sizes arrays from the input, has no limits or error paths, and
+// skips tagged fields.
 
 interface Broker {
   nodeId: number;
@@ -28,8 +28,8 @@ interface Topic {
   topicAuthorizedOperations: number;
 }
 
-/** What the yardstick makes of a body. */
-export interface YardstickMetadata {
+/** The result of {@linkcode decodeBaseline}. */
+export interface BaselineMetadata {
   throttleTimeMs: number;
   brokers: Broker[];
   clusterId: string | null;
@@ -38,7 +38,7 @@ export interface YardstickMetadata {
 }
 
 /** Decodes the body of a MetadataResponse v12. */
-export function decodeYardstick(b: Uint8Array): YardstickMetadata {
+export function decodeBaseline(b: Uint8Array): BaselineMetadata {
   let o = 0, n: number;
   const e = b.length, dv = new DataView(b.buffer, b.byteOffset, b.byteLength);
   if (o + 4 > e) short(o, 4);
@@ -263,7 +263,7 @@ export function decodeYardstick(b: Uint8Array): YardstickMetadata {
   return { throttleTimeMs, brokers, clusterId, controllerId, topics };
 }
 
-let end = 0; // where uvarint() stopped
+let end = 0; // The offset after the last varint that was read.
 
 function uvarint(b: Uint8Array, o: number, e: number): number {
   let r = 0, s = 0, x: number;
@@ -300,7 +300,7 @@ const codes = Array.from({ length: 65 }, (_, i) => new Array<number>(i).fill(0))
 const names = new Array<string>(4096).fill("");
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Short ASCII becomes one flat string, everything else goes through the platform. */
+/** Decodes short ASCII directly into a flat string, and everything else with TextDecoder. */
 function text(b: Uint8Array, p: number, n: number): string {
   if (n <= 64) {
     const a = codes[n];
@@ -315,7 +315,7 @@ function text(b: Uint8Array, p: number, n: number): string {
   return utf8.decode(b.subarray(p, p + n));
 }
 
-/** For names that repeat: a cache, compared character by character. */
+/** Decodes a string that is likely to repeat, using a cache. */
 function name(b: Uint8Array, p: number, n: number): string {
   if (n > 48) return text(b, p, n);
   let h = n;
@@ -328,11 +328,11 @@ function name(b: Uint8Array, p: number, n: number): string {
     if (i === n) return hit;
   }
   const s = text(b, p, n);
-  if (s.length === n) names[h] = s; // as many code units as bytes: ASCII
+  if (s.length === n) names[h] = s; // Only ASCII is cached.
   return s;
 }
 
-/** Kafka's text of 16 bytes, in one call that gives one flat string. */
+/** Formats a UUID as base64url with a single call, which produces a flat string. */
 function uuid(b: Uint8Array, p: number): string {
   const D = digits;
   const b0 = b[p], b1 = b[p + 1], b2 = b[p + 2], b3 = b[p + 3];

@@ -1,39 +1,41 @@
-// The bodies that are measured. One process writes them for all others, whose messages then owe their shape to
-// the decoder alone, not to the code that made them up.
+// One process writes the benchmark bodies to files and the others read them, so that the data
+// generators cannot influence V8's object shapes in a measuring process.
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { type Case, cases, faultOf } from "./data.ts";
+import { type Case, cases, findMismatch } from "./data.ts";
 
 const DIRECTORY = "build/bench";
 
 /** Encodes and checks every body and writes it to its file. */
 export async function prepare(): Promise<number> {
   mkdirSync(DIRECTORY, { recursive: true });
-  for (const one of cases) writeFileSync(fileOf(one), await checked(one, encoded(one)));
+  for (const benchCase of cases) {
+    writeFileSync(getPath(benchCase), await verifyBody(benchCase, encodeCase(benchCase)));
+  }
   return cases.length;
 }
 
-function encoded({ codec, message, version }: Case): Uint8Array {
+function encodeCase({ codec, message, version }: Case): Uint8Array {
   return codec.encode(message(), version);
 }
 
-/** The body of a case. */
-export function bodyOf(one: Case): Promise<Uint8Array> {
-  return checked(one, Uint8Array.from(readFileSync(fileOf(one))));
+/** Reads and verifies the body of a case. */
+export function readBody(benchCase: Case): Promise<Uint8Array> {
+  return verifyBody(benchCase, Uint8Array.from(readFileSync(getPath(benchCase))));
 }
 
-function fileOf({ name }: Case): string {
+function getPath({ name }: Case): string {
   return `${DIRECTORY}/${name.replaceAll(" ", "_")}.bin`;
 }
 
-async function checked(one: Case, body: Uint8Array): Promise<Uint8Array> {
-  const fault = await faultOf(one, body);
-  if (fault) throw new Error(`Cannot measure: ${fault}`);
+async function verifyBody(benchCase: Case, body: Uint8Array): Promise<Uint8Array> {
+  const mismatch = await findMismatch(benchCase, body);
+  if (mismatch) throw new Error(`Invalid benchmark data: ${mismatch}`);
   return body;
 }
 
-/** Ends the process if a result is not the body it was made from or for. */
-export function same(found: Uint8Array, expected: Uint8Array): void {
+/** Throws if a benchmark produced the wrong bytes. */
+export function assertSameBytes(found: Uint8Array, expected: Uint8Array): void {
   if (found.length === expected.length && found.every((byte, i) => byte === expected[i])) return;
-  throw new Error("Cannot trust the timing: the result is not the message");
+  throw new Error("The benchmark's result does not match the original body");
 }

@@ -1,4 +1,5 @@
-// Captures of any size: A, small Metadata pairs; B, large ones in many segments.
+// Generates and decodes captures. Kind A has small Metadata exchanges, and kind B has large
+// responses that span many TCP segments.
 
 import { spawnSync } from "node:child_process";
 import { closeSync, openSync, readSync, statSync, writeSync } from "node:fs";
@@ -10,50 +11,52 @@ import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 
 const MSS = 1_448;
-const CHUNK = 262_144;
-const HEADERS = 54; // Ethernet, IPv4, TCP
-const RECORD = 16;
+const CHUNK_BYTES = 262_144;
+const HEADER_BYTES = 54; // Ethernet, IPv4, TCP
+const PCAP_RECORD_BYTES = 16;
 
-/** What is done with the events. */
-export type CaptureWork = "objects" | "ndjson" | "headers";
+/** Whether to decode bodies, also format them as NDJSON, or decode only headers. */
+export type CaptureMode = "objects" | "ndjson" | "headers";
 
-/** How fast a capture was read, and what that took. */
+/** The result of decoding one capture. */
 export interface CaptureRun {
-  /** Million bytes of the capture a second. */
+  /** Throughput in MB of capture per second. */
   readonly speed: number;
-  /** Most resident memory, MB. */
+  /** Peak resident memory in MB. */
   readonly resident: number;
-  /** The same while the first 200 MB were read. */
+  /** Peak resident memory during the first 200 MB. */
   readonly residentEarly: number;
   readonly events: number;
-  /** Bytes of output for each byte of the capture. */
+  /** Output bytes per capture byte. */
   readonly output: number;
 }
 
-/** Writes a capture of so many million bytes, which other processes read. */
+/** Writes a capture of the specified size and returns its path. */
 export function writeCapture(kind: "A" | "B", megabytes: string): string {
-  const file = openSync(fileOf(kind), "w");
-  for (const chunk of made(kind, Number(megabytes))) writeSync(file, chunk);
+  const file = openSync(getPath(kind), "w");
+  for (const chunk of generateCapture(kind, Number(megabytes))) writeSync(file, chunk);
   closeSync(file);
-  return fileOf(kind);
+  return getPath(kind);
 }
 
-function fileOf(kind: "A" | "B"): string {
+function getPath(kind: "A" | "B"): string {
   return `build/capture-${kind}.pcap`;
 }
 
-/** Reads the capture that has been written. */
+/** Decodes the capture that {@linkcode writeCapture} wrote. */
 export async function capture(
   kind: "A" | "B",
-  work: CaptureWork,
+  mode: CaptureMode,
 ): Promise<CaptureRun> {
   const start = performance.now();
   const counts = { bytes: 0, events: 0, output: 0, resident: 0, residentEarly: 0 };
-  const options = work === "headers" ? { decode: "headers" } as const : {};
-  for await (const event of decodeCapture(counted(written(kind), counts), registry, options)) {
-    if (work === "ndjson") counts.output += formatEventAsJson(event).length + 1;
+  const options = mode === "headers" ? { decode: "headers" } as const : {};
+  for await (
+    const event of decodeCapture(trackMemory(readChunks(kind), counts), registry, options)
+  ) {
+    if (mode === "ndjson") counts.output += formatEventAsJson(event).length + 1;
     if (event.kind !== "message" && event.kind !== "connection") {
-      throw new Error(`Cannot trust a ${event.kind}`);
+      throw new Error(`Unexpected ${event.kind} event in the benchmark capture`);
     }
     counts.events++;
   }
@@ -64,29 +67,30 @@ export async function capture(
 }
 
 /**
- * How fast tshark reads the first packets of a capture that has been written, in million bytes a second; 0 where it is
- * not installed. Its JSON takes minutes for all of them.
+ * Returns tshark's throughput in MB/s, or 0 if it is not installed. Uses only the first 50,000
+ * packets, because JSON output for the whole file takes minutes.
  */
 export function tsharkSpeed(kind: "A" | "B", form: "filter" | "json"): number {
   const packets = 50_000;
   const args = form === "json" ? ["-T", "json"] : ["-Y", "kafka"];
   const start = performance.now();
-  const { status } = spawnSync("tshark", ["-r", fileOf(kind), "-c", `${packets}`, ...args], {
+  const { status } = spawnSync("tshark", ["-r", getPath(kind), "-c", `${packets}`, ...args], {
     stdio: "ignore",
   });
   const ms = performance.now() - start;
-  return status === 0 ? statSync(fileOf(kind)).size * shareOf(kind, packets) / 1000 / ms : 0;
+  return status === 0 ? statSync(getPath(kind)).size * fileFraction(kind, packets) / 1000 / ms : 0;
 }
 
-/** Which part of a capture so many packets are: all pairs are alike. */
-function shareOf(kind: "A" | "B", packets: number): number {
-  const response = answer(kind).length;
+/** Returns the fraction of the file that its first `packets` packets occupy. */
+function fileFraction(kind: "A" | "B", packets: number): number {
+  const response = createResponse(kind).length;
   const segments = Math.ceil(response / MSS);
-  const pair = question(1).length + response + (1 + segments) * (RECORD + HEADERS);
-  return packets / (1 + segments) * pair / statSync(fileOf(kind)).size;
+  const pair = createRequest(1).length + response +
+    (1 + segments) * (PCAP_RECORD_BYTES + HEADER_BYTES);
+  return packets / (1 + segments) * pair / statSync(getPath(kind)).size;
 }
 
-async function* counted(
+async function* trackMemory(
   source: Iterable<Uint8Array>,
   counts: { bytes: number; resident: number; residentEarly: number },
 ): AsyncGenerator<Uint8Array> {
@@ -98,10 +102,10 @@ async function* counted(
   }
 }
 
-function* written(kind: "A" | "B"): Generator<Uint8Array> {
-  const file = openSync(fileOf(kind), "r");
+function* readChunks(kind: "A" | "B"): Generator<Uint8Array> {
+  const file = openSync(getPath(kind), "r");
   for (;;) {
-    const chunk = new Uint8Array(CHUNK);
+    const chunk = new Uint8Array(CHUNK_BYTES);
     const n = readSync(file, chunk);
     if (n === 0) break;
     yield chunk.subarray(0, n);
@@ -109,8 +113,8 @@ function* written(kind: "A" | "B"): Generator<Uint8Array> {
   closeSync(file);
 }
 
-/** 344 and some 59,000 bytes of body, as in `performance.md`. */
-function answer(kind: "A" | "B"): Uint8Array {
+/** Returns a response frame with a body of 344 bytes (A) or about 59,000 bytes (B). */
+function createResponse(kind: "A" | "B"): Uint8Array {
   const [topics, partitions] = kind === "A" ? [2, 2] : [129, 10];
   const message = {
     brokers: [1, 2, 3].map((nodeId) => ({
@@ -138,20 +142,20 @@ function answer(kind: "A" | "B"): Uint8Array {
   return encodeResponseFrame(MetadataServer, { correlationId: 0 }, message, 12);
 }
 
-function question(correlationId: number): Uint8Array {
+function createRequest(correlationId: number): Uint8Array {
   const header = { correlationId, clientId: "bench" };
   return encodeRequestFrame(Metadata, header, { topics: [{ name: "topic-1" }] }, 12);
 }
 
-/** The bytes of the file, piece by piece. */
-function* made(kind: "A" | "B", megabytes: number): Generator<Uint8Array> {
+/** Yields a pcap file in chunks. */
+function* generateCapture(kind: "A" | "B", megabytes: number): Generator<Uint8Array> {
   const writer = new PacketWriter();
-  const response = answer(kind);
+  const response = createResponse(kind);
   const view = new DataView(response.buffer, response.byteOffset);
   writer.header();
   for (let id = 1, bytes = 0; bytes < megabytes * 1e6; id++) {
     view.setInt32(4, id);
-    writer.send(0, question(id));
+    writer.send(0, createRequest(id));
     for (let at = 0; at < response.length; at += MSS) {
       writer.send(1, response.subarray(at, at + MSS));
     }
@@ -164,7 +168,7 @@ function* made(kind: "A" | "B", megabytes: number): Generator<Uint8Array> {
 }
 
 class PacketWriter {
-  #chunk = new Uint8Array(CHUNK + 2 * MSS);
+  #chunk = new Uint8Array(CHUNK_BYTES + 2 * MSS);
   #view = new DataView(this.#chunk.buffer);
   #used = 0;
   #full: Uint8Array[] = [];
@@ -185,7 +189,7 @@ class PacketWriter {
 
   send(side: 0 | 1, payload: Uint8Array): void {
     this.#segment(side, 24, payload);
-    if (this.#used >= CHUNK) this.#flush();
+    if (this.#used >= CHUNK_BYTES) this.#flush();
   }
 
   full(): readonly Uint8Array[] {
@@ -198,17 +202,17 @@ class PacketWriter {
 
   #flush(): void {
     this.#full.push(this.rest());
-    this.#chunk = new Uint8Array(CHUNK + 2 * MSS);
+    this.#chunk = new Uint8Array(CHUNK_BYTES + 2 * MSS);
     this.#view = new DataView(this.#chunk.buffer);
     this.#used = 0;
   }
 
   #segment(side: 0 | 1, flags: number, payload: Uint8Array): void {
-    this.#record(HEADERS + payload.length);
+    this.#record(HEADER_BYTES + payload.length);
     this.#ip(side, payload.length);
     this.#tcp(side, flags);
-    this.#chunk.set(payload, this.#used + RECORD + HEADERS);
-    this.#used += RECORD + HEADERS + payload.length;
+    this.#chunk.set(payload, this.#used + PCAP_RECORD_BYTES + HEADER_BYTES);
+    this.#used += PCAP_RECORD_BYTES + HEADER_BYTES + payload.length;
     this.#seq[side]! += payload.length + (flags & 2 ? 1 : 0);
   }
 
@@ -224,17 +228,17 @@ class PacketWriter {
   }
 
   #ip(side: 0 | 1, length: number): void {
-    const [view, at] = [this.#view, this.#used + RECORD];
+    const [view, at] = [this.#view, this.#used + PCAP_RECORD_BYTES];
     view.setUint16(at + 12, 0x0800);
     view.setUint8(at + 14, 0x45);
     view.setUint16(at + 16, 40 + length);
-    view.setUint16(at + 22, 0x4006); // 64 hops, TCP
+    view.setUint16(at + 22, 0x4006); // TTL 64, protocol TCP
     view.setUint32(at + 26, 0x0a000001 + side);
     view.setUint32(at + 30, 0x0a000002 - side);
   }
 
   #tcp(side: 0 | 1, flags: number): void {
-    const [view, at] = [this.#view, this.#used + RECORD + 34];
+    const [view, at] = [this.#view, this.#used + PCAP_RECORD_BYTES + 34];
     view.setUint16(at, side === 0 ? 40_000 : 9092);
     view.setUint16(at + 2, side === 0 ? 9092 : 40_000);
     view.setUint32(at + 4, this.#seq[side]!);

@@ -1,4 +1,5 @@
-/** Messages as clusters of three sizes send them, and what they must look like on the wire. */
+// Generates the benchmark messages, and lists their expected lengths and hashes.
+
 import {
   ApiVersionsResponseCodec,
   type ApiVersionsResponseInit,
@@ -18,11 +19,11 @@ export interface Case {
   readonly name: string;
   readonly codec: MessageCodec;
   readonly version: number;
-  /** Makes the message anew. */
+  /** Creates a new copy of the message. */
   readonly message: () => object;
   /** Length of the body in bytes. */
   readonly length: number;
-  /** First 16 hex digits of the SHA-256 of the body, where it has been computed independently. */
+  /** The first 16 hex digits of the body's SHA-256, if an independent encoder has produced it. */
   readonly hash?: string;
 }
 
@@ -59,31 +60,31 @@ export const cases: readonly Case[] = [
   { name: "ApiVersions v3", ...versions, version: 3, length: 645, hash: "5546f1f4f1a8e23a" },
 ];
 
-/** The case of that name. */
+/** Returns a case by name, or throws. */
 export function findCase(name: string): Case {
   const found = cases.find((c) => c.name === name);
-  if (!found) throw new Error(`Cannot find the case ${name}`);
+  if (!found) throw new Error(`Unknown benchmark case "${name}"`);
   return found;
 }
 
-/** What is wrong with the body of a case; nothing if it is what an independent encoder wrote. */
-export async function faultOf(
+/** Returns a description if a body does not have the expected length and hash. */
+export async function findMismatch(
   { name, length, hash }: Case,
   body: Uint8Array,
 ): Promise<string | undefined> {
   if (body.length !== length) return `${name}: ${body.length} bytes, not ${length}`;
-  const found = await hashOf(body);
+  const found = await computeHash(body);
   return hash === undefined || found === hash
     ? undefined
     : `${name}: SHA-256 ${found}, not ${hash}`;
 }
 
-async function hashOf(body: Uint8Array): Promise<string> {
+async function computeHash(body: Uint8Array): Promise<string> {
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", Uint8Array.from(body)));
   return Array.from(digest.subarray(0, 8), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-/** A MetadataResponse; S is (3, 1, 3), M is (30, 200, 12), L is (300, 5000, 20). */
+/** Creates a Metadata response. S is (3, 1, 3), M is (30, 200, 12) and L is (300, 5000, 20). */
 export function metadata(
   brokerCount: number,
   topicCount: number,
@@ -131,7 +132,7 @@ function topicName(t: number): string {
   return `team-${t % 37}.orders.payment-events.v${t % 4}.${String(t).padStart(5, "0")}`;
 }
 
-/** A partition with up to three replicas; in one of 200 the last is offline. */
+/** Creates a partition with up to three replicas. One in 200 has an offline replica. */
 function partition(p: number, brokerCount: number, random: () => number): Partition {
   const leaderId = random() % brokerCount;
   const replicaNodes = list(Math.min(3, brokerCount), (k) => (leaderId + k) % brokerCount);
@@ -148,7 +149,7 @@ function partition(p: number, brokerCount: number, random: () => number): Partit
   };
 }
 
-/** Kafka's text of 16 random bytes. */
+/** Returns a random UUID in Kafka's base64url form. */
 function uuid(random: () => number): string {
   const bytes = new Uint8Array(16);
   const view = new DataView(bytes.buffer);
@@ -191,7 +192,7 @@ const CONFIG_NAMES = [
   "segment.index.bytes",
 ];
 
-/** A DescribeConfigsResponse with 60 settings for each resource. */
+/** Creates a DescribeConfigs response with 60 configs per resource. */
 export function describeConfigs(resourceCount: number): DescribeConfigsResponseInit {
   const random = xorshift(777);
   return {
@@ -229,7 +230,7 @@ function configValue(c: number, random: () => number): string | null {
   return c % 3 === 0 ? "true" : String(random() % 1_000_000_000);
 }
 
-/** An ApiVersionsResponse with 91 keys. */
+/** Creates an ApiVersions response with 91 API keys. */
 export function apiVersions(): ApiVersionsResponseInit {
   const keys = list(93, (k) => k).filter((k) => k < 72 || k > 73);
   return {
@@ -247,7 +248,7 @@ function list<T>(length: number, make: (index: number) => T): T[] {
   return Array.from({ length }, (_, i) => make(i));
 }
 
-/** Marsaglia's generator of pseudo-random 32-bit numbers, the same on every platform. */
+/** Returns Marsaglia's xorshift32 generator, which produces the same numbers on every platform. */
 function xorshift(seed: number): () => number {
   let state = seed >>> 0;
   return () => {

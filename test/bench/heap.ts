@@ -1,15 +1,15 @@
 import process from "node:process";
-import { bodyOf } from "./bodies.ts";
+import { readBody } from "./bodies.ts";
 import { findCase } from "./data.ts";
 import { median } from "./measure.ts";
 
-const ENOUGH = 4_000_000; // bytes of input, so that nothing else on the heap matters
+const INPUT_BYTES = 4_000_000; // Large enough to make other allocations negligible.
 
-/** Bytes of heap that a decoded message keeps, for each byte on the wire. */
+/** Returns the heap bytes that a decoded message retains per wire byte. */
 export async function heap(name: string): Promise<number> {
   const { codec: { decode }, version } = findCase(name);
-  const body = await bodyOf(findCase(name));
-  const kept = new Array<object>(Math.ceil(ENOUGH / body.length));
+  const body = await readBody(findCase(name));
+  const kept = new Array<object>(Math.ceil(INPUT_BYTES / body.length));
   const fill = () => {
     for (let i = 0; i < kept.length; i++) kept[i] = decode(body, version);
   };

@@ -4,34 +4,41 @@ import {
   type MetadataResponse,
 } from "../../codec/protocol/messages/metadata.ts";
 import { DecodeError } from "../../codec/protocol/wire/mod.ts";
-import { bodyOf } from "./bodies.ts";
+import { readBody } from "./bodies.ts";
 import { findCase } from "./data.ts";
-import { timeOf } from "./measure.ts";
+import { measureBatch } from "./measure.ts";
 
-/** What becomes of bytes that are no message. */
-export interface Hostile {
-  /** µs to refuse a count of 3·10⁸ in 12 bytes, as the first thing a process decodes. */
+/** The results for invalid input. */
+export interface HostileResult {
+  /** The µs needed to reject 12 bytes that declare 300 million elements, on a cold start. */
   readonly bomb: number;
-  /** Of the bodies that end early, how many end in a `DecodeError`. */
+  /** How many truncated bodies throw a `DecodeError`, as "n of total". */
   readonly truncations: string;
-  /** Of the wrong frame sizes, how many are refused on their fourth byte and not before. */
+  /** How many invalid frame sizes are rejected exactly on their fourth byte, as "n of total". */
   readonly sizes: string;
 }
 
-/** Decodes them. */
-export async function hostile(): Promise<Hostile> {
-  const bomb = timeOf(refuseBomb, 1);
-  const body = await bodyOf(findCase("Metadata S v12"));
-  const cut = Array.from(body, (_, length) => errorOf(() => decodeBody(body.slice(0, length))));
+/** Measures how invalid bodies and frame sizes are rejected. */
+export async function hostile(): Promise<HostileResult> {
+  const bomb = measureBatch(rejectHugeCount, 1);
+  const body = await readBody(findCase("Metadata S v12"));
+  const errors = Array.from(
+    body,
+    (_, length) => catchError(() => decodeBody(body.slice(0, length))),
+  );
   const sizes = [-1, -(2 ** 31), 2 ** 31 - 1, 104_857_601, 0x16030100, 0x48545450];
-  return { bomb, truncations: typed(cut), sizes: typed(sizes.map(errorOnFourthByte)) };
+  return {
+    bomb,
+    truncations: countDecodeErrors(errors),
+    sizes: countDecodeErrors(sizes.map(errorOnFourthByte)),
+  };
 }
 
-function refuseBomb(): void {
-  const threeHundredMillion = [0x81, 0xc6, 0x86, 0x8f, 0x01]; // plus one, as a compact count
+function rejectHugeCount(): void {
+  const threeHundredMillion = [0x81, 0xc6, 0x86, 0x8f, 0x01]; // A compact array length.
   const body = Uint8Array.of(0, 0, 0, 0, ...threeHundredMillion, 0, 0, 0);
-  const error = errorOf(() => decodeBody(body));
-  if (!(error instanceof DecodeError)) throw new Error(`Cannot refuse: ${error}`);
+  const error = catchError(() => decodeBody(body));
+  if (!(error instanceof DecodeError)) throw new Error(`Expected a DecodeError, found ${error}`);
 }
 
 function decodeBody(body: Uint8Array): MetadataResponse {
@@ -45,15 +52,15 @@ function errorOnFourthByte(size: number): unknown {
   reader.push(prefix.subarray(0, 3));
   if (reader.next()) return undefined;
   reader.push(prefix.subarray(3));
-  return errorOf(() => reader.next());
+  return catchError(() => reader.next());
 }
 
-function typed(errors: readonly unknown[]): string {
+function countDecodeErrors(errors: readonly unknown[]): string {
   return `${errors.filter((error) => error instanceof DecodeError).length} of ${errors.length}`;
 }
 
-/** What an operation throws; nothing if it does not. */
-export function errorOf(operation: () => unknown): unknown {
+/** Returns the error that an operation throws, or `undefined`. */
+export function catchError(operation: () => unknown): unknown {
   try {
     operation();
   } catch (error) {

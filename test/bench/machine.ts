@@ -1,21 +1,22 @@
-// How many inputs a second a connection takes with five requests in flight, and what a tick costs that does nothing.
+// Measures the throughput of `Connection`, and the cost of a tick when no timer is due.
 
 import process from "node:process";
 import {
+  type CommandResult,
   Connection,
   type ConnectionEffect,
   type ConnectionInput,
   type ConnectionOptions,
 } from "../../codec/client/connection/mod.ts";
-import type { CommandResult } from "../../codec/client/connection/mod.ts";
-import { type Effort, type Timing, timingOf } from "./measure.ts";
+import { ApiKey } from "../../codec/protocol/catalog/constants.ts";
+import { type Effort, measure, type Timing } from "./measure.ts";
 
-/** What takes the inputs: a connection, nothing at all in its place, or a connection that gets only ticks. */
-export type Who = "connection" | "nothing" | "tick";
+/** What to measure: a connection, the empty loop, or a connection that receives only ticks. */
+export type Subject = "connection" | "nothing" | "tick";
 
 const IN_FLIGHT = 5;
 const BODY = new Uint8Array(64);
-const METADATA = 3;
+const METADATA = ApiKey.Metadata;
 const OPTIONS: ConnectionOptions = {
   host: "localhost",
   port: 9092,
@@ -24,21 +25,23 @@ const OPTIONS: ConnectionOptions = {
   negotiation: "skip",
   staticVersions: { [METADATA]: { min: 0, max: 13 } },
   transport: { resolve: false },
-  connectionsMaxIdleMs: -1, // ticks come for days
+  connectionsMaxIdleMs: -1, // The ticks span days of virtual time.
 };
 
-/** What is measured: a connection, or nothing at all in its place. */
-interface Taker {
+/** The part of `Connection` that the benchmark calls. */
+interface InputHandler {
   handle(input: ConnectionInput, nowMs: number): CommandResult;
   poll(): ConnectionEffect | undefined;
 }
 
-/** Takes inputs and forgets them. */
-class Nothing implements Taker {
+/** Discards its inputs, to measure the cost of the loop itself. */
+class NoopHandler implements InputHandler {
   #seen = 0;
 
   handle(input: ConnectionInput, nowMs: number): CommandResult {
-    if (input.type === "tick" && nowMs < 0) throw new Error(`Cannot be: ${this.#seen} seen`);
+    if (input.type === "tick" && nowMs < 0) {
+      throw new Error(`Negative time after ${this.#seen} inputs`);
+    }
     this.#seen++;
     return { ok: true };
   }
@@ -48,56 +51,67 @@ class Nothing implements Taker {
   }
 }
 
-/** Times a response, a request and a flush, with five requests in flight; or a tick. */
-export function machine(who: Who, effort: string): Timing {
-  const wanted: Effort = JSON.parse(effort);
-  if (who === "tick") return timingOf(ticks(readyConnection()), wanted);
-  const traffic = new Traffic(who === "connection" ? readyConnection() : new Nothing());
-  const timing = timingOf(() => traffic.next(), wanted);
-  if (who === "connection" && traffic.answered === 0) throw new Error("Cannot see any response");
+/** Times one response, request and flush with five requests in flight, or one tick. */
+export function machine(subject: Subject, effort: string): Timing {
+  const parsedEffort: Effort = JSON.parse(effort);
+  if (subject === "tick") return measure(createTicker(createReadyConnection()), parsedEffort);
+  const traffic = new Traffic(
+    subject === "connection" ? createReadyConnection() : new NoopHandler(),
+  );
+  const timing = measure(() => traffic.next(), parsedEffort);
+  if (subject === "connection" && traffic.responses === 0) {
+    throw new Error("The connection emitted no responses");
+  }
   return timing;
 }
 
-/** A client and its peer that talk for ever. */
+/** Simulates a client and a broker that exchange requests indefinitely. */
 class Traffic {
-  answered = 0;
-  readonly #taker: Taker;
+  responses = 0;
+  readonly #handler: InputHandler;
   readonly #frame: Uint8Array = new Uint8Array(8 + BODY.length);
   readonly #view: DataView = new DataView(this.#frame.buffer);
   #sent = 0;
   #nowMs = 1;
 
-  constructor(taker: Taker) {
-    this.#taker = taker;
+  constructor(handler: InputHandler) {
+    this.#handler = handler;
     this.#view.setInt32(0, 4 + BODY.length);
     while (this.#sent < IN_FLIGHT) this.#request();
   }
 
-  /** The oldest request is answered, and another one sent. */
+  /** Delivers the response to the oldest request, and sends a new request. */
   next(): boolean {
-    this.#nowMs += 0.25; // clocks tell fractions
+    this.#nowMs += 0.25; // Real clocks return fractions.
     this.#view.setInt32(4, this.#sent - IN_FLIGHT);
-    this.#hand({ type: "received", attempt: 1, bytes: this.#frame });
+    this.#deliver({ type: "received", attempt: 1, bytes: this.#frame });
     this.#request();
     return true;
   }
 
   #request(): void {
     const id = this.#sent++;
-    this.#hand({ type: "send", id, apiKey: METADATA, apiVersion: 1, flexible: false, body: BODY });
-    this.#hand({ type: "flushed", attempt: 1, writeSeq: id });
+    this.#deliver({
+      type: "send",
+      id,
+      apiKey: METADATA,
+      apiVersion: 1,
+      flexible: false,
+      body: BODY,
+    });
+    this.#deliver({ type: "flushed", attempt: 1, writeSeq: id });
   }
 
-  #hand(input: ConnectionInput): void {
-    const answer = this.#taker.handle(input, this.#nowMs);
-    if (!answer.ok) throw new Error(`Cannot send: ${answer.reason}`);
-    for (let effect; (effect = this.#taker.poll()) !== undefined;) {
-      if (effect.type === "response") this.answered++;
+  #deliver(input: ConnectionInput): void {
+    const result = this.#handler.handle(input, this.#nowMs);
+    if (!result.ok) throw new Error(`The connection rejected an input: ${result.reason}`);
+    for (let effect; (effect = this.#handler.poll()) !== undefined;) {
+      if (effect.type === "response") this.responses++;
     }
   }
 }
 
-function readyConnection(): Connection {
+function createReadyConnection(): Connection {
   const connection = new Connection(OPTIONS);
   connection.handle({ type: "connect" }, 0);
   connection.handle({ type: "opened", attempt: 1, remote: "localhost" }, 0);
@@ -105,7 +119,7 @@ function readyConnection(): Connection {
   return connection;
 }
 
-function ticks(connection: Connection): () => boolean {
+function createTicker(connection: Connection): () => boolean {
   const tick = { type: "tick" } as const;
   let nowMs = 1;
   return () => {
@@ -116,17 +130,17 @@ function ticks(connection: Connection): () => boolean {
 
 const TICKS = 100_000;
 const ROUNDS = 12;
-const COLD = 4; // of them, until V8 has compiled it all
+const WARM_UP_ROUNDS = 4; // Ignored while V8 is still compiling.
 
-/** Bytes of heap that a tick takes which does nothing. */
+/** Returns the heap bytes that one tick allocates when no timer is due. */
 export function tickHeap(): number {
   const { gc } = globalThis as unknown as { gc: () => void };
-  const tick = ticks(readyConnection());
-  const grown = Array.from({ length: ROUNDS }, () => {
+  const tick = createTicker(createReadyConnection());
+  const growth = Array.from({ length: ROUNDS }, () => {
     gc();
     const before = process.memoryUsage().heapUsed;
     for (let n = 0; n < TICKS; n++) tick();
     return process.memoryUsage().heapUsed - before;
   });
-  return Math.min(...grown.slice(COLD)) / TICKS;
+  return Math.min(...growth.slice(WARM_UP_ROUNDS)) / TICKS;
 }

@@ -1,5 +1,5 @@
-// Time as processors spend it: user and system time of the whole process, so that collection and compilation
-// count, and what else the machine does counts as little as it can.
+// Measures the CPU time of the whole process. This includes garbage collection and compilation, and
+// is less sensitive to other processes than wall-clock time.
 
 import process from "node:process";
 
@@ -9,51 +9,51 @@ export interface Timing {
   readonly median: number;
 }
 
-/** How much to measure. */
+/** How long to measure. */
 export interface Effort {
-  /** Warm-up in milliseconds of CPU time, which a busy machine does not cut short. */
+  /** The warm-up in milliseconds of CPU time. */
   readonly warm: number;
   readonly batches: number;
 }
 
-const BATCH = 20_000; // µs
+const BATCH_MICROS = 20_000;
 
-let results = 0; // counted, since what nobody can see might not be computed
+let results = 0; // Uses each result, so that V8 cannot optimize the operation away.
 
-/** Times an operation in batches, once it is warm. */
-export function timingOf(operation: () => unknown, { warm, batches }: Effort): Timing {
+/** Warms up an operation and then times it in batches. */
+export function measure(operation: () => unknown, { warm, batches }: Effort): Timing {
   const size = warmUp(operation, warm * 1000);
-  const times = Array.from({ length: batches }, () => timeOf(operation, size));
-  if (results === 0) throw new Error("Cannot measure an operation without a result");
+  const times = Array.from({ length: batches }, () => measureBatch(operation, size));
+  if (results === 0) throw new Error("The measured operation must return a truthy value");
   return { min: Math.min(...times), median: median(times) };
 }
 
-/** Repeats the operation for `time` µs and gives the number of repetitions that make a batch. */
+/** Repeats the operation for `time` µs, and returns the repetitions that fill one batch. */
 function warmUp(operation: () => unknown, time: number): number {
   const end = cpuTime() + time;
   let size = 1;
-  let each = timeOf(operation, size);
+  let each = measureBatch(operation, size);
   while (cpuTime() < end) {
-    each = timeOf(operation, size);
-    if (each * size < BATCH / 2) size *= 2;
+    each = measureBatch(operation, size);
+    if (each * size < BATCH_MICROS / 2) size *= 2;
   }
-  return Math.max(1, Math.round(BATCH / each));
+  return Math.max(1, Math.round(BATCH_MICROS / each));
 }
 
-/** µs for each of `n` repetitions. */
-export function timeOf(operation: () => unknown, n: number): number {
+/** Returns the mean CPU time of `n` repetitions in µs. */
+export function measureBatch(operation: () => unknown, n: number): number {
   const start = cpuTime();
-  for (let i = 0; i < n; i++) if (operation()) results++; // none is kept: collecting it would cost
+  for (let i = 0; i < n; i++) if (operation()) results++; // Keeping results would add GC time.
   return (cpuTime() - start) / n;
 }
 
-/** µs this process has used so far. */
+/** Returns the CPU time that this process has used, in µs. */
 function cpuTime(): number {
   const { user, system } = process.cpuUsage();
   return user + system;
 }
 
-/** The middle one, or the mean of the two in the middle. */
+/** Returns the median. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = (sorted.length - 1) / 2;

@@ -1,9 +1,10 @@
-// What one would write first: a buffer that grows, a TextEncoder call for each string, a callback for each list.
+// Straightforward encoders for comparison: a growing buffer, a TextEncoder call for each string,
+// and a callback for each array.
 
 import type { DescribeConfigsResponse } from "../../codec/protocol/messages/describe-configs.ts";
 import type { MetadataResponse } from "../../codec/protocol/messages/metadata.ts";
 
-/** MetadataResponse v12. */
+/** Encodes a MetadataResponse v12. */
 export function encodeMetadataNaively(m: MetadataResponse): Uint8Array {
   const w = new NaiveWriter();
   w.int32(m.throttleTimeMs);
@@ -38,7 +39,7 @@ export function encodeMetadataNaively(m: MetadataResponse): Uint8Array {
   return w.finish();
 }
 
-/** DescribeConfigsResponse v4. */
+/** Encodes a DescribeConfigsResponse v4. */
 export function encodeDescribeConfigsNaively(m: DescribeConfigsResponse): Uint8Array {
   const w = new NaiveWriter();
   w.int32(m.throttleTimeMs);

@@ -1,65 +1,66 @@
-// What `npm run bench` measures, and the bars it holds it to. A group is a set of series that are compared; its
-// processes take turns, so that all of them see the same machine.
+// Defines the benchmark groups and their targets. A group is a set of series that are compared with
+// each other. A series is a list of arguments for bench.ts. These arguments must not change,
+// because `--bundle` also passes them to older bundles.
 
-import { duration, fixed, median } from "./table.mjs";
+import { fixed, formatDuration, median } from "./table.mjs";
 
 const S = "Metadata S v12";
 const M = "Metadata M v12";
-const HUNDRED = "DescribeConfigs x100 v4";
+const CONFIGS = "DescribeConfigs x100 v4";
 
-/** The groups, in the order of the table. */
-export function plan({ quick, long }) {
+/** Returns the groups in the order of the output. */
+export function createGroups({ quick, long }) {
   const few = quick ? 1 : 3;
-  const many = quick ? 3 : 15; // a shared machine may halve its speed between two processes
+  const many = quick ? 3 : 15; // A shared machine's speed can halve between two processes.
   return [
-    withYardstick(M, many),
-    withYardstick(S, few),
-    decoded("DescribeConfigs x1 v4", few),
-    decoded(HUNDRED, few),
-    decoded("ApiVersions v3", few),
-    ...(quick ? [] : [decoded("Metadata M v9", few), decoded("Metadata M v6", few)]),
-    ...(long ? [withYardstick("Metadata L v12", few)] : []),
-    pretenuring("fresh process", "plain", quick ? 2 : 6),
-    pretenuring("after other messages", "mixed", quick ? 2 : 6),
-    encoded(M, many),
-    encoded(HUNDRED, few),
-    hostile(few),
-    retained(M, 5.8, few),
-    retained(HUNDRED, 3.5, few),
-    segments(quick ? 1 : 3),
-    flat(),
-    captures("A", quick ? "50" : "200", few),
-    captures("B", quick ? "50" : "200", few),
-    ...(quick ? [] : [capturesFlat()]),
-    connection(few),
-    tick(few),
+    baselineGroup(M, many),
+    baselineGroup(S, few),
+    decodeGroup("DescribeConfigs x1 v4", few),
+    decodeGroup(CONFIGS, few),
+    decodeGroup("ApiVersions v3", few),
+    ...(quick ? [] : [decodeGroup("Metadata M v9", few), decodeGroup("Metadata M v6", few)]),
+    ...(long ? [baselineGroup("Metadata L v12", few)] : []),
+    pretenuringGroup("fresh process", "plain", quick ? 2 : 6),
+    pretenuringGroup("after other messages", "mixed", quick ? 2 : 6),
+    encodeGroup(M, many),
+    encodeGroup(CONFIGS, few),
+    hostileGroup(few),
+    heapGroup(M, 5.8, few),
+    heapGroup(CONFIGS, 3.5, few),
+    segmentGroup(quick ? 1 : 3),
+    segmentMemoryGroup(),
+    captureGroup("A", quick ? "50" : "200", few),
+    captureGroup("B", quick ? "50" : "200", few),
+    ...(quick ? [] : [captureMemoryGroup()]),
+    connectionGroup(few),
+    tickGroup(few),
   ];
 }
 
-function withYardstick(name, processes) {
+function baselineGroup(name, processes) {
   return {
     name: `decode ${name}`,
     processes,
     timed: true,
-    series: { wire: ["decode", "wire", name], yardstick: ["decode", "yardstick", name] },
-    rows: ({ wire, yardstick }) => [
-      { ...timed(wire), ...slowerThan(yardstick, wire, "yardstick", 1.3) },
-      { figure: "· yardstick", ...timed(yardstick) },
+    series: { wire: ["decode", "wire", name], baseline: ["decode", "yardstick", name] },
+    rows: ({ wire, baseline }) => [
+      { ...timeColumns(wire), ...slowdownColumns(baseline, wire, "baseline", 1.3) },
+      { measurement: "· baseline", ...timeColumns(baseline) },
     ],
   };
 }
 
-function decoded(name, processes) {
+function decodeGroup(name, processes) {
   return {
     name: `decode ${name}`,
     processes,
     timed: true,
     series: { wire: ["decode", "wire", name] },
-    rows: ({ wire }) => [timed(wire)],
+    rows: ({ wire }) => [timeColumns(wire)],
   };
 }
 
-function encoded(name, processes) {
+function encodeGroup(name, processes) {
   return {
     name: `encode ${name}`,
     processes,
@@ -69,58 +70,72 @@ function encoded(name, processes) {
       naive: ["encode", "naive", "plain", name],
       dirty: ["encode", "wire", "dirty", name],
       dirtyNaive: ["encode", "naive", "dirty", name],
-      refused: ["encode", "wire", "refused", name],
+      afterInvalid: ["encode", "wire", "refused", name],
     },
-    rows: ({ plain, naive, dirty, dirtyNaive, refused }) => [
-      { ...timed(plain), ...fasterThan(naive, plain, 5) },
-      { figure: "· doubles and ropes", ...timed(dirty), ...fasterThan(dirtyNaive, dirty, 5) },
-      { figure: "· after refused values", ...timed(refused), ...fasterThan(naive, refused, 5) },
-      { figure: "· naive", ...timed(naive) },
-      { figure: "· naive, doubles and ropes", ...timed(dirtyNaive) },
+    rows: ({ plain, naive, dirty, dirtyNaive, afterInvalid }) => [
+      { ...timeColumns(plain), ...speedupColumns(naive, plain, 5) },
+      {
+        measurement: "· doubles and ropes",
+        ...timeColumns(dirty),
+        ...speedupColumns(dirtyNaive, dirty, 5),
+      },
+      {
+        measurement: "· after invalid values",
+        ...timeColumns(afterInvalid),
+        ...speedupColumns(naive, afterInvalid, 5),
+      },
+      { measurement: "· naive", ...timeColumns(naive) },
+      { measurement: "· naive, doubles and ropes", ...timeColumns(dirtyNaive) },
     ],
   };
 }
 
-/** The trap is one of V8 11: later versions do not fall into it. */
-function pretenuring(title, before, processes) {
+/** Only V8 11 (Node 20) is known to be affected. */
+function pretenuringGroup(title, before, processes) {
   return {
     name: `pretenuring, ${title}`,
     processes,
     runtimes: ["node"],
     series: { all: ["pretenuring", before] },
     rows: ({ all }) => {
-      const caught = all.filter((one) => one.caught).length;
+      const affected = all.filter((one) => one.caught).length;
       return [{
-        result: `${caught} of ${processes} caught`,
+        result: `${affected} of ${processes} affected`,
         each: all.map(({ v12, v9 }) => fixed(v9 / v12, 2)).join(" "),
-        ...barred("<= 1 in 3", 3 * caught <= processes),
+        ...targetColumns("<= 1 in 3", 3 * affected <= processes),
       }];
     },
   };
 }
 
-function hostile(processes) {
+function hostileGroup(processes) {
   return {
     name: "hostile",
     processes,
     series: { all: ["hostile"] },
     rows: ({ all }) => {
       const times = all.map(({ bomb }) => bomb);
-      const row = { result: duration(median(times)), each: eachOf(times) };
+      const row = { result: formatDuration(median(times)), each: formatTimes(times) };
       return [
         {
-          figure: "12 bytes announce 3e8 elements",
+          measurement: "12 bytes declare 3e8 elements",
           ...row,
-          ...barred("< 5 ms", median(times) < 5000),
+          ...targetColumns("< 5 ms", median(times) < 5000),
         },
-        { figure: "truncations of S refused", ...counted(all.map((one) => one.truncations)) },
-        { figure: "frame sizes refused on 4th byte", ...counted(all.map((one) => one.sizes)) },
+        {
+          measurement: "truncations of S rejected",
+          ...countColumns(all.map((one) => one.truncations)),
+        },
+        {
+          measurement: "frame sizes rejected on 4th byte",
+          ...countColumns(all.map((one) => one.sizes)),
+        },
       ];
     },
   };
 }
 
-function retained(name, most, processes) {
+function heapGroup(name, max, processes) {
   return {
     name: `heap ${name}`,
     processes,
@@ -129,13 +144,13 @@ function retained(name, most, processes) {
     rows: ({ all }) => [{
       result: `${fixed(median(all), 2)} B/B`,
       each: all.map((value) => fixed(value, 2)).join(" "),
-      ...barred(`<= ${most}`, median(all) <= most),
+      ...targetColumns(`<= ${max}`, median(all) <= max),
     }],
   };
 }
 
-/** Records of 1 KiB, not compressed: a reader can hardly be faster than the checksum. */
-function segments(processes) {
+/** Reads uncompressed records of 1 KiB. The speed of the checksum is the upper bound. */
+function segmentGroup(processes) {
   return {
     name: "segment",
     processes,
@@ -144,15 +159,15 @@ function segments(processes) {
       const [reading, checking] = [read, crc].map((all) => all.map(({ speed }) => speed));
       const share = fixed(100 * median(reading) / median(checking), 0);
       return [
-        { ...perSecond(reading), ratio: `${share} % of the checksum` },
-        { figure: "· CRC-32C alone", ...perSecond(checking) },
+        { ...speedColumns(reading), ratio: `${share} % of the checksum` },
+        { measurement: "· CRC-32C alone", ...speedColumns(checking) },
       ];
     },
   };
 }
 
-/** What a log of 100 MiB and one of 1 GiB take of the memory. */
-function flat() {
+/** Compares the memory needed for logs of 100 MiB and 1 GiB. */
+function segmentMemoryGroup() {
   return {
     name: "segment, memory",
     processes: 1,
@@ -163,18 +178,18 @@ function flat() {
       return [{
         result: `${fixed(large.memory, 1)} MiB at 1 GiB`,
         ratio: `${fixed(more, 1)} MiB more than at 100 MiB`,
-        ...barred("<= 20 MiB", more <= 20),
+        ...targetColumns("<= 20 MiB", more <= 20),
       }];
     },
   };
 }
 
-/** The goals of capture.md 5.7, MB of the capture a second; and tshark, where it is installed. */
-function captures(kind, megabytes, processes) {
-  const goals = kind === "A"
+/** Measures capture throughput in MB/s, and that of tshark if it is installed. */
+function captureGroup(kind, megabytes, processes) {
+  const targets = kind === "A"
     ? { objects: 25, ndjson: 10, headers: 80 }
     : { objects: 35, ndjson: 10 };
-  const works = Object.keys(goals);
+  const modes = Object.keys(targets);
   const forms = ["filter", "json"];
   return {
     name: `capture ${kind}`,
@@ -182,66 +197,66 @@ function captures(kind, megabytes, processes) {
     runtimes: ["node"],
     before: ["writeCapture", kind, megabytes],
     series: Object.fromEntries([
-      ...works.map((work) => [work, ["capture", kind, work]]),
+      ...modes.map((mode) => [mode, ["capture", kind, mode]]),
       ...forms.map((form) => [form, ["tshark", kind, form]]),
     ]),
     rows: (all) => [
-      ...works.map((work) => captureRow(kind, work, all, goals[work])),
+      ...modes.map((mode) => captureRow(kind, mode, all, targets[mode])),
       ...forms.filter((form) => all[form][0] > 0)
-        .map((form) => ({ figure: `· tshark, ${form}`, ...perSecond(all[form], 1) })),
+        .map((form) => ({ measurement: `· tshark, ${form}`, ...speedColumns(all[form], 1) })),
     ],
   };
 }
 
-function captureRow(kind, work, all, goal) {
-  const speeds = all[work].map(({ speed }) => speed);
+function captureRow(kind, mode, all, target) {
+  const speeds = all[mode].map(({ speed }) => speed);
   const times = median(speeds) / median(all.json);
   const tshark = Number.isFinite(times) ? `, ${fixed(times, 0)} × tshark` : "";
-  const ratio = work === "ndjson" ? `output ${fixed(all[work][0].output, 1)} × input${tshark}` : "";
-  const bar = barred(`>= ${goal} MB/s`, median(speeds) >= goal);
-  return { figure: `capture ${kind}, ${work}`, ...perSecond(speeds), ratio, ...bar };
+  const ratio = mode === "ndjson" ? `output ${fixed(all[mode][0].output, 1)} × input${tshark}` : "";
+  const columns = targetColumns(`>= ${target} MB/s`, median(speeds) >= target);
+  return { measurement: `capture ${kind}, ${mode}`, ...speedColumns(speeds), ratio, ...columns };
 }
 
-const INPUTS = 3; // of one operation: a response, a request, a flush
+const INPUTS_PER_OPERATION = 3; // A response, a request and a flush.
 
-/** Five requests in flight all the time. The loop alone makes the same inputs and hands them to nobody. */
-function connection(processes) {
+/** Keeps five requests in flight. The empty loop creates the same inputs and discards them. */
+function connectionGroup(processes) {
   return {
     name: "connection, 5 in flight",
     processes,
     timed: true,
     series: { machine: ["machine", "connection"], loop: ["machine", "nothing"] },
     rows: ({ machine, loop }) => {
-      const each = machine.map((one) => INPUTS / one.median);
+      const each = machine.map((one) => INPUTS_PER_OPERATION / one.median);
       return [{
         result: `${fixed(median(each), 2)} M inputs/s`,
-        ratio: `${fixed(ratioOf(machine, loop), 0)} × the loop alone`,
+        ratio: `${fixed(medianRatio(machine, loop), 0)} × the empty loop`,
         each: each.map((speed) => fixed(speed, 2)).join(" "),
-        ...barred(">= 1 M/s", median(each) >= 1),
+        ...targetColumns(">= 1 M/s", median(each) >= 1),
       }];
     },
   };
 }
 
-/** A tick that comes early. */
-function tick(processes) {
+/** Measures a tick when no timer is due. */
+function tickGroup(processes) {
   return {
     name: "connection, early tick",
     processes,
     gc: true,
     series: { heap: ["tickHeap"], time: ["machine", "tick", TICK_EFFORT] },
     rows: ({ heap, time }) => [{
-      result: duration(median(time.map((one) => one.median))),
-      ratio: `${fixed(median(heap), 3)} B each`,
-      ...barred("allocates nothing", median(heap) < 0.05),
+      result: formatDuration(median(time.map((one) => one.median))),
+      ratio: `${fixed(median(heap), 3)} B per tick`,
+      ...targetColumns("no allocation", median(heap) < 0.05),
     }],
   };
 }
 
 const TICK_EFFORT = JSON.stringify({ warm: 300, batches: 7 });
 
-/** Resident memory while 1 GB is read. */
-function capturesFlat() {
+/** Measures resident memory while reading a capture of 1 GB. */
+function captureMemoryGroup() {
   return {
     name: "capture, memory",
     processes: 1,
@@ -251,61 +266,63 @@ function capturesFlat() {
     rows: ({ all: [{ resident, residentEarly }] }) => [{
       result: `${fixed(resident, 0)} MB at 1 GB`,
       ratio: `${fixed(residentEarly, 0)} MB at 200 MB`,
-      ...barred("<= 150 MB", resident <= 150),
+      ...targetColumns("<= 150 MB", resident <= 150),
     }],
   };
 }
 
-function perSecond(speeds, digits = 0) {
+function speedColumns(speeds, digits = 0) {
   return {
     result: `${fixed(median(speeds), digits)} MB/s`,
     each: speeds.map((speed) => fixed(speed, digits)).join(" "),
   };
 }
 
-function timed(timings) {
+function timeColumns(timings) {
   const medians = timings.map((one) => one.median);
   return {
-    result: duration(median(medians)),
-    min: duration(minOf(timings)),
-    each: eachOf(medians),
+    result: formatDuration(median(medians)),
+    min: formatDuration(fastestTime(timings)),
+    each: formatTimes(medians),
   };
 }
 
-/** All of them, in the unit of their median. */
-function eachOf(times) {
-  const unit = duration(median(times)).split(" ")[1];
-  return times.map((time) => duration(time, unit).split(" ")[0]).join(" ");
+/** Formats times in the unit of their median. */
+function formatTimes(times) {
+  const unit = formatDuration(median(times)).split(" ")[1];
+  return times.map((time) => formatDuration(time, unit).split(" ")[0]).join(" ");
 }
 
-function slowerThan(reference, subject, name, most) {
-  const ratio = ratioOf(subject, reference);
+function slowdownColumns(reference, subject, name, max) {
+  const ratio = medianRatio(subject, reference);
   const text = `${fixed(ratio, 2)} × ${name}, minima ${
-    fixed(minOf(subject) / minOf(reference), 2)
+    fixed(fastestTime(subject) / fastestTime(reference), 2)
   }`;
-  return { ratio: text, ...barred(`<= ${most}`, ratio <= most) };
+  return { ratio: text, ...targetColumns(`<= ${max}`, ratio <= max) };
 }
 
-function fasterThan(reference, subject, least) {
-  const ratio = ratioOf(reference, subject);
-  const text = `naive / ${fixed(ratio, 1)}, minima ${fixed(minOf(reference) / minOf(subject), 1)}`;
-  return { ratio: text, ...barred(`>= ${least}`, ratio >= least) };
+function speedupColumns(reference, subject, minRatio) {
+  const ratio = medianRatio(reference, subject);
+  const text = `naive / ${fixed(ratio, 1)}, minima ${
+    fixed(fastestTime(reference) / fastestTime(subject), 1)
+  }`;
+  return { ratio: text, ...targetColumns(`>= ${minRatio}`, ratio >= minRatio) };
 }
 
-/** Neighbours are compared, since the machine may be slower later. */
-function ratioOf(above, below) {
+/** Compares adjacent processes, because the machine's speed may change over time. */
+function medianRatio(above, below) {
   return median(above.map((one, i) => one.median / below[i].median));
 }
 
-function minOf(results) {
+function fastestTime(results) {
   return Math.min(...results.map(({ min }) => min));
 }
 
-function counted(texts) {
+function countColumns(texts) {
   const complete = texts.every((text) => text.split(" of ")[0] === text.split(" of ")[1]);
-  return { result: texts[0], ...barred("all", complete), wrong: !complete };
+  return { result: texts[0], ...targetColumns("all", complete), wrong: !complete };
 }
 
-function barred(bar, met) {
-  return { bar, verdict: met ? "met" : "MISSED" };
+function targetColumns(target, met) {
+  return { target, status: met ? "met" : "MISSED" };
 }

@@ -1,24 +1,25 @@
 import { decodeMetadataResponse } from "../../codec/protocol/messages/metadata.ts";
-import { bodyOf } from "./bodies.ts";
+import { readBody } from "./bodies.ts";
 import { findCase } from "./data.ts";
-import { median, timeOf } from "./measure.ts";
+import { measureBatch, median } from "./measure.ts";
 
-/** µs for each decode, late in a process. */
-export interface Pretenuring {
+/** Decode times in µs late in a process. `caught` is true if pretenuring slowed down v9. */
+export interface PretenuringResult {
   readonly v12: number;
   readonly v9: number;
   readonly caught: boolean;
 }
 
 /**
- * Whether V8 has begun to allocate what is decoded as if it were to stay, which makes every result work for
- * the slow collector. It may, once a decoder is hot and its results are large or were kept.
+ * Detects whether V8 has started to allocate decoded objects directly in the old generation, which
+ * makes them expensive to collect. This can happen once a hot decoder's results are large or long-
+ * lived.
  */
-export async function pretenuring(before: string): Promise<Pretenuring> {
+export async function pretenuring(before: string): Promise<PretenuringResult> {
   if (before === "mixed") await decodeOthers();
-  await middleTime("Metadata S v12", 20_000);
-  const v12 = await middleTime("Metadata M v12", 200);
-  const v9 = await middleTime("Metadata M v9", 200);
+  await measureDecode("Metadata S v12", 20_000);
+  const v12 = await measureDecode("Metadata M v12", 200);
+  const v9 = await measureDecode("Metadata M v9", 200);
   return { v12, v9, caught: v9 > 3 * v12 };
 }
 
@@ -29,17 +30,17 @@ async function decodeOthers(): Promise<void> {
   await decodeTimes("Metadata L v12", 3);
 }
 
-/** Decodes a body `n` times, and keeps all results for that long. */
+/** Decodes a body `n` times and retains all results until the end. */
 async function decodeTimes(name: string, n: number): Promise<object[]> {
   const { codec: { decode }, version } = findCase(name);
-  const body = await bodyOf(findCase(name));
+  const body = await readBody(findCase(name));
   return Array.from({ length: n }, () => decode(body, version));
 }
 
-/** The middle one of the last five of ten batches. */
-async function middleTime(name: string, n: number): Promise<number> {
+/** Runs ten batches and returns the median time of the last five. */
+async function measureDecode(name: string, n: number): Promise<number> {
   const { version } = findCase(name);
-  const body = await bodyOf(findCase(name));
+  const body = await readBody(findCase(name));
   const operation = () => decodeMetadataResponse(body, version);
-  return median(Array.from({ length: 10 }, () => timeOf(operation, n)).slice(5));
+  return median(Array.from({ length: 10 }, () => measureBatch(operation, n)).slice(5));
 }

@@ -1,4 +1,5 @@
-// npm run bench: bundles the codecs, runs every series in processes of its own, prints a table.
+// `npm run bench`: bundles the library, runs each series in its own processes and prints a table.
+// README.md describes the options.
 
 import { build } from "esbuild";
 import { spawnSync } from "node:child_process";
@@ -6,18 +7,18 @@ import { cpus, loadavg } from "node:os";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { plan } from "./plan.mjs";
-import { tableOf } from "./table.mjs";
+import { createGroups } from "./plan.mjs";
+import { formatTable } from "./table.mjs";
 
 const BUNDLE = "build/bench.mjs";
 
 const { values: options } = parseArgs({
   options: {
-    quick: { type: "boolean" }, // less of everything, to see where one stands
-    long: { type: "boolean" }, // Metadata with 100,000 partitions, too
-    only: { type: "string" }, // groups whose name contains this
-    runtime: { type: "string" }, // "node" or "deno"
-    bundle: { type: "string" }, // measure this file instead of the sources
+    quick: { type: "boolean" },
+    long: { type: "boolean" },
+    only: { type: "string" },
+    runtime: { type: "string" },
+    bundle: { type: "string" },
   },
 });
 const effort = JSON.stringify(
@@ -31,14 +32,14 @@ await main();
 async function main() {
   const started = performance.now();
   if (!options.bundle) await bundle();
-  const runtimes = runtimesHere();
+  const runtimes = selectRuntimes();
   runSeries(runtimes[0], ["prepare"]);
-  const rows = groupsWanted().flatMap((group) =>
+  const rows = selectGroups().flatMap((group) =>
     runtimes.filter(({ kind }) => group.runtimes?.includes(kind) ?? true)
-      .flatMap((runtime) => rowsOf(group, runtime))
+      .flatMap((runtime) => runGroup(group, runtime))
   );
-  console.log(tableOf(rows));
-  console.log(`\n${summary(rows)}; ${machine()}; ${secondsSince(started)} s`);
+  console.log(formatTable(rows));
+  console.log(`\n${formatSummary(rows)}; ${describeMachine()}; ${secondsSince(started)} s`);
   if (rows.some((row) => row.wrong)) process.exitCode = 1;
 }
 
@@ -55,8 +56,8 @@ function bundle() {
   });
 }
 
-function runtimesHere() {
-  const deno = [process.execPath, "node_modules/deno/bin.cjs"]; // finds the program of this platform
+function selectRuntimes() {
+  const deno = [process.execPath, "node_modules/deno/bin.cjs"]; // Launches this platform's binary.
   const all = [
     { kind: "node", command: [process.execPath], gc: "--expose-gc" },
     {
@@ -65,33 +66,35 @@ function runtimesHere() {
       gc: "--v8-flags=--expose-gc",
     },
   ];
-  const wanted = all.filter(({ kind }) => kind === (options.runtime ?? kind));
-  if (wanted.length === 0) throw new Error(`Cannot find the runtime ${options.runtime}`);
-  return wanted;
+  const selected = all.filter(({ kind }) => kind === (options.runtime ?? kind));
+  if (selected.length === 0) {
+    throw new Error(`Unknown runtime "${options.runtime}". Use node or deno.`);
+  }
+  return selected;
 }
 
-function groupsWanted() {
-  return plan(options).filter(({ name }) => name.includes(options.only ?? ""));
+function selectGroups() {
+  return createGroups(options).filter(({ name }) => name.includes(options.only ?? ""));
 }
 
-/** Runs the processes of a group in turns and makes rows of what they say. */
-function rowsOf(group, runtime) {
+/** Runs the series of a group in alternation, and returns the group's table rows. */
+function runGroup(group, runtime) {
   const labels = Object.keys(group.series);
   const results = Object.fromEntries(labels.map((label) => [label, []]));
   if (group.before) runSeries(runtime, group.before);
   for (let i = 0; i < group.processes; i++) {
     for (const label of labels) {
-      progress(`${group.name} on ${runtime.kind}: ${label} ${i + 1}/${group.processes}`);
+      showProgress(`${group.name} on ${runtime.kind}: ${label} ${i + 1}/${group.processes}`);
       const args = group.series[label];
       results[label].push(runSeries(runtime, group.timed ? [...args, effort] : args, group.gc));
     }
   }
-  progress("");
+  showProgress("");
   return group.rows(results)
-    .map((row) => ({ figure: group.name, runtime: runtime.kind, ...row }));
+    .map((row) => ({ measurement: group.name, runtime: runtime.kind, ...row }));
 }
 
-/** One process; whatever is wrong with data or results ends the run. */
+/** Runs one process and returns its result. Exits if the process fails. */
 function runSeries({ command: [command, ...before], gc }, args, wantsGc) {
   const flags = wantsGc ? [gc] : [];
   const { status, stdout, stderr } = spawnSync(command, [...before, ...flags, file, ...args], {
@@ -102,16 +105,16 @@ function runSeries({ command: [command, ...before], gc }, args, wantsGc) {
   process.exit(1);
 }
 
-function progress(text) {
+function showProgress(text) {
   if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
 }
 
-function summary(rows) {
-  const count = (verdict) => rows.filter((row) => row.verdict === verdict).length;
-  return `${count("met")} bars met, ${count("MISSED")} missed`;
+function formatSummary(rows) {
+  const count = (status) => rows.filter((row) => row.status === status).length;
+  return `${count("met")} targets met, ${count("MISSED")} missed`;
 }
 
-function machine() {
+function describeMachine() {
   return `Node ${process.version}, ${cpus().length} cores, load ${loadavg()[0].toFixed(1)}`;
 }
 

@@ -1,57 +1,58 @@
-// How long a body takes to decode and a message to encode.
+// Measures decoding and encoding times.
 
 import { encodeInto } from "../../mod.ts";
 import type { DescribeConfigsResponse } from "../../codec/protocol/messages/describe-configs.ts";
 import type { MetadataResponse } from "../../codec/protocol/messages/metadata.ts";
 import { EncodeError } from "../../codec/protocol/wire/mod.ts";
-import { bodyOf, same } from "./bodies.ts";
+import { assertSameBytes, readBody } from "./bodies.ts";
 import { type Case, findCase } from "./data.ts";
-import { dirty } from "./variants.ts";
-import { type Effort, type Timing, timingOf } from "./measure.ts";
+import { generateInvalidMessages, withDoublesAndRopes } from "./variants.ts";
+import { measure, type Timing } from "./measure.ts";
 import { encodeDescribeConfigsNaively, encodeMetadataNaively } from "./naive.ts";
-import { errorOf } from "./hostile.ts";
-import { spoiled } from "./spoiled.ts";
-import { decodeYardstick } from "./baseline.ts";
+import { catchError } from "./hostile.ts";
+import { decodeBaseline } from "./baseline.ts";
 
-/** Decodes the body of a case, with the library or the yardstick. */
-export async function decode(who: string, name: string, effort: string): Promise<Timing> {
-  const one = findCase(name);
-  const { codec: { decode, encode }, version } = one;
-  const body = await bodyOf(one);
-  const operation = who === "yardstick" ? () => decodeYardstick(body) : () => decode(body, version);
-  const timing = timingOf(operation, effortOf(effort));
-  same(encode(operation(), version), body);
+/** Times decoding a case with the library ("wire") or with the baseline. */
+export async function decode(subject: string, name: string, effort: string): Promise<Timing> {
+  const benchCase = findCase(name);
+  const { codec: { decode, encode }, version } = benchCase;
+  const body = await readBody(benchCase);
+  const operation = subject === "wire" ? () => decode(body, version) : () => decodeBaseline(body);
+  const timing = measure(operation, JSON.parse(effort));
+  assertSameBytes(encode(operation(), version), body);
   return timing;
 }
 
 /**
- * Encodes the message of a case, with the library or naively, into a buffer that is kept. The message is
- * "plain", as decoded, or "dirty", or plain and others like it have been "refused" before.
+ * Times encoding a case with the library or the naive encoder. `kind` is "plain" for the decoded
+ * message, "dirty" for doubles and ropes, or "refused" to encode invalid messages first.
  */
 export async function encode(
-  who: string,
+  subject: string,
   kind: string,
   name: string,
   effort: string,
 ): Promise<Timing> {
-  const one = findCase(name);
-  const body = await bodyOf(one);
-  const clean = one.codec.decode(body, one.version);
-  const message = kind === "dirty" ? dirty(clean) : clean;
-  const operation = who === "naive" ? naively(message) : intoKeptBuffer(one, message);
-  if (kind === "refused") refuseBetween(one, message, operation);
-  const timing = timingOf(operation, effortOf(effort));
-  same(operation(), body);
+  const benchCase = findCase(name);
+  const body = await readBody(benchCase);
+  const clean = benchCase.codec.decode(body, benchCase.version);
+  const message = kind === "dirty" ? withDoublesAndRopes(clean) : clean;
+  const operation = subject === "naive"
+    ? createNaiveEncoder(message)
+    : createEncoder(benchCase, message);
+  if (kind === "refused") encodeInvalidDuringWarmUp(benchCase, message, operation);
+  const timing = measure(operation, JSON.parse(effort));
+  assertSameBytes(operation(), body);
   return timing;
 }
 
-function naively(message: object): () => Uint8Array {
+function createNaiveEncoder(message: object): () => Uint8Array {
   return "topics" in message
     ? () => encodeMetadataNaively(message as MetadataResponse)
     : () => encodeDescribeConfigsNaively(message as DescribeConfigsResponse);
 }
 
-function intoKeptBuffer({ codec, version, length }: Case, message: object): () => Uint8Array {
+function createEncoder({ codec, version, length }: Case, message: object): () => Uint8Array {
   const target = new Uint8Array(length);
   return () => {
     encodeInto(codec, message, version, target);
@@ -59,22 +60,24 @@ function intoKeptBuffer({ codec, version, length }: Case, message: object): () =
   };
 }
 
-/** Refuses wrong values while the encoder is cold, and again while V8 is at work on it. */
-function refuseBetween(one: Case, message: object, operation: () => unknown): void {
-  refuse(one, message);
-  timingOf(operation, { warm: 100, batches: 1 });
-  refuse(one, message);
+/** Encodes invalid messages while the encoder is cold, and again while V8 is optimizing it. */
+function encodeInvalidDuringWarmUp(
+  benchCase: Case,
+  message: object,
+  operation: () => unknown,
+): void {
+  encodeInvalid(benchCase, message);
+  measure(operation, { warm: 100, batches: 1 });
+  encodeInvalid(benchCase, message);
 }
 
-function refuse({ codec, version }: Case, message: object): void {
+function encodeInvalid({ codec, version }: Case, message: object): void {
   const errors = Array.from(
-    spoiled(message),
-    (wrong) => errorOf(() => codec.encode(wrong, version)),
+    generateInvalidMessages(message),
+    (invalid) => catchError(() => codec.encode(invalid, version)),
   );
-  const refused = errors.filter((error) => error instanceof EncodeError).length;
-  if (refused < 60) throw new Error(`Cannot refuse: only ${refused} of ${errors.length}`);
-}
-
-function effortOf(text: string): Effort {
-  return JSON.parse(text);
+  const rejected = errors.filter((error) => error instanceof EncodeError).length;
+  if (rejected < 60) {
+    throw new Error(`Only ${rejected} of ${errors.length} invalid messages were rejected`);
+  }
 }

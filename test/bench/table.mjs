@@ -1,18 +1,18 @@
-// Numbers as people read them, and rows of them as a Markdown table.
+// Formats benchmark results.
 
 const COLUMNS = {
-  figure: "figure",
+  measurement: "measurement",
   runtime: "runtime",
   result: "median",
   min: "min",
-  ratio: "compared",
-  bar: "bar",
-  verdict: "",
-  each: "each process",
+  ratio: "comparison",
+  target: "target",
+  status: "",
+  each: "per process",
 };
 
-/** The table of these rows. */
-export function tableOf(rows) {
+/** Formats rows as a Markdown table. */
+export function formatTable(rows) {
   const keys = Object.keys(COLUMNS);
   const all = [COLUMNS, ...rows];
   const widths = keys.map((key) => Math.max(3, ...all.map((row) => (row[key] ?? "").length)));
@@ -21,21 +21,21 @@ export function tableOf(rows) {
   return [line(COLUMNS), rule, ...rows.map(line)].join("\n");
 }
 
-/** Microseconds with three digits that count, and a unit. */
-export function duration(us, unit = us < 10_000 ? "µs" : "ms") {
-  return `${digits(unit === "ms" ? us / 1000 : us)} ${unit}`;
+/** Formats microseconds with three significant digits and a unit. */
+export function formatDuration(us, unit = us < 10_000 ? "µs" : "ms") {
+  return `${toThreeDigits(unit === "ms" ? us / 1000 : us)} ${unit}`;
 }
 
-function digits(x) {
+function toThreeDigits(x) {
   return fixed(x, x < 10 ? 2 : x < 100 ? 1 : 0);
 }
 
-/** With so many digits after the point. */
+/** Formats a number with `places` decimal places. */
 export function fixed(x, places) {
   return x.toFixed(places);
 }
 
-/** The middle one, or the mean of the two in the middle. */
+/** Returns the median. */
 export function median(values) {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = (sorted.length - 1) / 2;

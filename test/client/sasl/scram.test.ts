@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ClientError } from "../../../codec/client/client_error.ts";
 import type { SaslExchange } from "../../../codec/client/sasl/authenticator.ts";
 import { scram, startScram } from "../../../codec/client/sasl/scram.ts";
-import { leaks, SECRET, textsOf } from "../../fuzz/hostile/secrets.ts";
+import { collectTexts, leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
 import { encode, type Exchange, exchanges, respond, rfc7677 } from "./exchanges.ts";
 
 const { nonce, serverFirst, serverFinal } = rfc7677;
@@ -67,10 +67,10 @@ describe("scram", () => {
       const error = await respond(exchange, first!).then(() => respond(exchange, final))
         .catch((error) => error);
       expect(error).toBeInstanceOf(ClientError);
-      expect([...textsOf(error), ...textsOf(exchange)].filter(leaks)).toEqual([]);
+      expect([...collectTexts(error), ...collectTexts(exchange)].filter(leaks)).toEqual([]);
     }
     const authenticator = scram({ mechanism: "SCRAM-SHA-256", username: SECRET, password: SECRET });
-    expect(textsOf(authenticator).filter(leaks)).toEqual([]);
+    expect(collectTexts(authenticator).filter(leaks)).toEqual([]);
   });
 });
 

@@ -19,31 +19,31 @@ import { leaks } from "../hostile/secrets.ts";
 import { Progress } from "../../support/progress.ts";
 import { Random, seedOf } from "../../support/random.ts";
 
-const SECONDS = 30; // of computing, for each target
-const EACH_SECOND = 5_000;
+const SECONDS = 30; // CPU time per target.
+const MIN_INPUTS_PER_SECOND = 5_000;
 
-describe("reliability R-09, deep: captures", () => {
+describe("capture parsers", () => {
   for (const target of fuzzTargets) {
-    it(`${target.name}: ${EACH_SECOND} inputs a second, and none throws`, async () => {
+    it(`handle ${MIN_INPUTS_PER_SECOND} corrupt inputs per second without throwing: ${target.name}`, async () => {
       const engine = Error as { stackTraceLimit?: number };
-      engine.stackTraceLimit = 0; // what decoders throw is caught at once
-      const progress = new Progress(`R-09 ${target.name}`);
+      engine.stackTraceLimit = 0; // Stack traces would dominate the run time.
+      const progress = new Progress(target.name);
       const failures: string[] = [];
       let runs = 0;
       const start = process.cpuUsage();
-      for (; secondsSince(start) < SECONDS; runs += 100) {
-        for (let i = 0; i < 100; i++) failures.push(...await failureOf(target, runs + i));
+      for (; cpuSecondsSince(start) < SECONDS; runs += 100) {
+        for (let i = 0; i < 100; i++) failures.push(...await runTarget(target, runs + i));
         progress.at(runs);
       }
-      const rate = runs / secondsSince(start);
-      progress.end(`${runs} inputs, ${rate.toFixed(0)} a second`);
+      const rate = runs / cpuSecondsSince(start);
+      progress.end(`${runs} inputs, ${rate.toFixed(0)} per second`);
       expect(failures.slice(0, 10)).toEqual([]);
-      expect(rate).toBeGreaterThan(EACH_SECOND);
+      expect(rate).toBeGreaterThan(MIN_INPUTS_PER_SECOND);
     });
   }
 });
 
-async function failureOf(target: (typeof fuzzTargets)[number], seed: number): Promise<string[]> {
+async function runTarget(target: (typeof fuzzTargets)[number], seed: number): Promise<string[]> {
   try {
     await target.run(new Random(seed));
     return [];
@@ -52,38 +52,40 @@ async function failureOf(target: (typeof fuzzTargets)[number], seed: number): Pr
   }
 }
 
-/** Of computing: other programs do not count. */
-function secondsSince(start: NodeJS.CpuUsage): number {
+/** Returns the CPU time since `start`, which does not depend on other processes. */
+function cpuSecondsSince(start: NodeJS.CpuUsage): number {
   const { user, system } = process.cpuUsage(start);
   return (user + system) / 1e6;
 }
 
-describe("capture.md 5.2 (b) (c), deep: packets are lost, cut and moved", () => {
+describe("a capture with lost, truncated and reordered packets", () => {
   for (const name of recordings) {
-    it(name, async () => {
+    it(`has every byte in exactly one event, in stream order: ${name}`, async () => {
       const items = readPackets(await recordingBytes(name));
       for (let seed = 0; seed < 200; seed++) {
-        const some = degradeCapture(items, new Random(seedOf(`deep ${name}`) + seed));
-        const events = decodePackets(some);
-        expect(findUnaccountedBytes(some, events), `seed ${seed}`).toEqual([]);
+        const degraded = degradeCapture(items, new Random(seedOf(`deep ${name}`) + seed));
+        const events = decodePackets(degraded);
+        expect(findUnaccountedBytes(degraded, events), `seed ${seed}`).toEqual([]);
         expect(findOrderViolations(events), `seed ${seed}`).toEqual([]);
       }
     });
   }
 });
 
-const VALUES = [0, 1, 2, 18, 127, 128, 255];
+const CORRUPT_BYTES = [0, 1, 2, 18, 127, 128, 255];
 
-describe("reliability R-24, deep: the secret of a capture", () => {
-  it("does not come out, whichever byte of its frame is damaged", async () => {
-    const progress = new Progress("R-24");
+describe("redaction", () => {
+  it("hides a secret no matter which byte of its frame is corrupt", async () => {
+    const progress = new Progress("Redaction");
     const found: string[] = [];
     let runs = 0;
     for (const sample of await createSecretSamples()) {
       const [, frame] = sample.frames.at(-1)!;
       for (let at = 0; at < frame.length; at++) {
         if (!canCorruptByte(sample, at)) continue;
-        for (const value of [...VALUES, frame[at]! ^ 1, frame[at]! ^ 16, frame[at]! + 17 & 255]) {
+        for (
+          const value of [...CORRUPT_BYTES, frame[at]! ^ 1, frame[at]! ^ 16, frame[at]! + 17 & 255]
+        ) {
           const frames = replaceLastFrame(
             sample,
             () => frame.map((byte, i) => i === at ? value : byte),
@@ -94,7 +96,7 @@ describe("reliability R-24, deep: the secret of a capture", () => {
         }
       }
     }
-    progress.end(`${runs} damaged frames`);
+    progress.end(`${runs} corrupt frames`);
     expect(found).toEqual([]);
   });
 });

@@ -3,18 +3,18 @@ import { Kafka } from "../differential/kafka.ts";
 import { compareAll } from "../differential/run.ts";
 import { bodyVectors } from "../../support/vectors.ts";
 
-const VALUES = 350; // of each version; 744 × 4 × 350 are more than a million cases
+const VALUES = 350; // Per version. 744 × 4 × 350 is more than a million cases.
 
-const places = [...new Set((await bodyVectors("kafka-4.4")).map(({ place }) => place))];
+const targets = [...new Set((await bodyVectors("kafka-4.4")).map((vector) => vector.place))];
 
-describe("reliability R-04, deep: a random or damaged message", () => {
-  it("is to Kafka's classes what it is to the library, or a named row says why not", async () => {
+describe("message codecs", () => {
+  it("match Kafka's classes on random and corrupt bodies, apart from known differences", async () => {
     const kafka = new Kafka();
-    const report = await compareAll(kafka, places, VALUES).finally(() => kafka.stop());
+    const report = await compareAll(kafka, targets, VALUES).finally(() => kafka.stop());
     expect(report.failures).toEqual([]);
-    expect(places.length).toBe(744);
+    expect(targets.length).toBe(744);
     expect(report.cases).toBeGreaterThanOrEqual(1_000_000);
-    // An explanation that no case needs is no longer true, or no longer tested.
-    expect([...report.rows].filter(([, cases]) => cases === 0)).toEqual([]);
+    // A known difference without a case is either obsolete or no longer tested.
+    expect([...report.differences].filter(([, cases]) => cases === 0)).toEqual([]);
   });
 });

@@ -15,32 +15,32 @@ const names = [
   "orders-zstd-0",
 ];
 
-describe("reliability R-06, deep: every bit of a segment", () => {
+describe("readSegment", () => {
   for (const name of names) {
-    it(`${name}: flipped, costs at most the batch it is in, within a second`, async () => {
+    it(`loses at most one batch and takes under a second for any bit flip in ${name}`, async () => {
       const log = await logFile(`${name}/00000000000000000000.log`);
-      const whole = await soundBatches(log);
-      const progress = new Progress(`R-06 ${name}`);
-      let longest = 0;
+      const total = await countValidBatches(log);
+      const progress = new Progress(`Bit flips in ${name}`);
+      let maxMs = 0;
       for (let bit = 0; bit < 8 * log.length; bit++) {
         const flipped = log.slice();
         flipped[bit >> 3]! ^= 1 << (bit & 7);
         const start = performance.now();
-        const sound = await soundBatches(flipped);
-        longest = Math.max(longest, performance.now() - start);
-        expect(sound, `bit ${bit}`).toBeGreaterThanOrEqual(whole - 1);
+        const valid = await countValidBatches(flipped);
+        maxMs = Math.max(maxMs, performance.now() - start);
+        expect(valid, `bit ${bit}`).toBeGreaterThanOrEqual(total - 1);
         progress.at(bit);
       }
-      progress.end(`${8 * log.length} flips, the longest ${longest.toFixed(1)} ms`);
-      expect(longest).toBeLessThan(1_000);
+      progress.end(`${8 * log.length} flips, slowest ${maxMs.toFixed(1)} ms`);
+      expect(maxMs).toBeLessThan(1_000);
     });
   }
 });
 
-async function soundBatches(log: Uint8Array): Promise<number> {
-  let sound = 0;
+async function countValidBatches(log: Uint8Array): Promise<number> {
+  let valid = 0;
   for await (const event of readSegment(log, { registry, decompressors })) {
-    if (event.kind === "batch" && event.crcOk) sound++;
+    if (event.kind === "batch" && event.crcOk) valid++;
   }
-  return sound;
+  return valid;
 }

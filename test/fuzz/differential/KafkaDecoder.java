@@ -1,9 +1,9 @@
-// What Kafka's own generated classes make of bytes (reliability R-04). One line in, one line out, tabs between:
+// Decodes bodies with Kafka's generated classes. Writes one tab-separated line per input line:
 //
-//   MESSAGE VERSION BASE64  ->  refused ERROR
-//                           or  accepted BYTES_CONSUMED JSON BASE64_WRITTEN_AGAIN
+//   MESSAGE VERSION BASE64  ->  rejected ERROR
+//                           or  accepted BYTES_CONSUMED JSON BASE64_REENCODED
 //
-// Where Kafka reads a message and cannot show or write it, that part is "!" and the error.
+// If the conversion to JSON or the re-encoding fails, that column is "!" followed by the error.
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -26,30 +26,30 @@ public class KafkaDecoder {
       "common.message", "common.metadata", "coordinator.group.generated", "coordinator.share.generated",
       "coordinator.transaction.generated", "raft.generated", "server.log.remote.metadata.storage.generated");
 
-  record Kind(Class<?> type, Method toJson) {}
+  record MessageClass(Class<?> type, Method toJson) {}
 
   public static void main(String[] args) throws Exception {
     var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8), 1 << 16);
     var out = new OutputStreamWriter(System.out, StandardCharsets.UTF_8);
-    Map<String, Kind> kinds = new HashMap<>();
+    Map<String, MessageClass> classes = new HashMap<>();
     for (String line; (line = in.readLine()) != null; ) {
       String[] parts = line.split("\t", -1);
-      Kind kind = kinds.computeIfAbsent(parts[0], KafkaDecoder::kindOf);
-      out.write(answer(kind, Short.parseShort(parts[1]), Base64.getDecoder().decode(parts[2])) + "\n");
+      MessageClass messageClass = classes.computeIfAbsent(parts[0], KafkaDecoder::findClass);
+      out.write(decode(messageClass, Short.parseShort(parts[1]), Base64.getDecoder().decode(parts[2])) + "\n");
       if (!in.ready()) out.flush();
     }
     out.flush();
   }
 
-  /** A message that is not found ends the program: it must not pass for a refusal. */
-  static Kind kindOf(String message) {
-    for (String where : PACKAGES) {
+  /** Throws for an unknown message, so that it is not mistaken for a rejected body. */
+  static MessageClass findClass(String message) {
+    for (String prefix : PACKAGES) {
       for (String suffix : List.of("Data", "")) {
-        String name = "org.apache.kafka." + where + "." + message + suffix;
+        String name = "org.apache.kafka." + prefix + "." + message + suffix;
         try {
           Class<?> type = Class.forName(name);
-          return new Kind(type, Class.forName(name + "JsonConverter").getMethod("write", type, short.class));
-        } catch (ReflectiveOperationException elsewhere) {
+          return new MessageClass(type, Class.forName(name + "JsonConverter").getMethod("write", type, short.class));
+        } catch (ReflectiveOperationException notFound) {
           // try the next name
         }
       }
@@ -57,19 +57,19 @@ public class KafkaDecoder {
     throw new IllegalArgumentException("Cannot find the class of " + message);
   }
 
-  static String answer(Kind kind, short version, byte[] bytes) throws Exception {
-    Message message = (Message) kind.type().getConstructor().newInstance();
+  static String decode(MessageClass messageClass, short version, byte[] bytes) throws Exception {
+    Message message = (Message) messageClass.type().getConstructor().newInstance();
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     try {
       message.read(new ByteBufferAccessor(buffer), version);
     } catch (RuntimeException | OutOfMemoryError error) {
-      return "refused\t" + oneLine(error);
+      return "rejected\t" + oneLine(error);
     }
-    String json = attempt(() -> kind.toJson().invoke(null, message, version).toString());
-    return "accepted\t" + buffer.position() + "\t" + json + "\t" + attempt(() -> written(message, version));
+    String json = attempt(() -> messageClass.toJson().invoke(null, message, version).toString());
+    return "accepted\t" + buffer.position() + "\t" + json + "\t" + attempt(() -> encode(message, version));
   }
 
-  static String written(Message message, short version) {
+  static String encode(Message message, short version) {
     ByteBuffer buffer = MessageUtil.toByteBufferAccessor(message, version).buffer();
     return Base64.getEncoder().encodeToString(MessageUtil.byteBufferToArray(buffer));
   }

@@ -1,31 +1,30 @@
-// The bytes that both sides are given. Every case has a seed of its own.
+// Generates the bodies that both implementations decode.
 
-import { formsOf } from "../hostile/inputs.ts";
-import { mutantOf, spliced } from "../hostile/mutations.ts";
+import { createMutant, encodeAtSite, splice } from "../hostile/mutations.ts";
 import type { MessageVersion } from "../../support/plan.ts";
 import type { Site } from "../../support/scan.ts";
 import { createFullMessage, createRandomMessage } from "../../support/values.ts";
 import { varint, varintAt } from "../../support/varint.ts";
-import { endOfTag, sitesOf, withVarint } from "./wire.ts";
+import { findSites, findTagEnd, withVarint } from "./wire.ts";
 
-/** So many random messages of a version, three times as many damaged ones, and a few made on purpose. */
-export function casesOf(place: MessageVersion, values: number): Uint8Array[] {
-  const { codec, version } = place;
+/** Returns `count` random bodies, three times as many mutants, and a few edge cases. */
+export function createCases(target: MessageVersion, count: number): Uint8Array[] {
+  const { codec, version } = target;
   return [
     ...Array.from(
-      { length: values },
-      (_, i) => codec.encode(createRandomMessage(place, i), version),
+      { length: count },
+      (_, i) => codec.encode(createRandomMessage(target, i), version),
     ),
-    ...Array.from({ length: 3 * values }, (_, i) => mutantOf(place, i)),
-    ...madeCases(place),
+    ...Array.from({ length: 3 * count }, (_, i) => createMutant(target, i)),
+    ...createEdgeCases(target),
   ];
 }
 
-/** Forms that take more than one change, or five right bytes, and that chance does not find. */
-function madeCases(place: MessageVersion): Uint8Array[] {
-  const { codec, version, plan } = place;
+/** Returns edge cases that random mutation is unlikely to produce. */
+function createEdgeCases(target: MessageVersion): Uint8Array[] {
+  const { codec, version, plan } = target;
   const bytes = codec.encode(createFullMessage(plan), version);
-  const sites = sitesOf(plan, bytes);
+  const sites = findSites(plan, bytes);
   const counts = sites.filter(({ kind }) => kind === "tag count");
   return [
     ...counts.map(({ offset }) => withFirstTagTwice(bytes, offset)),
@@ -37,26 +36,31 @@ function madeCases(place: MessageVersion): Uint8Array[] {
 
 function withFirstTagTwice(bytes: Uint8Array, countAt: number): Uint8Array {
   const { value, end } = varintAt(bytes, countAt);
-  const first = [...bytes.subarray(end, endOfTag(bytes, end))];
-  return withVarint(spliced(bytes, end, 0, first), countAt, value + 1);
+  const first = [...bytes.subarray(end, findTagEnd(bytes, end))];
+  return withVarint(splice(bytes, end, 0, first), countAt, value + 1);
 }
 
-/** One more than reliability.md 4.4 allows, after the tags that are there. */
+/** Appends 1,024 unknown tags, which is the limit per struct, to the existing ones. */
 function withTooManyTags(bytes: Uint8Array, countAt: number): Uint8Array {
   const { value, end } = varintAt(bytes, countAt);
   let last = end;
-  for (let i = 0; i < value; i++) last = endOfTag(bytes, last);
+  for (let i = 0; i < value; i++) last = findTagEnd(bytes, last);
   const added = Array.from({ length: 1024 }, (_, i) => [...varint(100 + i), 0]).flat();
-  return withVarint(spliced(bytes, last, 0, added), countAt, value + 1024);
+  return withVarint(splice(bytes, last, 0, added), countAt, value + 1024);
 }
 
-/** A tagged field that holds nothing but the varint 2³¹. */
+/** Replaces the content of a tagged field with the varint 2^31. */
 function withMarker(bytes: Uint8Array, sizeAt: number): Uint8Array {
   const { value, end } = varintAt(bytes, sizeAt);
-  return spliced(bytes, sizeAt, end - sizeAt + value, [5, ...varint(2 ** 31)]);
+  return splice(bytes, sizeAt, end - sizeAt + value, [5, ...varint(2 ** 31)]);
 }
 
-/** In place of the two bytes that `createFullMessage` gives every string. */
+/** Replaces a two-byte string from `createFullMessage` with an encoded surrogate. */
 function withSurrogate(bytes: Uint8Array, site: Site): Uint8Array {
-  return spliced(bytes, site.offset, site.length + 2, [...formsOf(site, 3)[0]!, 0xed, 0xa0, 0x80]);
+  return splice(bytes, site.offset, site.length + 2, [
+    ...encodeAtSite(site, 3)[0]!,
+    0xed,
+    0xa0,
+    0x80,
+  ]);
 }

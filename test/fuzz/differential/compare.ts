@@ -1,4 +1,4 @@
-// One case: verdict, value and the bytes written again, held against Kafka's answer.
+// Compares the library with Kafka for one body: acceptance, decoded value and re-encoded bytes.
 
 import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
 import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
@@ -7,126 +7,159 @@ import { toHex } from "../../support/hex.ts";
 import { findTag, type MessageVersion } from "../../support/plan.ts";
 import { type Message, sameBytes } from "../../support/same.ts";
 import { isUtf8, scan } from "../../support/scan.ts";
-import type { Accepted, Answer } from "./kafka.ts";
-import { decoded, LENIENT, type Reading, readMended } from "./normalize.ts";
-import { hasPod, podSites, shapeWithoutPod } from "./pod.ts";
-import { type Row, ROWS, Unexplained } from "./differences.ts";
-import { endOfTag, type Unknowns, unknownsOf } from "./wire.ts";
+import type { Accepted, KafkaResult } from "./kafka.ts";
+import { type Decoded, decodeNormalized, LENIENT, tryDecode } from "./normalize.ts";
+import { findPodSites, hasPod, shapeWithoutPod } from "./pod.ts";
+import { type Difference, DIFFERENCES, MismatchError } from "./differences.ts";
+import { findTagEnd, findUnknownTags, type UnknownTags } from "./wire.ts";
 
-/** Who read the bytes, and the rows that explain what differs; none where nothing does. */
+/** Which side accepted the body, and the known differences that apply to it. */
 export interface Outcome {
-  readonly verdict: "both accept" | "both refuse" | "only Kafka accepts" | "only Kafka refuses";
-  readonly rows: readonly Row[];
+  readonly verdict: "both accept" | "both reject" | "only Kafka accepts" | "only Kafka rejects";
+  readonly differences: readonly Difference[];
 }
 
-/** Throws {@linkcode Unexplained} for a difference that no row explains. */
-export function compare(place: MessageVersion, bytes: Uint8Array, kafka: Answer): Outcome {
-  const ours = decoded(place, bytes);
+/** Throws a {@linkcode MismatchError} unless known differences explain every mismatch. */
+export function compare(target: MessageVersion, bytes: Uint8Array, kafka: KafkaResult): Outcome {
+  const ours = tryDecode(target, bytes);
   if (ours instanceof DecodeError) {
-    if (!kafka.accepted) return { verdict: "both refuse", rows: [] };
-    return { verdict: "only Kafka accepts", rows: refusalRows(place, bytes, ours, kafka) };
+    if (!kafka.accepted) return { verdict: "both reject", differences: [] };
+    return {
+      verdict: "only Kafka accepts",
+      differences: explainOurRejection(target, bytes, ours, kafka),
+    };
   }
   if (!kafka.accepted) {
-    return { verdict: "only Kafka refuses", rows: [earlyTag(place, ours, kafka.error)] };
+    return {
+      verdict: "only Kafka rejects",
+      differences: [explainKafkaRejection(target, ours, kafka.error)],
+    };
   }
-  if (kafka.consumed !== bytes.length) throw new Unexplained(`Kafka ends at ${kafka.consumed}`);
-  const reading = { message: ours, bytes, rows: [] };
-  return { verdict: "both accept", rows: contentRows(place, reading, kafka) };
+  if (kafka.consumed !== bytes.length) {
+    throw new MismatchError(`Kafka consumed only ${kafka.consumed} bytes`);
+  }
+  const decoded = { message: ours, bytes, differences: [] };
+  return { verdict: "both accept", differences: compareContent(target, decoded, kafka) };
 }
 
-function shapeOf({ codec }: MessageVersion): Shape {
+function getShape({ codec }: MessageVersion): Shape {
   return findShape(codec.name)!;
 }
 
-/** Kafka names a tag; the library must have kept it in a struct that has it in later versions. */
-function earlyTag(place: MessageVersion, message: Message, error: string): Row {
+/** Checks that the tag Kafka rejects is one that its struct has only in later versions. */
+function explainKafkaRejection(
+  target: MessageVersion,
+  message: Message,
+  error: string,
+): Difference {
   const tag = Number(/: Tag (\d+) is not valid for version/.exec(error)?.[1]);
-  const isEarly = ({ struct, tags }: Unknowns) =>
+  const isEarly = ({ struct, tags }: UnknownTags) =>
     tags.includes(tag) &&
     struct.fields.filter((f) => f.tagged).some((f, i) =>
-      findTag(place.codec.name, f.name, i) === tag && place.version < f.tagged![0]
+      findTag(target.codec.name, f.name, i) === tag && target.version < f.tagged![0]
     );
-  if (unknownsOf(shapeOf(place), message).some(isEarly)) return ROWS.earlyTag;
-  throw new Unexplained(`only Kafka refuses it: ${error}`);
+  if (findUnknownTags(getShape(target), message).some(isEarly)) return DIFFERENCES.earlyTag;
+  throw new MismatchError(`only Kafka rejects it: ${error}`);
 }
 
-/** The library reads what Kafka has consumed, mended, and must then agree with it. */
-function refusalRows(
-  place: MessageVersion,
+/** Normalizes the bytes that Kafka consumed, after which both sides must agree. */
+function explainOurRejection(
+  target: MessageVersion,
   bytes: Uint8Array,
   error: DecodeError,
   kafka: Accepted,
-): Row[] {
-  const mended = readMended(place, bytes.subarray(0, kafka.consumed));
-  const rows = [...mended.rows, ...textRows(mended.message), ...limitRows(place, mended.message)];
-  if (kafka.consumed < bytes.length) rows.push(ROWS.trailing);
-  if (rows.length === 0) throw new Unexplained(`refused for no reason: ${error.message}`);
-  return [...rows, ...contentRows(place, { ...mended, rows }, kafka)];
+): Difference[] {
+  const normalized = decodeNormalized(target, bytes.subarray(0, kafka.consumed));
+  const differences = [
+    ...normalized.differences,
+    ...explainInvalidText(normalized.message),
+    ...explainTagLimit(target, normalized.message),
+  ];
+  if (kafka.consumed < bytes.length) differences.push(DIFFERENCES.trailing);
+  if (differences.length === 0) {
+    throw new MismatchError(`only the library rejects it: ${error.message}`);
+  }
+  return [...differences, ...compareContent(target, { ...normalized, differences }, kafka)];
 }
 
-function textRows(message: Message): Row[] {
+function explainInvalidText(message: Message): Difference[] {
   return ((message["invalidText"] ?? []) as InvalidText[]).map(({ path, data }) => {
-    if (isUtf8(data, 0, data.length)) throw new Unexplained(`${toHex(data)} is UTF-8`);
-    if (path.at(-1) === "pod") return ROWS.pod;
+    if (isUtf8(data, 0, data.length)) throw new MismatchError(`${toHex(data)} is valid UTF-8`);
+    if (path.at(-1) === "pod") return DIFFERENCES.pod;
     const isSurrogate = (byte: number, i: number) => byte === 0xed && data[i + 1]! >> 5 === 0b101;
-    return data.some(isSurrogate) ? ROWS.surrogate : ROWS.utf8;
+    return data.some(isSurrogate) ? DIFFERENCES.surrogate : DIFFERENCES.utf8;
   });
 }
 
-function limitRows(place: MessageVersion, message: Message): Row[] {
-  const isOver = unknownsOf(shapeOf(place), message).some(({ tags }) => tags.length > 1024);
-  return isOver ? [ROWS.limit] : [];
+function explainTagLimit(target: MessageVersion, message: Message): Difference[] {
+  const isOver = findUnknownTags(getShape(target), message).some(({ tags }) => tags.length > 1024);
+  return isOver ? [DIFFERENCES.limit] : [];
 }
 
-function contentRows(place: MessageVersion, reading: Reading, kafka: Accepted): Row[] {
-  return [...valueRows(place, reading, kafka.json), ...writtenRows(place, reading, kafka.written)];
+function compareContent(target: MessageVersion, decoded: Decoded, kafka: Accepted): Difference[] {
+  return [
+    ...compareValues(target, decoded, kafka.json),
+    ...compareEncodings(target, decoded, kafka.reencoded),
+  ];
 }
 
-function valueRows(place: MessageVersion, { message, rows }: Reading, theirs: string): Row[] {
-  const ours = formatJson(shapeOf(place), message, place.version);
-  if (sameJson(ours, theirs, rows)) return [];
-  const without = formatJson(shapeWithoutPod(shapeOf(place)), message, place.version);
-  if (hasPod(place) && sameJson(without, theirs, rows)) return [ROWS.pod];
-  throw new Unexplained(`the value is ${ours}, for Kafka ${theirs}`);
+function compareValues(
+  target: MessageVersion,
+  { message, differences }: Decoded,
+  theirs: string,
+): Difference[] {
+  const ours = formatJson(getShape(target), message, target.version);
+  if (sameJson(ours, theirs, differences)) return [];
+  const without = formatJson(shapeWithoutPod(getShape(target)), message, target.version);
+  if (hasPod(target) && sameJson(without, theirs, differences)) return [DIFFERENCES.pod];
+  throw new MismatchError(`decoded as ${ours}, but by Kafka as ${theirs}`);
 }
 
-function sameJson(ours: string, theirs: string, rows: readonly Row[]): boolean {
+function sameJson(ours: string, theirs: string, differences: readonly Difference[]): boolean {
   if (ours === theirs) return true;
-  const plain = (json: string) =>
-    shortestDoubles(rows.includes(ROWS.surrogate) ? squeezed(json) : json);
-  return plain(ours) === plain(theirs);
+  const normalize = (json: string) =>
+    normalizeDoubles(
+      differences.includes(DIFFERENCES.surrogate) ? collapseReplacements(json) : json,
+    );
+  return normalize(ours) === normalize(theirs);
 }
 
-/** A surrogate is one U+FFFD to Kafka and three to the library: every run of them becomes one. */
-function squeezed<T>(x: T): T {
+/** Collapses runs of U+FFFD. Kafka replaces a surrogate with one, and the library with three. */
+function collapseReplacements<T>(x: T): T {
   if (typeof x === "string") return x.replace(/\ufffd+/g, "\ufffd") as T;
   if (typeof x !== "object" || x === null || x instanceof Uint8Array) return x;
-  if (Array.isArray(x)) return x.map(squeezed) as T;
-  return Object.fromEntries(Object.entries(x).map(([key, value]) => [key, squeezed(value)])) as T;
+  if (Array.isArray(x)) return x.map(collapseReplacements) as T;
+  return Object.fromEntries(
+    Object.entries(x).map(([key, value]) => [key, collapseReplacements(value)]),
+  ) as T;
 }
 
-/** Before version 19 Java prints some doubles with more digits than they need; the number is the same. */
-function shortestDoubles(json: string): string {
+/** Normalizes doubles, which Java before 19 sometimes prints with unnecessary digits. */
+function normalizeDoubles(json: string): string {
   return json.replace(
     /"(?:[^"\\]|\\.)*"|\d+\.\d+(?:E-?\d+)?/g,
     (token) => token.startsWith('"') ? token : Number(token).toExponential(),
   );
 }
 
-function writtenRows(place: MessageVersion, reading: Reading, theirs: Uint8Array | string): Row[] {
-  // The mended pod has another number, so that the bytes cannot be the same.
-  if (reading.rows.includes(ROWS.pod)) return [];
-  const ours = encoded(place, reading.message);
+function compareEncodings(
+  target: MessageVersion,
+  decoded: Decoded,
+  theirs: Uint8Array | string,
+): Difference[] {
+  // Normalization changed the pod's tag, so the bytes cannot match.
+  if (decoded.differences.includes(DIFFERENCES.pod)) return [];
+  const ours = tryEncode(target, decoded.message);
   if (typeof ours === "string") {
     if (typeof theirs === "string") return [];
-    throw new Unexplained(`only Kafka writes it again: ${ours}`);
+    throw new MismatchError(`only Kafka can re-encode it: ${ours}`);
   }
-  if (typeof theirs === "string") return [unwritten(place, reading, theirs)];
-  return sameBytes(ours, theirs) ? [] : [otherBytes(place, reading, ours, theirs)];
+  if (typeof theirs === "string") return [explainEncodeFailure(target, decoded, theirs)];
+  return sameBytes(ours, theirs) ? [] : [explainDifferentBytes(target, decoded, ours, theirs)];
 }
 
-/** The bytes, or the text of the `EncodeError`. */
-function encoded({ codec, version }: MessageVersion, message: Message): Uint8Array | string {
+/** Returns the encoded message, or the text of the `EncodeError`. */
+function tryEncode({ codec, version }: MessageVersion, message: Message): Uint8Array | string {
   try {
     return codec.encode(message, version);
   } catch (error) {
@@ -135,38 +168,50 @@ function encoded({ codec, version }: MessageVersion, message: Message): Uint8Arr
   }
 }
 
-/** Kafka does not sort unknown tags, of which a pod is one. */
-function unwritten(place: MessageVersion, { message, bytes }: Reading, error: string): Row {
+/** Explains why only Kafka cannot re-encode: it does not sort unknown tags, including a pod. */
+function explainEncodeFailure(
+  target: MessageVersion,
+  { message, bytes }: Decoded,
+  error: string,
+): Difference {
   const [, tag, before] = (/tag (\d+) comes after tag (\d+)/.exec(error) ?? []).map(Number);
-  const descends = ({ tags }: Unknowns) => tags.some((x, i) => x === tag && tags[i - 1] === before);
+  const descends = ({ tags }: UnknownTags) =>
+    tags.some((x, i) => x === tag && tags[i - 1] === before);
   if (tag! < before!) {
-    if (unknownsOf(shapeOf(place), message).some(descends)) return ROWS.descending;
-    if (podSites(place, bytes).some((site) => (bytes[site.offset]! & 127) === tag)) return ROWS.pod;
+    if (findUnknownTags(getShape(target), message).some(descends)) return DIFFERENCES.descending;
+    if (findPodSites(target, bytes).some((site) => (bytes[site.offset]! & 127) === tag)) {
+      return DIFFERENCES.pod;
+    }
   }
-  throw new Unexplained(`only Kafka does not write it again: ${error}`);
+  throw new MismatchError(`only Kafka cannot re-encode it: ${error}`);
 }
 
-/** Kafka's bytes must hold the form that it keeps, and say the same as those of the library. */
-function otherBytes(
-  place: MessageVersion,
-  reading: Reading,
+/** Explains different re-encoded bytes. Both must still decode to the same message. */
+function explainDifferentBytes(
+  target: MessageVersion,
+  decoded: Decoded,
   ours: Uint8Array,
   theirs: Uint8Array,
-): Row {
-  const message = decoded(place, theirs, LENIENT);
-  const hasSurrogate = reading.rows.includes(ROWS.surrogate);
-  const again = (x: Message) => place.codec.encode(hasSurrogate ? squeezed(x) : x, place.version);
-  if (!(message instanceof DecodeError) && sameBytes(again(message), again(reading.message))) {
-    if (hasSurrogate) return ROWS.surrogate;
-    if (scan(place.plan, theirs).forms.has("NaN payload")) return ROWS.nan;
-    if (differsInPod(place, ours, theirs)) return ROWS.pod;
+): Difference {
+  const message = tryDecode(target, theirs, LENIENT);
+  const hasSurrogate = decoded.differences.includes(DIFFERENCES.surrogate);
+  const reencode = (x: Message) =>
+    target.codec.encode(hasSurrogate ? collapseReplacements(x) : x, target.version);
+  if (
+    !(message instanceof DecodeError) && sameBytes(reencode(message), reencode(decoded.message))
+  ) {
+    if (hasSurrogate) return DIFFERENCES.surrogate;
+    if (scan(target.plan, theirs).forms.has("NaN payload")) return DIFFERENCES.nan;
+    if (differsInPod(target, ours, theirs)) return DIFFERENCES.pod;
   }
-  throw new Unexplained(`written as ${toHex(ours)}, by Kafka as ${toHex(theirs)}`);
+  throw new MismatchError(`re-encoded as ${toHex(ours)}, but by Kafka as ${toHex(theirs)}`);
 }
 
-/** Kafka writes a pod as it came: also a null, also with a length of too many bytes. */
-function differsInPod(place: MessageVersion, ours: Uint8Array, theirs: Uint8Array): boolean {
+/** Kafka re-encodes a pod verbatim, even if it is null or has an overlong length. */
+function differsInPod(target: MessageVersion, ours: Uint8Array, theirs: Uint8Array): boolean {
   const pods = (bytes: Uint8Array) =>
-    podSites(place, bytes).map(({ offset }) => bytes.subarray(offset, endOfTag(bytes, offset)));
+    findPodSites(target, bytes).map(({ offset }) =>
+      bytes.subarray(offset, findTagEnd(bytes, offset))
+    );
   return pods(ours).map(toHex).join() !== pods(theirs).map(toHex).join();
 }

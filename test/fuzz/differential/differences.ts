@@ -1,29 +1,26 @@
-// All that may explain a difference from Kafka's classes, by name.
-
-/** The rows of reliability.md 3 in which Kafka and the library part, and the few other explanations. */
-export const ROWS = {
-  trailing: "3: trailing bytes",
-  highBits: "3: varint bits above 2^32 in byte 5",
-  compactNull: "3: compact length 0xFFFFFFFF on a nullable string",
-  classicNull: "3: non-flexible nullable string length -2",
-  descending: "3: unknown tags descending",
-  knownTwice: "3: known tag twice",
-  tagSize: "3: known tag whose size disagrees with the content",
-  earlyTag: "3: known tag below its tagged version",
-  marker: "3: tagged nullable-struct marker >= 2^31",
-  tagNumber: "3: tag number >= 2^31",
-  utf8: "3: invalid UTF-8",
-  surrogate: "3: surrogate in UTF-8",
-  nan: "3: float64 NaN payload",
-  // Section 3 gives one number for each of these two, and only strings; protocol.md 7.2 gives the whole rule.
-  otherCompactNull: "protocol.md 7.2: another compact length > 2^31 on a nullable field",
-  otherClassicNull: "protocol.md 7.2: another negative length on a nullable field",
-  limit: "4.4: unknown tags of one struct",
-  pod: "protocol.md 9.5: Pod is an unknown tag to Kafka 4.4",
+/** The known differences between this library and Kafka 4.4's generated classes. */
+export const DIFFERENCES = {
+  trailing: "Kafka ignores trailing bytes",
+  highBits: "Kafka ignores the bits above 2^32 in the fifth byte of a varint",
+  compactNull: "Kafka reads the compact string length 0xFFFFFFFF as null",
+  classicNull: "Kafka reads the string length -2 as null",
+  descending: "Kafka cannot re-encode unknown tags in descending order",
+  knownTwice: "Kafka accepts a known tag twice, and keeps the last value",
+  tagSize: "Kafka ignores the size of a known tagged field",
+  earlyTag: "Kafka rejects a known tag in a version that lacks it",
+  marker: "Kafka reads a tagged nullable struct as null if its marker is 2^31 or more",
+  tagNumber: "Kafka accepts tags of 2^31 or more",
+  utf8: "Kafka replaces invalid UTF-8",
+  surrogate: "Kafka replaces a surrogate in UTF-8 with one U+FFFD",
+  nan: "Kafka preserves the payload of a float64 NaN",
+  otherCompactNull: "Kafka reads any other compact length above 2^31 as null",
+  otherClassicNull: "Kafka reads any other negative length as null",
+  limit: "Kafka does not limit the unknown tags of a struct",
+  pod: "Kafka 4.4 treats the Pod field of KIP-1095 as an unknown tag",
 } as const;
 
-/** One explanation. */
-export type Row = typeof ROWS[keyof typeof ROWS];
+/** One known difference. */
+export type Difference = typeof DIFFERENCES[keyof typeof DIFFERENCES];
 
-/** A difference that nothing explains. */
-export class Unexplained extends Error {}
+/** Thrown for a mismatch that no known difference explains. */
+export class MismatchError extends Error {}

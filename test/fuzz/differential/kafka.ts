@@ -1,4 +1,4 @@
-// Kafka's own classes, in a Java process that answers for them.
+// Runs Kafka's generated classes in a Java process.
 
 import { Buffer } from "node:buffer";
 import { type ChildProcessByStdio, execFileSync, spawn } from "node:child_process";
@@ -6,59 +6,64 @@ import { join, resolve } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import type { MessageVersion } from "../../support/plan.ts";
 
-/** Kafka has read the bytes. */
+/** The result for a body that Kafka decoded. */
 export interface Accepted {
   readonly accepted: true;
-  /** How many of them; it does not look at the rest. */
+  /** The number of bytes that Kafka read. It ignores the rest. */
   readonly consumed: number;
-  /** What its JSON converter gives; "!" and the error where that throws. */
+  /** The output of Kafka's JSON converter, or "!" followed by its error. */
   readonly json: string;
-  /** The message written again, or the error. */
-  readonly written: Uint8Array | string;
+  /** The re-encoded message, or the error. */
+  readonly reencoded: Uint8Array | string;
 }
 
-/** What Kafka makes of bytes. */
-export type Answer = Accepted | { readonly accepted: false; readonly error: string };
+/** Kafka's result for one body. */
+export type KafkaResult = Accepted | { readonly accepted: false; readonly error: string };
 
-/** A small heap, so that a hostile count ends in an error; no stack traces, since half the cases throw. */
-const OPTIONS = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:-StackTraceInThrowable"];
+/**
+ * A small heap makes a hostile count fail early. Stack traces are off because half the cases throw.
+ */
+const JVM_OPTIONS = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:-StackTraceInThrowable"];
 
-/** The running process. */
+/** A running KafkaDecoder.java. */
 export class Kafka {
   readonly #java: ChildProcessByStdio<Writable, Readable, null>;
   readonly #chunks: AsyncIterator<string>;
 
-  /** Starts it; the first time on a machine this fetches the jars. */
+  /** Starts the process, and downloads the jars if they are missing. */
   constructor() {
     const args = [
-      ...OPTIONS,
+      ...JVM_OPTIONS,
       "-cp",
-      join(jars(), "*"),
+      join(fetchJars(), "*"),
       resolve("test/fuzz/differential/KafkaDecoder.java"),
     ];
-    this.#java = spawn(javaCommand(), args, { stdio: ["pipe", "pipe", "inherit"] });
-    this.#java.stdin.on("error", () => {}); // `ask` tells of a process that has ended
+    this.#java = spawn(findJava(), args, { stdio: ["pipe", "pipe", "inherit"] });
+    this.#java.stdin.on("error", () => {}); // `decode` reports that the process has exited.
     this.#chunks = this.#java.stdout.setEncoding("utf8")[Symbol.asyncIterator]();
   }
 
-  /** An answer for each body. One call at a time. */
-  async ask({ codec, version }: MessageVersion, bodies: readonly Uint8Array[]): Promise<Answer[]> {
-    const lines = bodies.map((body) => `${codec.name}\t${version}\t${base64Of(body)}\n`);
+  /** Returns one result per body. Calls must not overlap. */
+  async decode(
+    { codec, version }: MessageVersion,
+    bodies: readonly Uint8Array[],
+  ): Promise<KafkaResult[]> {
+    const lines = bodies.map((body) => `${codec.name}\t${version}\t${toBase64(body)}\n`);
     this.#java.stdin.write(lines.join(""));
-    return (await this.#lines(bodies.length)).map(answerOf);
+    return (await this.#readLines(bodies.length)).map(parseResult);
   }
 
-  /** Ends the process, by its id. */
+  /** Kills the process. */
   stop(): void {
     this.#java.kill("SIGKILL");
   }
 
-  /** Not `readline`, which in some versions of Node also ends a line at U+2028. */
-  async #lines(count: number): Promise<string[]> {
+  /** Avoids `readline`, which also splits lines at U+2028 in some versions of Node. */
+  async #readLines(count: number): Promise<string[]> {
     const lines: string[] = [];
     for (let rest = ""; lines.length < count;) {
       const { done, value } = await this.#chunks.next();
-      if (done) throw new Error("Cannot ask Kafka's classes: the Java process has ended");
+      if (done) throw new Error("The Java process exited before returning all results");
       const parts = (rest + value).split("\n");
       rest = parts.pop()!;
       for (const line of parts) lines.push(line);
@@ -67,28 +72,28 @@ export class Kafka {
   }
 }
 
-/** The directory of the jars, the same as for the tests against a broker. */
-function jars(): string {
+/** Returns the directory of the jars, which is shared with the interop tests. */
+function fetchJars(): string {
   const lib = resolve(process.env["KAFKA_LIB"] ?? "build/kafka-lib");
-  const env = { ...process.env, KAFKA_LIB: lib, KAFKA_STATE: lib }; // no node, so no state of its own
+  const env = { ...process.env, KAFKA_LIB: lib, KAFKA_STATE: lib }; // No broker is started.
   execFileSync("bash", [resolve("test/interop/broker.sh"), "jars"], { env });
   return lib;
 }
 
-/** As broker.sh chooses it. */
-function javaCommand(): string {
+/** Chooses the Java executable in the same way as broker.sh. */
+function findJava(): string {
   const { KAFKA_JAVA, JAVA_HOME } = process.env;
   return KAFKA_JAVA || (JAVA_HOME ? join(JAVA_HOME, "bin", "java") : "java");
 }
 
-function base64Of({ buffer, byteOffset, length }: Uint8Array): string {
+function toBase64({ buffer, byteOffset, length }: Uint8Array): string {
   return Buffer.from(buffer, byteOffset, length).toString("base64");
 }
 
-function answerOf(line: string): Answer {
+function parseResult(line: string): KafkaResult {
   const [verdict, first, json, bytes] = line.split("\t") as [string, string, string, string];
-  if (verdict === "refused") return { accepted: false, error: first };
-  if (verdict !== "accepted") throw new Error(`Cannot read the answer: ${line}`);
-  const written = bytes.startsWith("!") ? bytes : Buffer.from(bytes, "base64");
-  return { accepted: true, consumed: Number(first), json, written };
+  if (verdict === "rejected") return { accepted: false, error: first };
+  if (verdict !== "accepted") throw new Error(`Unexpected output from the Java process: ${line}`);
+  const reencoded = bytes.startsWith("!") ? bytes : Buffer.from(bytes, "base64");
+  return { accepted: true, consumed: Number(first), json, reencoded };
 }

@@ -1,39 +1,43 @@
-// Bytes that Kafka reads and the library refuses. A row explains that only if its form stands at the byte of the
-// error. The form is then replaced by what the row says that Kafka takes it for, so that the rest of the message
-// can still be compared: a wrong explanation gives another value than Kafka's.
+// Handles bodies that Kafka accepts and the library rejects. Each normalizer recognizes one known
+// difference at the offset of the error, and replaces those bytes with what Kafka takes them to
+// mean. If the explanation is wrong, the decoded value will differ from Kafka's.
 
 import { DecodeError, type DecodeOptions, type Path } from "../../../codec/protocol/wire/mod.ts";
-import { spliced } from "../hostile/mutations.ts";
+import { splice } from "../hostile/mutations.ts";
 import type { MessageVersion, Plan, PlannedField } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
 import { varintAt } from "../../support/varint.ts";
-import { podSites } from "./pod.ts";
-import { type Row, ROWS, Unexplained } from "./differences.ts";
-import { endOfTag, sitesOf, withVarint } from "./wire.ts";
+import { findPodSites } from "./pod.ts";
+import { type Difference, DIFFERENCES, MismatchError } from "./differences.ts";
+import { findSites, findTagEnd, withVarint } from "./wire.ts";
 
-/** What the library has read, and what it took. */
-export interface Reading {
+/** A decoded message, its normalized bytes, and the differences that were normalized. */
+export interface Decoded {
   readonly message: Message;
   readonly bytes: Uint8Array;
-  readonly rows: readonly Row[];
+  readonly differences: readonly Difference[];
 }
 
-type Mended = readonly [row: Row, bytes: Uint8Array];
-type Mender = (place: MessageVersion, bytes: Uint8Array, error: DecodeError) => Mended | undefined;
+type Step = readonly [difference: Difference, bytes: Uint8Array];
+type Normalizer = (
+  target: MessageVersion,
+  bytes: Uint8Array,
+  error: DecodeError,
+) => Step | undefined;
 
 const MAX_INT32 = 2 ** 31 - 1;
 const MAX_UINT32 = 2 ** 32 - 1;
-const MOST_STEPS = 1000;
-const NOBODYS_TAG = 99;
+const MAX_STEPS = 1000;
+const UNUSED_TAG = 99;
 
-/** Text and the limit are not mended but let through; whoever compares checks that they were the cause. */
+/** Accepts invalid text and many tags without normalizing. compare.ts accounts for both. */
 export const LENIENT: DecodeOptions = {
   replaceInvalidUtf8: true,
   limits: { unknownTagsPerStruct: 4096 },
 };
 
-/** The message, or the `DecodeError`; any other error ends the run. */
-export function decoded(
+/** Returns the message or the `DecodeError`. Other errors are thrown. */
+export function tryDecode(
   { codec, version }: MessageVersion,
   bytes: Uint8Array,
   options?: DecodeOptions,
@@ -46,100 +50,116 @@ export function decoded(
   }
 }
 
-/** Mends one form after the other until the library reads the bytes. */
-export function readMended(place: MessageVersion, bytes: Uint8Array): Reading {
-  const rows: Row[] = [];
-  while (rows.length < MOST_STEPS) {
-    const result = decoded(place, bytes, LENIENT);
-    if (!(result instanceof DecodeError)) return { message: result, bytes, rows };
-    const [row, next] = mended(place, bytes, result);
-    rows.push(row);
+/** Normalizes one error at a time until the library decodes the body. */
+export function decodeNormalized(target: MessageVersion, bytes: Uint8Array): Decoded {
+  const differences: Difference[] = [];
+  while (differences.length < MAX_STEPS) {
+    const result = tryDecode(target, bytes, LENIENT);
+    if (!(result instanceof DecodeError)) return { message: result, bytes, differences };
+    const [difference, next] = normalizeOnce(target, bytes, result);
+    differences.push(difference);
     bytes = next;
   }
-  throw new Unexplained(`still refused after mending ${[...new Set(rows)]}`);
+  throw new MismatchError(`still rejected after normalizing ${[...new Set(differences)]}`);
 }
 
-function mended(place: MessageVersion, bytes: Uint8Array, error: DecodeError): Mended {
-  for (const mender of [pod, highBits, tagNumber, marker, length, tagSize, knownTwice]) {
-    const result = mender(place, bytes, error);
+function normalizeOnce(target: MessageVersion, bytes: Uint8Array, error: DecodeError): Step {
+  for (
+    const normalizer of [
+      fixPod,
+      fixHighBits,
+      fixTagNumber,
+      fixMarker,
+      fixLength,
+      fixTagSize,
+      fixRepeatedTag,
+    ]
+  ) {
+    const result = normalizer(target, bytes, error);
     if (result) return result;
   }
-  throw new Unexplained(`Kafka reads it; ${error.message} (${error.reason})`);
+  throw new MismatchError(`only Kafka accepts it: ${error.message} (${error.reason})`);
 }
 
-/** Kafka does not look into a pod, nor mind a second one: it becomes a tag that nobody knows. */
-const pod: Mender = (place, bytes, { offset, path }) => {
-  const site = podSites(place, bytes).filter((site) => site.offset <= offset).at(-1);
+/** Kafka neither parses a pod nor rejects a second one, so it becomes an unknown tag. */
+const fixPod: Normalizer = (target, bytes, { offset, path }) => {
+  const site = findPodSites(target, bytes).filter((site) => site.offset <= offset).at(-1);
   if (!site || !(path.at(-1) === "pod" || offset <= site.offset + site.length)) return;
-  return [ROWS.pod, withVarint(bytes, site.offset, NOBODYS_TAG)];
+  return [DIFFERENCES.pod, withVarint(bytes, site.offset, UNUSED_TAG)];
 };
 
-const highBits: Mender = (_, bytes, { reason, offset }) => {
+const fixHighBits: Normalizer = (_, bytes, { reason, offset }) => {
   const { value } = varintAt(bytes, offset);
   if (reason !== "varint-range" || value <= MAX_UINT32 || bytes[offset + 4]! > 127) return;
-  return [ROWS.highBits, withVarint(bytes, offset, value % 2 ** 32)];
+  return [DIFFERENCES.highBits, withVarint(bytes, offset, value % 2 ** 32)];
 };
 
-/** Kafka keeps such a tag and cannot write it, as both do with 2³¹ − 1. */
-const tagNumber: Mender = (place, bytes, error) => {
+/** Lowers the tag to 2^31 - 1, which both sides also decode but cannot re-encode. */
+const fixTagNumber: Normalizer = (target, bytes, error) => {
   if (!isBeyondInt32(bytes, error) || error.path.at(-1) !== "taggedFields") return;
   const { offset } = error;
   const lowered = withVarint(bytes, offset, MAX_INT32);
-  // The count of the tags has the same path. It is still refused at the same byte, and no row explains it.
-  const again = decoded(place, lowered, LENIENT);
+  // A tag count has the same path. It fails again at the same offset, and stays unexplained.
+  const again = tryDecode(target, lowered, LENIENT);
   if (again instanceof DecodeError && again.offset === offset) return;
-  return [ROWS.tagNumber, lowered];
+  return [DIFFERENCES.tagNumber, lowered];
 };
 
-const marker: Mender = ({ plan }, bytes, error) => {
-  const f = fieldAt(plan, error.path);
+const fixMarker: Normalizer = ({ plan }, bytes, error) => {
+  const f = findField(plan, error.path);
   if (!isBeyondInt32(bytes, error) || !f?.struct || f.list || !f.nullable || f.tag < 0) return;
-  return [ROWS.marker, withVarint(bytes, error.offset, 0)];
+  return [DIFFERENCES.marker, withVarint(bytes, error.offset, 0)];
 };
 
 function isBeyondInt32(bytes: Uint8Array, { reason, offset }: DecodeError): boolean {
   return reason === "varint-range" && varintAt(bytes, offset).value > MAX_INT32;
 }
 
-/** Every length that is negative as an int32 is null to Kafka. */
-const length: Mender = ({ plan }, bytes, { reason, path, offset }) => {
-  const f = fieldAt(plan, path);
+/** Kafka reads every length that is negative as an int32 as null. */
+const fixLength: Normalizer = ({ plan }, bytes, { reason, path, offset }) => {
+  const f = findField(plan, path);
   if (reason !== "length-out-of-range" || !f?.nullable) return;
   const isString = f.type === "string" && !f.list;
-  return f.compact ? compactNull(bytes, offset, isString) : classicNull(bytes, offset, isString);
+  return f.compact
+    ? fixCompactNull(bytes, offset, isString)
+    : fixClassicNull(bytes, offset, isString);
 };
 
-function compactNull(bytes: Uint8Array, offset: number, isString: boolean): Mended | undefined {
+function fixCompactNull(bytes: Uint8Array, offset: number, isString: boolean): Step | undefined {
   const { value } = varintAt(bytes, offset);
   if (value <= 2 ** 31) return;
-  const row = isString && value === MAX_UINT32 ? ROWS.compactNull : ROWS.otherCompactNull;
-  return [row, withVarint(bytes, offset, 0)];
+  const difference = isString && value === MAX_UINT32
+    ? DIFFERENCES.compactNull
+    : DIFFERENCES.otherCompactNull;
+  return [difference, withVarint(bytes, offset, 0)];
 }
 
-function classicNull(bytes: Uint8Array, offset: number, isString: boolean): Mended | undefined {
+function fixClassicNull(bytes: Uint8Array, offset: number, isString: boolean): Step | undefined {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const value = isString ? view.getInt16(offset) : view.getInt32(offset);
   if (value >= -1) return;
-  const row = isString && value === -2 ? ROWS.classicNull : ROWS.otherClassicNull;
+  const difference = isString && value === -2
+    ? DIFFERENCES.classicNull
+    : DIFFERENCES.otherClassicNull;
   const minusOne = isString ? [255, 255] : [255, 255, 255, 255];
-  return [row, spliced(bytes, offset, minusOne.length, minusOne)];
+  return [difference, splice(bytes, offset, minusOne.length, minusOne)];
 }
 
-/** A size beyond the input first becomes 0: the next error says how long the content is. */
-const tagSize: Mender = (_, bytes, { reason, path, offset, expected }) => {
+/** A size beyond the input is first set to 0, so that the next error reports the real size. */
+const fixTagSize: Normalizer = (_, bytes, { reason, path, offset, expected }) => {
   const { value, end } = varintAt(bytes, offset);
   if (reason === "tag-size" && value !== parseInt(expected)) {
-    return [ROWS.tagSize, withVarint(bytes, offset, parseInt(expected))];
+    return [DIFFERENCES.tagSize, withVarint(bytes, offset, parseInt(expected))];
   }
   const isBeyond = reason === "length-out-of-range" && value > bytes.length - end;
   if (!isBeyond || path.at(-1) !== "taggedFields") return;
-  return [ROWS.tagSize, withVarint(bytes, offset, 0)];
+  return [DIFFERENCES.tagSize, withVarint(bytes, offset, 0)];
 };
 
-/** The last one wins, so the first is taken out. */
-const knownTwice: Mender = ({ plan }, bytes, { reason, offset }) => {
+/** Kafka keeps the last value of a repeated tag, so the first is removed. */
+const fixRepeatedTag: Normalizer = ({ plan }, bytes, { reason, offset }) => {
   if (reason !== "tag-duplicate") return;
-  const sites = sitesOf(plan, bytes);
+  const sites = findSites(plan, bytes);
   const path = sites.find((site) => site.offset === offset)?.path;
   const before = sites.filter((site) => site.path === path && site.offset < offset);
   const count = before.filter(({ kind }) => kind === "tag count").at(-1);
@@ -148,13 +168,13 @@ const knownTwice: Mender = ({ plan }, bytes, { reason, offset }) => {
     varintAt(bytes, site.offset).value === varintAt(bytes, offset).value
   );
   if (!first) return;
-  const shorter = spliced(bytes, first.offset, endOfTag(bytes, first.offset) - first.offset, []);
+  const shorter = splice(bytes, first.offset, findTagEnd(bytes, first.offset) - first.offset, []);
   const left = varintAt(bytes, count.offset).value - 1;
-  return [ROWS.knownTwice, withVarint(shorter, count.offset, left)];
+  return [DIFFERENCES.knownTwice, withVarint(shorter, count.offset, left)];
 };
 
-/** The field that a path ends in; none where it ends in an element or a tagged section. */
-function fieldAt(plan: Plan, path: Path): PlannedField | undefined {
+/** Returns the field at a path, or `undefined` for an array element or a tagged section. */
+function findField(plan: Plan, path: Path): PlannedField | undefined {
   if (typeof path.at(-1) !== "string") return;
   let field: PlannedField | undefined;
   let struct: Plan | undefined = plan;

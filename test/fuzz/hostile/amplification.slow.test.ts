@@ -1,109 +1,111 @@
 import { describe, expect, it } from "vitest";
 import { allMessageVersions, getMessageVersion, type MessageVersion } from "../../support/plan.ts";
-import { Progress } from "../../support/progress.ts";
 import type { Message } from "../../support/same.ts";
 import { createMinimalMessage } from "../../support/values.ts";
 import { getCodec } from "../../support/vectors.ts";
 import {
-  arraySites,
-  bodyOf,
+  createFillings,
+  encodeFilling,
   type Filling,
-  fillingsOf,
-  isDecoded,
-  nameOfFilling,
-  sizedTo,
+  findArrayFields,
+  formatFilling,
+  isWithinLimits,
+  MIB,
+  rankFillings,
+  scaleToWireSize,
   withTags,
-  worstFirst,
 } from "./amplification.ts";
-import { type Cost, costsText, Decoder } from "./heap.ts";
+import { type Cost, withDecodeWorker } from "./heap.ts";
+import { everyNth } from "./sampling.ts";
 
-const HEAP = 9 * 1_048_576;
-const LINEAR = 2.5; // 2, with room for garbage collection
-const MIB = 1_048_576;
+/** The maximum slowdown when the input doubles: 2, plus a margin for garbage collection. */
+const MAX_TIME_RATIO = 2.5;
 
-const sites = arraySites(allMessageVersions());
-const worst = worstFirst(sites.flatMap((site) => fillingsOf(site, HEAP)));
-const sample = [...worst.slice(0, 30), ...worst.slice(30).filter((_, i) => i % 36 === 0)];
+const fields = findArrayFields(allMessageVersions());
+const ranked = rankFillings(fields.flatMap(createFillings));
+const sample = [...ranked.slice(0, 30), ...everyNth(ranked.slice(30), 36)];
 
-describe("reliability R-15: retained heap", () => {
-  it("has a sample of the sites, with the worst of them", () => {
-    expect(sites.length).toBe(1623);
+describe("a decoded message", () => {
+  it("is measured for the 30 worst of 1,623 array fields and a sample of the rest", () => {
+    expect(fields.length).toBe(1623);
     expect(sample.length).toBeGreaterThan(50);
   });
+
   for (let i = 0; i < sample.length; i += 40) {
-    it(`is at most 64 KiB and 32 times the input and near what is charged, sites ${i} to ${i + 39}`, async () => {
-      expect(await tooCostly(`R-15 sites ${i}`, sample.slice(i, i + 40))).toEqual([]);
+    it(`retains at most 64 KiB plus 32 times its size, for arrays ${i} to ${i + 39}`, async () => {
+      const costs: Cost[] = [];
+      await withDecodeWorker(1024, async (worker) => {
+        for (const filling of sample.slice(i, i + 40)) {
+          costs.push(await worker.measureFilling(filling, 1));
+        }
+      });
+      expect(costs.filter(({ excess }) => excess > 0)).toEqual([]);
+      // The budget must also be a reasonable estimate of the real size.
+      expect(costs.filter(({ charged }) => charged < 0.4 || charged > 4)).toEqual([]);
     });
   }
-  it("is at most 64 KiB and 32 times the input for unknown tagged fields", async () => {
-    const bodies = [0, 1, 2, 100].flatMap(taggedBodies);
-    const costs = await costsOf(bodies);
-    console.log(`R-15 tagged fields: ${costsText(costs)}`);
+
+  it("retains at most 64 KiB plus 32 times its size, for unknown tagged fields", async () => {
+    const costs = await measureBodies([0, 1, 2, 100].flatMap(createTaggedBodies));
     expect(costs.filter(({ excess }) => excess > 0)).toEqual([]);
   });
-  it("is about what is charged, for messages as brokers send them", async () => {
-    const costs = await costsOf(
-      typical().map(([name, version, message]) => {
-        const place = getMessageVersion(getCodec(name), version);
-        return { name: place.name, place, body: place.codec.encode(message, version) };
+
+  it("is charged 0.8 to 2 times the heap that it retains, for typical responses", async () => {
+    const costs = await measureBodies(
+      createTypicalMessages().map(([name, version, message]) => {
+        const target = getMessageVersion(getCodec(name), version);
+        return [target.name, target, target.codec.encode(message, version)];
       }),
     );
-    console.log(`R-15 typical messages: ${costsText(costs)}`);
     expect(costs.filter(({ charged }) => charged < 0.8 || charged > 2)).toEqual([]);
   });
 });
 
-interface Named {
-  readonly name: string;
-  readonly place: MessageVersion;
-  readonly body: Uint8Array;
+describe("decoding a hostile message of 1 MiB", () => {
+  it("succeeds or reaches a limit within a 96 MB heap", async () => {
+    await withDecodeWorker(96, async (worker) => {
+      for (const filling of everyNth(sample, 3)) {
+        const body = encodeFilling(scaleToWireSize(filling, MIB));
+        expect(await worker.decode(filling.field.target, body), formatFilling(filling))
+          .toMatch(/^(decoded|limit|limit-memory)$/);
+      }
+    });
+  });
+
+  it("takes about twice as long as a message of half the size", () => {
+    const ratios = findLongArrays().map(measureTimeRatio);
+    expect(ratios.length).toBeGreaterThan(5);
+    expect(ratios.filter((ratio) => ratio > MAX_TIME_RATIO)).toEqual([]);
+  });
+});
+
+type NamedBody = [name: string, target: MessageVersion, body: Uint8Array];
+
+function measureBodies(bodies: readonly NamedBody[]): Promise<Cost[]> {
+  return withDecodeWorker(1024, async (worker) => {
+    const costs: Cost[] = [];
+    for (const body of bodies) costs.push(await worker.measureBody(...body));
+    return costs;
+  });
 }
 
-async function costsOf(bodies: readonly Named[]): Promise<Cost[]> {
-  const decoder = await Decoder.start(1024);
-  const costs: Cost[] = [];
-  for (const { name, place, body } of bodies) {
-    costs.push(await decoder.costOfBody(name, place, body));
-  }
-  await decoder.stop();
-  return costs;
-}
-
-async function tooCostly(what: string, fillings: readonly Filling[]): Promise<Cost[]> {
-  const progress = new Progress(what);
-  const decoder = await Decoder.start(1024);
-  const costs: Cost[] = [];
-  for (const filling of fillings) {
-    costs.push(await decoder.costOf(filling, 1));
-    progress.at(costs.length);
-  }
-  await decoder.stop();
-  progress.end(costsText(costs));
-  return costs.filter(({ excess, charged }) => excess > 0 || charged < 0.4 || charged > 4);
-}
-
-/** With the tagged fields of one struct, and with as many as a whole message may have. */
-function taggedBodies(size: number): Named[] {
+/** Returns bodies with as many unknown tagged fields as one struct and one message may have. */
+function createTaggedBodies(size: number): NamedBody[] {
+  const addTags = (target: MessageVersion, message: Message, sections: number): NamedBody => {
+    const body = withTags(target, target.codec.encode(message, target.version), sections, size);
+    return [`${target.name}, tags of ${size} bytes`, target, body];
+  };
   const header = getMessageVersion(getCodec("RequestHeader"), 2);
   const metadata = getMessageVersion(getCodec("MetadataResponse"), 13);
-  const broker = createMinimalMessage(metadata.plan.body[1]!.struct!);
-  const brokers = {
-    ...createMinimalMessage(metadata.plan),
-    brokers: [broker, broker, broker, broker],
-  };
+  const brokers = new Array(4).fill(createMinimalMessage(metadata.plan.body[1]!.struct!));
   return [
-    tagged(header, createMinimalMessage(header.plan), 1, size),
-    tagged(metadata, brokers, 4, size),
+    addTags(header, createMinimalMessage(header.plan), 1),
+    addTags(metadata, { ...createMinimalMessage(metadata.plan), brokers }, 4),
   ];
 }
 
-function tagged(place: MessageVersion, message: Message, sections: number, size: number): Named {
-  const body = withTags(place, place.codec.encode(message, place.version), sections, size);
-  return { name: `${place.name}, tags of ${size} bytes`, place, body };
-}
-
-/** Messages of an ordinary cluster. */
-function typical(): [name: string, version: number, message: Message][] {
+/** Returns responses like those of an ordinary cluster. */
+function createTypicalMessages(): [name: string, version: number, message: Message][] {
   const numbers = (n: number) => Array.from({ length: n }, (_, i) => i);
   const name = (kind: string, i: number) => `${kind}-of-the-cluster-${i}`;
   const partitions = numbers(12).map((partitionIndex) => ({
@@ -161,61 +163,35 @@ function typical(): [name: string, version: number, message: Message][] {
   ];
 }
 
-const small = sample.filter((_, i) => i % 3 === 0);
-
-describe("reliability R-15: a message of 1 MiB", () => {
-  it("is answered in a worker with 96 MB of old space", async () => {
-    const answers = await answersOf(small.map((filling) => sizedTo(filling, MIB)));
-    const values = answers.filter((answer) => answer.endsWith(": a value"));
-    console.log(`R-15 worker: ${answers.length} answers, ${values.length} values`);
-    expect(answers.length).toBe(small.length);
-    expect(answers.filter((answer) => !/: (a value|limit|limit-memory)$/.test(answer))).toEqual([]);
-  });
-  it("takes double the time of its half", () => {
-    const ratios = longLists().map(timeRatio);
-    expect(ratios.length).toBeGreaterThan(5);
-    console.log(`R-15 t(2n)/t(n): ${ratios.map((ratio) => ratio.toFixed(2)).join(" ")}`);
-    expect(ratios.filter((ratio) => ratio > LINEAR)).toEqual([]);
-  });
-});
-
-/** What a worker with a small heap says to these messages, one after the other. */
-async function answersOf(fillings: readonly Filling[]): Promise<string[]> {
-  const decoder = await Decoder.start(96);
-  const answers: string[] = [];
-  for (const filling of fillings) {
-    const answer = await decoder.ask(filling.site.place, bodyOf(filling), 0);
-    answers.push(`${nameOfFilling(filling)}: ${answer === 0 ? "a value" : answer}`);
+/** Returns, for each element type, the worst single long array that is within the limits. */
+function findLongArrays(): Filling[] {
+  const byType = new Map<string, Filling>();
+  for (const filling of ranked.filter(({ outer }) => outer === 1)) {
+    const { target, path } = filling.field;
+    const { type } = path.at(-1)!;
+    if (!byType.has(type) && isWithinLimits(target, encodeFilling(filling))) {
+      byType.set(type, filling);
+    }
   }
-  await decoder.stop();
-  return answers;
+  return [...byType.values()];
 }
 
-/** Of each type that lists hold, the worst in one long list that is not refused. */
-function longLists(): Filling[] {
-  const typeOf = ({ site }: Filling) => site.path.at(-1)!.type;
-  const long = worst.filter(({ outer }) => outer === 1);
-  return Array.from(new Set(long.map(typeOf))).flatMap((type) => {
-    const decoded = (f: Filling) => typeOf(f) === type && isDecoded(f.site.place, bodyOf(f));
-    return long.find(decoded) ?? [];
-  });
-}
-
-/** Time for 1 MiB by time for half of it; measured again where it is too much, since machines are not quiet. */
-function timeRatio(filling: Filling): number {
-  const large = bodyOf(sizedTo(filling, MIB));
-  const size = large.length > 0.9 * MIB ? MIB : 0.8 * MIB; // elements of one byte are limited
-  const [half, whole] = [size / 2, size].map((bytes) => bodyOf(sizedTo(filling, bytes)));
-  let least = Infinity;
-  for (let i = 0; i < 8 && least > LINEAR; i++) {
-    least = Math.min(least, timeOf(filling, whole!, 5) / timeOf(filling, half!, 10));
+/** Returns the time for 1 MiB divided by the time for half of it. Retries if it is too high. */
+function measureTimeRatio(filling: Filling): number {
+  const { codec, version } = filling.field.target;
+  const encode = (bytes: number) => encodeFilling(scaleToWireSize(filling, bytes));
+  // Uses the mean, so that garbage collections are spread over all decodes.
+  const measure = (body: Uint8Array, runs: number) => {
+    const start = performance.now();
+    for (let i = 0; i < runs; i++) codec.decode(body, version);
+    return (performance.now() - start) / runs;
+  };
+  // With one-byte elements, the element limit is reached before 1 MiB.
+  const size = encode(MIB).length > 0.9 * MIB ? MIB : 0.8 * MIB;
+  const [half, whole] = [encode(size / 2), encode(size)];
+  let min = Infinity;
+  for (let i = 0; i < 8 && min > MAX_TIME_RATIO; i++) {
+    min = Math.min(min, measure(whole, 5) / measure(half, 10));
   }
-  return least;
-}
-
-/** Time of one decode, the mean of several: collections come now and then, and belong to all of them. */
-function timeOf({ site: { place } }: Filling, body: Uint8Array, times: number): number {
-  const start = performance.now();
-  for (let i = 0; i < times; i++) place.codec.decode(body, place.version);
-  return (performance.now() - start) / times;
+  return min;
 }

@@ -1,4 +1,5 @@
-// What plain JavaScript can pass where the types would not let it: nothing of it may become a message.
+// Arguments that the types forbid but plain JavaScript can pass. They must be rejected with an
+// error that names only their type.
 
 import { describe, expect, it } from "vitest";
 import {
@@ -24,21 +25,21 @@ import { createFullMessage, createMinimalMessage } from "../../support/values.ts
 import { errorMessage } from "../../support/codec_errors.ts";
 
 const SECRET = new TextEncoder().encode("\0alice\0hunter2");
-const places = [...allMessageVersions(), ...syntheticMessageVersions()];
+const targets = [...allMessageVersions(), ...syntheticMessageVersions()];
 
-describe("reliability 4.5: a version that is no number", () => {
+describe("a version that is not a number", () => {
   const VERSIONS = [undefined, null, true, "", "9", [], [9], 9n, Symbol("9"), SECRET];
 
-  it("is refused by decoders and encoders, and only its type is told", () => {
+  it("is rejected by decoders and encoders, which report only its type", () => {
     for (const version of VERSIONS as never[]) {
-      const complaint = `expected version 0 to 13, found version ${typeof version}`;
+      const problem = `expected version 0 to 13, found version ${typeof version}`;
       expect(errorMessage(() => decodeMetadataRequest(new Uint8Array(4), version)))
-        .toBe(`Cannot decode MetadataRequest at byte 0: ${complaint}`);
+        .toBe(`Cannot decode MetadataRequest at byte 0: ${problem}`);
       expect(errorMessage(() => encodeMetadataRequest({ topics: [] }, version)))
-        .toBe(`Cannot encode MetadataRequest: ${complaint}`);
+        .toBe(`Cannot encode MetadataRequest: ${problem}`);
     }
   });
-  it("has no header", () => {
+  it("is rejected when choosing a header version", () => {
     for (const version of VERSIONS as never[]) {
       const error = new RangeError(
         `Cannot choose a header version: expected an integer as version, found ${typeof version}`,
@@ -50,8 +51,8 @@ describe("reliability 4.5: a version that is no number", () => {
   });
 });
 
-describe("reliability 4.5: bytes in the place of another number", () => {
-  it("are not told", () => {
+describe("bytes passed as an API key or a size limit", () => {
+  it("do not appear in the error message", () => {
     const calls = [
       () => requestHeaderVersion(SECRET as never, 0),
       () => new FrameReader({ maxSize: SECRET as never }),
@@ -60,86 +61,89 @@ describe("reliability 4.5: bytes in the place of another number", () => {
   });
 });
 
-describe("reliability 4.5: an object that is no struct", () => {
+describe("struct validation", () => {
   const KINDS = { array: [], Promise: Promise.resolve({}), Map: new Map(), Uint8Array: SECRET };
 
-  it("is not every object with a name of its own", () => {
+  it("accepts a plain object with a custom Symbol.toStringTag", () => {
     const named = { name: "a", [Symbol.toStringTag]: "Topic" };
     expect(errorMessage(() => encodeMetadataRequest({ topics: [named, { name: 5 as never }] }, 1)))
       .toBe("Cannot encode MetadataRequest.topics[1].name: expected string, found number");
   });
-  for (const [kind, wrong] of Object.entries(KINDS)) {
-    it(`is refused in the place of every struct of every message: ${kind}`, () => {
-      const cases = places.flatMap((place) =>
+  for (const [kind, invalid] of Object.entries(KINDS)) {
+    it(`rejects ${kind} in place of any struct of any message`, () => {
+      const cases = targets.flatMap((target) =>
         Array.from(
-          replaced(place.plan, createFullMessage(place.plan), wrong),
-          (one) => ({ place, ...one }),
+          replaceEachStruct(target.plan, createFullMessage(target.plan), invalid),
+          (one) => ({ target, ...one }),
         )
       );
-      const unseen = cases.flatMap(({ place, path, message }) => {
-        const { name } = place.codec;
+      const mismatches = cases.flatMap(({ target, path, message }) => {
+        const { name } = target.codec;
         const expected = `Cannot encode ${formatPath([name, ...path])}: ` +
           `expected ${path.length > 0 ? "struct" : name}, found ${kind}`;
-        const found = errorMessage(() => place.codec.encode(message, place.version));
-        return found === expected ? [] : [`${place.name}: ${found}`];
+        const found = errorMessage(() => target.codec.encode(message, target.version));
+        return found === expected ? [] : [`${target.name}: ${found}`];
       });
-      expect(cases.length).toBeGreaterThan(2 * places.length);
-      expect(unseen).toEqual([]);
+      expect(cases.length).toBeGreaterThan(2 * targets.length);
+      expect(mismatches).toEqual([]);
     });
-    it(`has no JSON: ${kind}`, () => {
-      expect(errorMessage(() => formatJson(findShape("ApiVersionsRequest")!, wrong, 3)))
+    it(`rejects ${kind} in formatJson`, () => {
+      expect(errorMessage(() => formatJson(findShape("ApiVersionsRequest")!, invalid, 3)))
         .toBe(`Cannot encode ApiVersionsRequest: expected struct, found ${kind}`);
     });
   }
 });
 
-describe("protocol 2.8: unknown tagged fields in a version that is not flexible", () => {
-  const complaints: readonly [unknown, string][] = [
+describe("unknown tagged fields in a version that is not flexible", () => {
+  const invalidTags: readonly [unknown, string][] = [
     [[{ tag: 7, data: Uint8Array.of(1) }], "this version does not support tagged fields"],
     [null, "expected array, found null"],
     ["", "expected array, found string"],
   ];
 
-  it("are refused by every message, also where no version is", () => {
-    const classic = places.filter(({ plan }) => !plan.flexible);
-    for (const place of classic) {
-      expect(complaints.map(([tags]) => withTags(place, tags))).toEqual(
-        complaints.map(([, text]) =>
-          `Cannot encode ${place.codec.name}.unknownTaggedFields: ${text}`
+  it("are rejected by every encoder, including messages without flexible versions", () => {
+    const nonFlexible = targets.filter(({ plan }) => !plan.flexible);
+    for (const target of nonFlexible) {
+      expect(invalidTags.map(([tags]) => encodeWithTags(target, tags))).toEqual(
+        invalidTags.map(([, text]) =>
+          `Cannot encode ${target.codec.name}.unknownTaggedFields: ${text}`
         ),
       );
-      expect(withTags(place, [])).toBe("no error");
+      expect(encodeWithTags(target, [])).toBe("no error");
     }
-    expect(classic.some(({ codec }) => codec.flexibleFrom === null)).toBe(true);
+    expect(nonFlexible.some(({ codec }) => codec.flexibleFrom === null)).toBe(true);
   });
-  it("keep a struct that the version lacks from passing for its default", () => {
-    const { codec, plan } = places.find(({ name }) => name === "FetchRequest v4")!;
-    for (const [unknownTaggedFields] of complaints) {
+  it("make a struct that the version lacks count as a non-default value", () => {
+    const { codec, plan } = targets.find(({ name }) => name === "FetchRequest v4")!;
+    for (const [unknownTaggedFields] of invalidTags) {
       const message = { ...createMinimalMessage(plan), replicaState: { unknownTaggedFields } };
-      const complaint = /^Cannot encode FetchRequest\.replicaState: the field exists only in/;
-      expect(errorMessage(() => codec.encode(message, 4))).toMatch(complaint);
-      expect(errorMessage(() => formatJson(findShape(codec.name)!, message, 4))).toMatch(complaint);
+      const problem = /^Cannot encode FetchRequest\.replicaState: the field exists only in/;
+      expect(errorMessage(() => codec.encode(message, 4))).toMatch(problem);
+      expect(errorMessage(() => formatJson(findShape(codec.name)!, message, 4))).toMatch(problem);
     }
   });
 });
 
-function withTags({ codec, version, plan }: MessageVersion, unknownTaggedFields: unknown): string {
+function encodeWithTags(
+  { codec, version, plan }: MessageVersion,
+  unknownTaggedFields: unknown,
+): string {
   return errorMessage(() =>
     codec.encode({ ...createMinimalMessage(plan), unknownTaggedFields }, version)
   );
 }
 
-/** Copies of a message, each with `wrong` in the place of one struct: itself, a field, the first of a list. */
-function* replaced(
+/** Yields a copy of the message for each struct, including the root, with that struct replaced. */
+function* replaceEachStruct(
   plan: Plan,
   full: Message,
-  wrong: object,
+  invalid: object,
 ): Generator<{ path: Path; message: object }> {
-  yield { path: [], message: wrong };
+  yield { path: [], message: invalid };
   for (const { name, list, struct } of [...plan.body, ...plan.tagged]) {
     if (!struct) continue;
     const inner = (list ? (full[name] as Message[])[0] : full[name]) as Message;
-    for (const { path, message } of replaced(struct, inner, wrong)) {
+    for (const { path, message } of replaceEachStruct(struct, inner, invalid)) {
       yield {
         path: list ? [name, 0, ...path] : [name, ...path],
         message: { ...full, [name]: list ? [message] : message },

@@ -1,37 +1,33 @@
-// How much heap messages keep, on Node: decoded in a worker that holds the codecs and nothing else, so that a
-// collection takes milliseconds, and where a heap that is too small ends the worker, not the tests.
+// Measures the heap that decoded messages retain. They are decoded in a Node worker, where garbage
+// collection is fast and running out of memory does not end the test process.
 
 import { build } from "esbuild";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import type { MessageVersion } from "../../support/plan.ts";
 import {
-  bodyOf,
-  chargeOf,
-  filledTo,
+  encodeFilling,
   type Filling,
-  isDecoded,
-  nameOfFilling,
+  findMinBudget,
+  formatFilling,
+  isWithinLimits,
+  MIB,
+  scaleToHeapSize,
 } from "./amplification.ts";
 
-const WANTED = 10 * 1_048_576; // noise shows below 8
-const CHARGED = 262_144;
-const FREE = 65_536;
-const MOST = 32;
+/** How much heap one measurement fills. Results are noisy below 8 MiB. */
+const MEASURED_BYTES = 10 * MIB;
 
-/** What one kind of message costs. */
+/** The memory cost of one message. */
 export interface Cost {
   readonly name: string;
-  /** Bytes of heap for each byte of input; 0 where the decoder refuses it as too large. */
+  /** Heap bytes per input byte, or 0 if the message was rejected. */
   readonly ratio: number;
-  /** By how much that exceeds 32 × input + 64 KiB, in bytes; at most 0 is right. */
+  /** Heap bytes above the guaranteed maximum of 64 KiB plus 32 times the input. */
   readonly excess: number;
-  /** Bytes charged for each byte measured. */
+  /** Bytes charged to `limits.budget` per measured heap byte. */
   readonly charged: number;
 }
-
-/** Decodes so many copies of a body and says how much heap they keep, or why there is no message. */
-type Answer = number | string;
 
 const SCRIPT = `
   import { setFlagsFromString } from "node:v8";
@@ -40,18 +36,18 @@ const SCRIPT = `
   import { findMessage } from "./codec/protocol/catalog/registry.ts";
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc");
-  const used = () => {
+  const usedBytes = () => {
     collect();
     collect();
     const { heapUsed, arrayBuffers } = process.memoryUsage();
     return heapUsed + arrayBuffers;
   };
-  const kept = (decode, copies) => {
+  const retainedBytes = (decode, copies) => {
     const messages = new Array(copies).fill(null);
-    const before = used();
+    const before = usedBytes();
     for (let i = 0; i < copies; i++) messages[i] = decode();
-    const after = used();
-    if (messages.length !== copies) throw new Error(); // and so they live until here
+    const after = usedBytes();
+    if (messages.length !== copies) throw new Error(); // Keeps the messages alive until here.
     return after - before;
   };
   parentPort.on("message", ([name, version, body, copies]) => {
@@ -59,91 +55,93 @@ const SCRIPT = `
     const decode = () => codec.decode(body, version);
     try {
       if (copies === 0) decode();
-      parentPort.postMessage(copies === 0 ? 0 : kept(decode, copies));
+      parentPort.postMessage(copies === 0 ? "decoded" : retainedBytes(decode, copies));
     } catch (error) {
       parentPort.postMessage(error.reason ?? String(error));
     }
   });`;
 
-/** A worker that decodes. */
-export class Decoder {
+/** Runs `use` with a worker whose old generation is limited to `megabytes`. */
+export async function withDecodeWorker<T>(
+  megabytes: number,
+  use: (worker: DecodeWorker) => Promise<T>,
+): Promise<T> {
+  const { outputFiles } = await build({
+    stdin: { contents: SCRIPT, resolveDir: ".", loader: "ts" },
+    bundle: true,
+    write: false,
+    platform: "node",
+    format: "cjs",
+  });
+  const resourceLimits = { maxOldGenerationSizeMb: megabytes };
+  const worker = new Worker(outputFiles[0]!.text, { eval: true, resourceLimits });
+  try {
+    return await use(new DecodeWorker(worker));
+  } finally {
+    await worker.terminate();
+  }
+}
+
+/** Decodes in a worker. Calls reject with `ERR_WORKER_OUT_OF_MEMORY` if its heap is exhausted. */
+class DecodeWorker {
   readonly #worker: Worker;
 
-  /** Starts one; `megabytes` is what its old space may hold. */
-  static async start(megabytes: number): Promise<Decoder> {
-    const { outputFiles } = await build({
-      stdin: { contents: SCRIPT, resolveDir: ".", loader: "ts" },
-      bundle: true,
-      write: false,
-      platform: "node",
-      format: "cjs",
-    });
-    return new Decoder(outputFiles[0]!.text, megabytes);
+  constructor(worker: Worker) {
+    this.#worker = worker;
   }
 
-  private constructor(script: string, megabytes: number) {
-    const resourceLimits = { maxOldGenerationSizeMb: megabytes };
-    this.#worker = new Worker(script, { eval: true, resourceLimits });
+  /** Returns "decoded", or the reason why the body was rejected. */
+  async decode(target: MessageVersion, body: Uint8Array): Promise<string> {
+    return String(await this.#request(target, body, 0));
   }
 
-  /** Has a body decoded so often; 0 only asks whether it can be. */
-  async ask(place: MessageVersion, body: Uint8Array, copies: number): Promise<Answer> {
-    const { codec, version } = place;
-    this.#worker.postMessage([codec.name, version, body, copies]);
-    const [answer] = await once(this.#worker, "message"); // throws ERR_WORKER_OUT_OF_MEMORY
-    return answer;
+  /** Returns the cost of a filling, as the median of `runs` measurements. */
+  measureFilling(filling: Filling, runs: number): Promise<Cost> {
+    const { target } = filling.field;
+    // Finding the charge takes many decodes, so it uses a smaller body of the same form.
+    const charge = findChargePerByte(target, encodeFilling(scaleToHeapSize(filling, MIB / 4)));
+    return this.#measure(formatFilling(filling), target, encodeFilling(filling), charge, runs);
   }
 
-  /** Ends the worker. */
-  async stop(): Promise<void> {
-    await this.#worker.terminate();
+  /** Returns the cost of a body, as the median of three measurements. */
+  measureBody(name: string, target: MessageVersion, body: Uint8Array): Promise<Cost> {
+    return this.#measure(name, target, body, findChargePerByte(target, body), 3);
   }
 
-  /** The cost of a filling, the median of so many measurements. */
-  costOf(filling: Filling, times: number): Promise<Cost> {
-    const { place } = filling.site;
-    const small = bodyOf(filledTo(filling, CHARGED)); // finding the charge takes many decodes
-    const charge = isDecoded(place, small) ? chargeOf(place, small) / small.length : 64;
-    return this.#cost(nameOfFilling(filling), place, bodyOf(filling), charge, times);
-  }
-
-  /** The cost of a message with this body. */
-  costOfBody(name: string, place: MessageVersion, body: Uint8Array): Promise<Cost> {
-    const charge = isDecoded(place, body) ? chargeOf(place, body) / body.length : 64;
-    return this.#cost(name, place, body, charge, 3);
-  }
-
-  async #cost(
+  async #measure(
     name: string,
-    place: MessageVersion,
+    target: MessageVersion,
     body: Uint8Array,
     charge: number,
-    times: number,
+    runs: number,
   ): Promise<Cost> {
-    const copies = Math.ceil(WANTED / charge / body.length);
-    const answers: Answer[] = [];
-    for (let i = 0; i < times; i++) answers.push(await this.ask(place, body, copies));
-    const refused = answers.find((answer) => typeof answer === "string");
-    if (refused !== undefined) return refusal(name, refused);
-    const kept = (answers as number[]).sort((a, b) => a - b)[times >> 1]! / copies;
-    const ratio = kept / body.length;
-    return { name, ratio, excess: kept - MOST * body.length - FREE, charged: charge / ratio };
+    const copies = Math.ceil(MEASURED_BYTES / charge / body.length);
+    const sizes: number[] = [];
+    for (let i = 0; i < runs; i++) {
+      const result = await this.#request(target, body, copies);
+      if (typeof result === "string") {
+        const isLimit = result === "limit" || result === "limit-memory";
+        return { name: `${name}: ${result}`, ratio: 0, excess: isLimit ? 0 : Infinity, charged: 1 };
+      }
+      sizes.push(result);
+    }
+    const retained = sizes.sort((a, b) => a - b)[runs >> 1]! / copies;
+    const ratio = retained / body.length;
+    return { name, ratio, excess: retained - 32 * body.length - 65_536, charged: charge / ratio };
+  }
+
+  /** Returns the bytes that `copies` decoded messages retain, or the reason for a failure. */
+  async #request(
+    { codec, version }: MessageVersion,
+    body: Uint8Array,
+    copies: number,
+  ): Promise<number | string> {
+    this.#worker.postMessage([codec.name, version, body, copies]);
+    const [result] = await once(this.#worker, "message");
+    return result;
   }
 }
 
-function refusal(name: string, reason: Answer): Cost {
-  const isLimit = reason === "limit" || reason === "limit-memory";
-  return { name: `${name}: ${reason}`, ratio: 0, excess: isLimit ? 0 : Infinity, charged: 1 };
-}
-
-/** What there is to report of these costs. */
-export function costsText(costs: readonly Cost[]): string {
-  const decoded = costs.filter(({ ratio }) => ratio > 0);
-  const by = (key: "ratio" | "charged") => [...decoded].sort((a, b) => a[key] - b[key]);
-  const [worst, least, most] = [by("ratio").at(-1), by("charged")[0], by("charged").at(-1)];
-  if (!worst || !least || !most) return `all ${costs.length} refused`;
-  const above = decoded.filter(({ ratio }) => ratio > 32).length;
-  return `${costs.length} measured, ${costs.length - decoded.length} refused, ` +
-    `worst ${worst.ratio.toFixed(1)} (${worst.name}), ${above} above 32, charged ` +
-    `${least.charged.toFixed(2)} (${least.name}) to ${most.charged.toFixed(2)} (${most.name})`;
+function findChargePerByte(target: MessageVersion, body: Uint8Array): number {
+  return isWithinLimits(target, body) ? findMinBudget(target, body) / body.length : 64;
 }

@@ -1,65 +1,62 @@
-// reliability R-08: messages with one wrong thing in them, at a place where it matters.
+// Generates corrupt bodies. A "site" is the position of a length, count, tag or size in a body.
 
 import type { MessageVersion } from "../../support/plan.ts";
-import { Progress } from "../../support/progress.ts";
 import { Random, seedOf } from "../../support/random.ts";
 import { scan, type Site } from "../../support/scan.ts";
-import { createRandomMessage } from "../../support/values.ts";
-import { formsOf } from "./inputs.ts";
-import { verdictOn } from "./oracle.ts";
+import { createFullMessage, createRandomMessage } from "../../support/values.ts";
+import { varint } from "../../support/varint.ts";
 
-const GUARD_MS = 1000;
-
-/** How many mutants there were, how many were read, and what is wrong, at most ten things. */
-export interface MutationReport {
-  mutants: number;
-  accepted: number;
-  failures: string[];
+/** Encodes a message with every field set. */
+export function createFullBody({ codec, plan, version }: MessageVersion): Uint8Array {
+  return codec.encode(createFullMessage(plan), version);
 }
 
-/** So many mutants of each of these versions. */
-export function mutateAll(places: readonly MessageVersion[], each: number): MutationReport {
-  const report: MutationReport = { mutants: 0, accepted: 0, failures: [] };
-  const progress = new Progress(`R-08 ${places.length} versions`);
-  for (const place of places) {
-    for (let i = 0; i < each; i++) {
-      judge(place, mutantOf(place, i), report);
-      progress.at(report.mutants);
+/** Yields the full body truncated at each site, followed by a boundary value and 0 to 8 bytes. */
+export function* generateBoundaryBodies(target: MessageVersion): Iterable<Uint8Array> {
+  const full = createFullBody(target);
+  for (const site of scan(target.plan, full, true).sites) {
+    for (let padding = 0; padding <= 8; padding++) {
+      const maxCount = Math.floor(padding / site.min);
+      const values = new Set([
+        ...[-(2 ** 31), -2, -1, 0, 1, 127, 128, padding, padding + 1, maxCount, maxCount + 1],
+        ...[2 ** 31 - 1, 2 ** 32 - 1],
+      ]);
+      for (const encoded of [...values].flatMap((value) => encodeAtSite(site, value))) {
+        for (const fill of padding === 0 ? [0] : [0x00, 0x01, 0xff]) {
+          const bytes = new Uint8Array(site.offset + encoded.length + padding).fill(fill);
+          bytes.set(full.subarray(0, site.offset));
+          bytes.set(encoded, site.offset);
+          yield bytes;
+        }
+      }
     }
   }
-  const share = (100 * report.accepted / report.mutants).toFixed(1);
-  progress.end(`${report.mutants} mutants, ${share} % accepted`);
-  return report;
 }
 
-function judge(place: MessageVersion, bytes: Uint8Array, report: MutationReport): void {
-  const start = Date.now();
-  const { reason, problem } = verdictOn(place, bytes);
-  const ms = Date.now() - start;
-  report.mutants++;
-  if (reason === "") report.accepted++;
-  if (report.failures.length >= 10) return;
-  if (problem !== "") report.failures.push(problem);
-  if (ms > GUARD_MS) report.failures.push(`${place.name}: ${ms} ms`);
+/** Returns the encodings of a number at a site. For a varint of 1, two of them are overlong. */
+export function encodeAtSite({ kind, compact }: Site, n: number): number[][] {
+  if (!compact) {
+    const shifts = kind === "string" ? [8, 0] : [24, 16, 8, 0];
+    return [shifts.map((shift) => n >> shift & 255)];
+  }
+  const isLength = kind === "array" || kind === "string" || kind === "bytes";
+  const x = (isLength ? n + 1 : n) >>> 0;
+  return n === 1 ? [varint(x), [x | 0x80, 0], [x | 0x80, 0x80, 0x80, 0x80, 0x10]] : [varint(x)];
 }
 
-/** The `index`-th mutant of a version: a random message, damaged once or twice. */
-export function mutantOf(place: MessageVersion, index: number): Uint8Array {
-  const random = new Random(seedOf(`mutant ${place.name} ${index}`));
-  const { codec, version, plan } = place;
-  const bytes = codec.encode(createRandomMessage(place, index), version);
-  const { sites } = scan(plan, bytes, true);
-  const once = mutated(bytes, sites, random);
-  return random.chance(20) ? mutated(once, [], random) : once;
+/** Returns a random body with one or two mutations. The result depends only on the arguments. */
+export function createMutant(target: MessageVersion, index: number): Uint8Array {
+  const random = new Random(seedOf(`mutant ${target.name} ${index}`));
+  const bytes = target.codec.encode(createRandomMessage(target, index), target.version);
+  const { sites } = scan(target.plan, bytes, true);
+  const mutant = sites.length > 0 && random.chance(70)
+    ? mutateSite(bytes, random.one(sites), random)
+    : mutateBytes(bytes, random);
+  return random.chance(20) ? mutateBytes(mutant, random) : mutant;
 }
 
-function mutated(bytes: Uint8Array, sites: readonly Site[], random: Random): Uint8Array {
-  const site = sites.length > 0 && random.chance(70) ? random.one(sites) : undefined;
-  return site ? withNumber(bytes, site, random) : withBytes(bytes, random);
-}
-
-/** Another number at a site: a little more or less, a boundary, or any. */
-function withNumber(bytes: Uint8Array, site: Site, random: Random): Uint8Array {
+/** Replaces the number at a site with a boundary value or a random one. */
+function mutateSite(bytes: Uint8Array, site: Site, random: Random): Uint8Array {
   const { offset, length } = site;
   const rest = bytes.length - offset - length;
   const number = random.one([
@@ -68,29 +65,28 @@ function withNumber(bytes: Uint8Array, site: Site, random: Random): Uint8Array {
     random.below(300),
     random.uint32(),
   ]);
-  return spliced(bytes, offset, length, random.one(formsOf(site, number)));
+  return splice(bytes, offset, length, random.one(encodeAtSite(site, number)));
 }
 
-/** Some bytes changed, taken away, doubled or put in. */
-function withBytes(bytes: Uint8Array, random: Random): Uint8Array {
+/** Deletes, duplicates or replaces up to five bytes at a random offset. */
+function mutateBytes(bytes: Uint8Array, random: Random): Uint8Array {
   const offset = random.below(bytes.length + 1);
   const length = Math.min(random.below(6), bytes.length - offset);
   const part = [...bytes.subarray(offset, offset + length)];
-  const added = random.one([[], [...part, ...part], [...random.bytes(length)], [0], [0xff], [
-    0x80,
-  ]]);
-  return spliced(bytes, offset, length, added);
+  const replacements = [[], [...part, ...part], [...random.bytes(length)], [0], [0xff], [0x80]];
+  return splice(bytes, offset, length, random.one(replacements));
 }
 
-export function spliced(
+/** Returns a copy of `bytes` in which `length` bytes at `offset` are replaced. */
+export function splice(
   bytes: Uint8Array,
   offset: number,
   length: number,
-  added: readonly number[],
+  replacement: readonly number[],
 ): Uint8Array {
-  const result = new Uint8Array(bytes.length - length + added.length);
+  const result = new Uint8Array(bytes.length - length + replacement.length);
   result.set(bytes.subarray(0, offset));
-  result.set(added, offset);
-  result.set(bytes.subarray(offset + length), offset + added.length);
+  result.set(replacement, offset);
+  result.set(bytes.subarray(offset + length), offset + replacement.length);
   return result;
 }

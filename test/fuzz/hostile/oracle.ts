@@ -1,5 +1,4 @@
-// What decoder and encoder make of bytes, held against the model: reliability R-02 and the verdicts of
-// reliability.md 3.
+// Checks the generated codecs against the independent scanner in test/support/scan.ts.
 
 import { DecodeError, EncodeError } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
@@ -7,89 +6,84 @@ import type { MessageVersion } from "../../support/plan.ts";
 import { difference, type Message, sameBytes } from "../../support/same.ts";
 import { type Form, type Scan, scan, ScanError } from "../../support/scan.ts";
 
-/** What became of the bytes. */
-export interface Verdict {
-  /** The reason of the `DecodeError`, "" where there was none. */
+/** The result of {@linkcode checkBody}. */
+export interface CheckResult {
+  /** The reason of the `DecodeError`, or "" if the body was decoded. */
   readonly reason: string;
-  /** Forms that an encoder writes differently. */
+  /** The non-canonical encodings in the body. */
   readonly forms: readonly Form[];
-  /** What is wrong with decoder or encoder, "" if nothing. */
+  /** A description of the codec's bug, or "" if it behaved correctly. */
   readonly problem: string;
 }
 
+/** Encodings that decode to a message that cannot be encoded again. */
 const UNENCODABLE: readonly Form[] = ["unknown tag twice", "unknown tag 2147483647"];
 
-/** Decodes, encodes, decodes and encodes again, and says whether all of that is as specified. */
-export function verdictOn(place: MessageVersion, bytes: Uint8Array): Verdict {
-  const model = scanned(place, bytes);
-  const forms = model instanceof ScanError ? [] : [...model.forms];
+/**
+ * Checks how a codec handles arbitrary bytes. An invalid body must throw a `DecodeError` with the
+ * scanner's reason and offset. A canonical body must be encoded back to the same bytes. Any other
+ * body must be encoded to bytes that decode to the same message and then no longer change.
+ */
+export function checkBody(target: MessageVersion, bytes: Uint8Array): CheckResult {
+  const expected = tryScan(target, bytes);
+  const withInput = (problem: string) => problem && `${target.name} ${toHex(bytes)}: ${problem}`;
   let message: Message;
   try {
-    message = place.codec.decode(bytes, place.version) as Message;
+    message = target.codec.decode(bytes, target.version) as Message;
   } catch (error) {
-    return refused(error, model, place, bytes);
+    const reason = error instanceof DecodeError ? error.reason : "";
+    return { reason, forms: [], problem: withInput(checkError(error, expected, bytes.length)) };
   }
-  const problem = model instanceof ScanError
-    ? `accepted, not refused as ${model.message}`
-    : fixedPointProblem(place, bytes, message, forms);
-  return { reason: "", forms, problem: problem && `${place.name} ${toHex(bytes)}: ${problem}` };
+  if (expected instanceof ScanError) {
+    return { reason: "", forms: [], problem: withInput(`decoded despite ${expected.message}`) };
+  }
+  const forms = [...expected.forms];
+  return { reason: "", forms, problem: withInput(checkReencoding(target, bytes, message, forms)) };
 }
 
-function scanned(place: MessageVersion, bytes: Uint8Array): Scan | ScanError {
+function tryScan(target: MessageVersion, bytes: Uint8Array): Scan | ScanError {
   try {
-    return scan(place.plan, bytes);
+    return scan(target.plan, bytes);
   } catch (error) {
     if (error instanceof ScanError) return error;
     throw error;
   }
 }
 
-function refused(
-  error: unknown,
-  model: Scan | ScanError,
-  place: MessageVersion,
-  bytes: Uint8Array,
-): Verdict {
-  const problem = refusalProblem(error, model, bytes.length);
-  const reason = error instanceof DecodeError ? error.reason : "";
-  return { reason, forms: [], problem: problem && `${place.name} ${toHex(bytes)}: ${problem}` };
-}
-
-/** Reason and byte must be those of the model, except where a tagged field does not keep to its size. */
-function refusalProblem(error: unknown, model: Scan | ScanError, length: number): string {
-  if (!(error instanceof DecodeError)) return `untyped: ${error}`;
+function checkError(error: unknown, expected: Scan | ScanError, length: number): string {
+  if (!(error instanceof DecodeError)) return `not a DecodeError: ${error}`;
   const { reason, offset } = error;
-  if (!(offset >= 0 && offset <= length)) return `offset ${offset} of ${length} bytes`;
-  if (!(model instanceof ScanError)) return `refused: ${error.message}`;
-  if (model.reason === "tag-size" && reason !== "tag-size") return "";
-  if (model.reason === reason && model.offset === offset) return "";
-  return `${error.message} (${reason}), not ${model.message}`;
+  if (!(offset >= 0 && offset <= length)) return `offset ${offset} is outside ${length} bytes`;
+  if (!(expected instanceof ScanError)) return `valid body was rejected: ${error.message}`;
+  // If a tagged field overruns its size, the decoder may fail in the field's content first.
+  if (expected.reason === "tag-size" && reason !== "tag-size") return "";
+  if (expected.reason === reason && expected.offset === offset) return "";
+  return `expected ${expected.message}, found ${error.message} (${reason})`;
 }
 
-function fixedPointProblem(
-  place: MessageVersion,
+function checkReencoding(
+  { codec, version, plan }: MessageVersion,
   bytes: Uint8Array,
   message: Message,
   forms: readonly Form[],
 ): string {
-  const { codec, version, plan } = place;
-  let written: Uint8Array;
+  const mustFail = forms.some((form) => UNENCODABLE.includes(form));
+  let encoded: Uint8Array;
   try {
-    written = codec.encode(message, version);
+    encoded = codec.encode(message, version);
   } catch (error) {
-    const expected = error instanceof EncodeError && forms.some((f) => UNENCODABLE.includes(f));
-    return expected ? "" : `decoded, but not encoded: ${error}`;
+    return mustFail && error instanceof EncodeError ? "" : `cannot be re-encoded: ${error}`;
   }
-  if (forms.some((form) => UNENCODABLE.includes(form))) return `encoded in spite of ${forms}`;
-  if (sameBytes(written, bytes)) return forms.length > 0 ? `unchanged in spite of ${forms}` : "";
-  if (forms.length === 0) return `rewritten as ${toHex(written)} for no reason`;
-  const again = codec.decode(written, version) as Message;
-  const place2 = difference(plan, message, again);
-  if (place2 !== "") return `rewritten as ${toHex(written)}, which differs at ${place2}`;
-  return sameBytes(codec.encode(again, version), written) ? "" : "no fixed point in two steps";
+  if (mustFail) return `re-encoded despite ${forms}`;
+  if (sameBytes(encoded, bytes)) return forms.length > 0 ? `unchanged despite ${forms}` : "";
+  if (forms.length === 0) return `canonical body was re-encoded as ${toHex(encoded)}`;
+  const decoded = codec.decode(encoded, version) as Message;
+  const path = difference(plan, message, decoded);
+  if (path !== "") return `re-encoded as ${toHex(encoded)}, which differs at ${path}`;
+  return sameBytes(codec.encode(decoded, version), encoded) ? "" : "changed on the second encode";
 }
 
-/** Runs `body` without stack traces, which cost more than all the rest where most cases end in an error. */
+/** Runs `body` with stack traces disabled. They dominate the run time if most inputs throw. */
 export function withoutStacks<T>(body: () => T): T {
   const engine = Error as { stackTraceLimit?: number };
   const { stackTraceLimit } = engine;

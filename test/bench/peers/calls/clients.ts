@@ -1,4 +1,4 @@
-// The same traffic by three clients, each over one connection: small calls, and fetches of 1 MB.
+// Sends the same requests with three clients, each over one connection.
 
 import { Connection as PlatformaticConnection, fetchV12, metadataV12 } from "@platformatic/kafka";
 import { createRequire } from "node:module";
@@ -12,26 +12,26 @@ import {
   readBatches,
 } from "../../../../codec/protocol/records/mod.ts";
 
-/** What the traffic is about: one partition, which holds at most `bytes`. */
+/** The partition to use. `bytes` is an upper bound on its size. */
 export interface Target {
   readonly port: number;
   readonly topic: string;
   readonly bytes: number;
 }
 
-/** One client. */
+/** A client under test. */
 export interface Subject {
-  /** Asks for the metadata of the topic; gives the number of its partitions. */
+  /** Requests the topic's metadata and returns its number of partitions. */
   small(): Promise<number>;
-  /** Fetches the whole partition and decodes its records; gives their number. */
+  /** Fetches and decodes the whole partition, and returns the number of records. */
   large(): Promise<number>;
   close(): Promise<void>;
 }
 
-/** The clients by name. The peers do not look at checksums. */
+/** The clients by name. The other clients do not verify checksums. */
 export const subjects: Readonly<Record<string, (target: Target) => Promise<Subject>>> = {
-  "kafka-wire": (target) => ours(target, "skip"),
-  "· with checksums": (target) => ours(target, "throw"),
+  "kafka-wire": (target) => kafkaWire(target, "skip"),
+  "· with checksums": (target) => kafkaWire(target, "throw"),
   "kafkajs": kafkajs,
   "@platformatic/kafka": platformatic,
 };
@@ -40,7 +40,7 @@ const HOST = "127.0.0.1";
 const WAIT_MS = 1000;
 const IN_FLIGHT = 5;
 
-async function ours(
+async function kafkaWire(
   { port, topic, bytes }: Target,
   crc: NonNullable<OpenBatchOptions["crc"]>,
 ): Promise<Subject> {
@@ -70,7 +70,7 @@ async function ours(
   };
 }
 
-/** Below its consumer, which fetches when it wants to: the broker of its own cluster. */
+/** Uses kafkajs's internal broker class, because its consumer schedules fetches itself. */
 async function kafkajs({ port, topic, bytes }: Target): Promise<Subject> {
   const require = createRequire(import.meta.url);
   const Cluster = require("kafkajs/src/cluster");
@@ -105,15 +105,15 @@ async function kafkajs({ port, topic, bytes }: Target): Promise<Subject> {
 }
 
 async function platformatic({ port, topic, bytes }: Target): Promise<Subject> {
-  Object.assign(Promise, { withResolvers }); // it is made for Node 22, where this is built in
+  Object.assign(Promise, { withResolvers }); // Polyfill for Node 20.
   const connection = new PlatformaticConnection("bench", { maxInflights: IN_FLIGHT });
   await connection.connect(HOST, port);
   const partition = { partition: 0, currentLeaderEpoch: -1, fetchOffset: 0n, lastFetchedEpoch: -1 };
   const topics = [{ topicId: topic, partitions: [{ ...partition, partitionMaxBytes: bytes }] }];
   return {
     async small() {
-      const answer = await metadataV12.api.async(connection, [topic], false, false);
-      return answer.topics[0]!.partitions.length;
+      const response = await metadataV12.api.async(connection, [topic], false, false);
+      return response.topics[0]!.partitions.length;
     },
     async large() {
       const { responses } = await fetchV12.api.async(

@@ -1,21 +1,21 @@
-// One process, one client, one kind of call: how many a second, and what each costs this process.
+// Measures calls per second and CPU time per call, for one client and one kind of call.
 
 import process from "node:process";
 import { subjects, type Target } from "./clients.ts";
 
-/** What to do. */
+/** The parameters of one measurement. */
 export interface Task {
-  readonly who: string;
-  readonly what: "small" | "large";
+  readonly clientName: string;
+  readonly callKind: "small" | "large";
   readonly target: Target;
-  /** What each call must give. */
+  /** The count that each call must return. */
   readonly expected: number;
   readonly seconds: number;
   readonly concurrency: number;
 }
 
 const task: Task = JSON.parse(process.argv[2]!);
-const subject = await subjects[task.who]!(task.target);
+const subject = await subjects[task.clientName]!(task.target);
 await callFor(task.seconds / 3); // warm-up
 const cpu = process.cpuUsage();
 const start = performance.now();
@@ -30,9 +30,9 @@ async function callFor(seconds: number): Promise<number> {
   let calls = 0;
   const caller = async () => {
     while (performance.now() < end) {
-      const found = await subject[task.what]();
+      const found = await subject[task.callKind]();
       if (found !== task.expected) {
-        throw new Error(`Cannot count: expected ${task.expected}, found ${found}`);
+        throw new Error(`Wrong result: expected a count of ${task.expected}, found ${found}`);
       }
       calls++;
     }

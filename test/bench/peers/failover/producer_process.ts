@@ -1,54 +1,56 @@
-// One process, one producer: numbered records, one after the other, until it is told to stop.
+// Runs one producer, which sends numbered records until the parent process stops it.
 
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { IN_FLIGHT, producers, type Target } from "./producers.ts";
 
-/** What to do. */
+/** Which producer to run, and where it writes. */
 export interface Task {
-  readonly who: string;
+  readonly clientName: string;
   readonly target: Target;
 }
 
-/** What became of a record. */
+/** The result of sending one record. */
 export interface Outcome {
   readonly number: number;
-  /** When it was known, in milliseconds since 1970. */
+  /** When the send completed, in Unix milliseconds. */
   readonly at: number;
-  /** Null: it was acknowledged. */
+  /** The error message, or null if the record was acknowledged. */
   readonly error: string | null;
 }
 
-/** What a process tells at its end. */
-export interface Told {
+/** What the process sends to its parent before it exits. */
+export interface ProducerReport {
   readonly outcomes: readonly Outcome[];
-  /** Records without outcome, long after the last was sent. */
+  /** The number of sends that were still pending after the shutdown timeout. */
   readonly unsettled: number;
 }
 
-const PAUSE = 5; // between the outcome of a record and the next one
-const PATIENCE = 30_000; // for outcomes, after the end
+const PAUSE_MS = 5; // Between one send's completion and the next send.
+const SHUTDOWN_TIMEOUT_MS = 30_000;
 
-const { who, target }: Task = JSON.parse(process.argv[2]!);
-const produce = await producers[who]!(target);
+const { clientName, target }: Task = JSON.parse(process.argv[2]!);
+const produce = await producers[clientName]!(target);
 const outcomes: Outcome[] = [];
 let sent = 0;
-let isOver = false;
-process.once("disconnect", () => process.exit()); // nobody listens any more
-const over = new Promise((resolve) => process.once("message", resolve));
-await write(); // the first one may take longer: everything is new
+let isStopping = false;
+process.once("disconnect", () => process.exit()); // The parent has exited.
+const stopRequested = new Promise((resolve) => process.once("message", resolve));
+await write(); // The first send also connects and fetches metadata.
 process.send!("ready");
-const callers = Promise.all(Array.from({ length: target.isIdempotent ? 1 : IN_FLIGHT }, writeOn));
-await over;
-isOver = true;
-await Promise.race([callers, sleep(PATIENCE)]);
-const told: Told = { outcomes, unsettled: sent - outcomes.length };
-process.send!(told, () => process.exit());
+const callers = Promise.all(
+  Array.from({ length: target.isIdempotent ? 1 : IN_FLIGHT }, writeUntilStopped),
+);
+await stopRequested;
+isStopping = true;
+await Promise.race([callers, sleep(SHUTDOWN_TIMEOUT_MS)]);
+const report: ProducerReport = { outcomes, unsettled: sent - outcomes.length };
+process.send!(report, () => process.exit());
 
-async function writeOn(): Promise<void> {
-  while (!isOver) {
+async function writeUntilStopped(): Promise<void> {
+  while (!isStopping) {
     await write();
-    await sleep(PAUSE);
+    await sleep(PAUSE_MS);
   }
 }
 

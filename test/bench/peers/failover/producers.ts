@@ -1,4 +1,4 @@
-// The same producer by several clients, with the same limits: acks from all replicas in sync, one record a request.
+// Equivalent producers for three clients: the same timeouts, acks=all and one record per request.
 
 import { Producer as PlatformaticProducer, stringSerializers } from "@platformatic/kafka";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
@@ -6,37 +6,37 @@ import { connectCluster } from "../../../../codec/client/promises/mod.ts";
 import { nodeDialer } from "../../../../codec/node.ts";
 import { findTopic, Producer } from "../../../interop/cluster/producer.ts";
 
-/** What to write to: partition 0 of a topic. */
+/** The destination, which is partition 0 of a topic. */
 export interface Target {
   /** Bootstrap servers, as `host:port`. */
   readonly brokers: readonly string[];
   readonly topic: string;
-  /** With a producer id and sequence numbers, and retries without end; else 5 retries. */
+  /** Whether to use idempotence with unlimited retries, instead of five retries. */
   readonly isIdempotent: boolean;
 }
 
-/** Writes a record; done when it is acknowledged. */
+/** Produces one record and resolves when it is acknowledged. */
 export type Write = (value: string) => Promise<unknown>;
 
 /** The producers by name. */
 export const producers: Readonly<Record<string, (target: Target) => Promise<Write>>> = {
-  "kafka-wire": ours,
+  "kafka-wire": kafkaWire,
   "kafkajs": kafkajs,
   "@platformatic/kafka": platformatic,
 };
 
-/** Milliseconds; what is not here is the default of the client. */
+/** Times are in milliseconds. All other settings keep each client's default. */
 const REQUEST_TIMEOUT = 5000;
 const CONNECT_TIMEOUT = 1000;
 const BACKOFF = 100;
 const BACKOFF_MAX = 1000;
 const RETRIES = 5;
 
-/** So many requests may be in flight. */
+/** The maximum number of requests in flight. */
 export const IN_FLIGHT = 5;
 
-/** The client does not repeat what may have been done, unless it is idempotent. */
-async function ours({ brokers, topic, isIdempotent }: Target): Promise<Write> {
+/** Retries a request that may have reached the broker only if the producer is idempotent. */
+async function kafkaWire({ brokers, topic, isIdempotent }: Target): Promise<Write> {
   const client = await connectCluster(nodeDialer(), {
     bootstrapServers: brokers,
     requestTimeoutMs: REQUEST_TIMEOUT,
@@ -73,7 +73,7 @@ async function kafkajs({ brokers, topic, isIdempotent }: Target): Promise<Write>
 }
 
 function platformatic({ brokers, topic, isIdempotent }: Target): Promise<Write> {
-  Object.assign(Promise, { withResolvers }); // it is made for Node 22, where this is built in
+  Object.assign(Promise, { withResolvers }); // Polyfill for Node 20.
   const producer = new PlatformaticProducer({
     clientId: "bench",
     bootstrapBrokers: [...brokers],
@@ -86,7 +86,7 @@ function platformatic({ brokers, topic, isIdempotent }: Target): Promise<Write> 
     idempotent: isIdempotent,
     serializers: stringSerializers,
   });
-  // It asks the leader alone for an acknowledgement unless the send itself says otherwise.
+  // This client uses acks=1 unless each send specifies otherwise.
   const write: Write = (value) =>
     producer.send({ acks: -1, messages: [{ topic, partition: 0, value }] });
   return Promise.resolve(write);

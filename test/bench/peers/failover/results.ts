@@ -1,102 +1,106 @@
-// What a stopped leader has cost: figures of one producer.
+// Computes and formats each producer's downtime, errors and lost records.
 
-import type { Told } from "./producer_process.ts";
+import type { ProducerReport } from "./producer_process.ts";
 
-/** When what happened, in milliseconds since 1970. */
+/** The timeline of a round. Timestamps are Unix milliseconds. */
 export interface Times {
-  readonly stoppedAt: number;
-  readonly continuedAt: number;
-  /** From the stop until every partition had another leader. */
+  readonly frozenAt: number;
+  readonly resumedAt: number;
+  /** The time from the freeze until every partition had a new leader. */
   readonly electedMs: number;
 }
 
-/** The figures of a round. */
+/** One producer's results for one round. */
 export interface Row {
-  /** From the stop to the next acknowledged record; Infinity: there was none. */
-  readonly silenceMs: number;
-  /** Errors that the caller has seen while the leader was stopped, by what they say. */
+  /** The time from the freeze to the next acknowledgement, or Infinity if none arrived. */
+  readonly downtimeMs: number;
+  /** The messages of the errors that occurred while the leader was frozen. */
   readonly errors: readonly string[];
-  /** Those that came later. */
+  /** The messages of the errors that occurred after it resumed. */
   readonly laterErrors: readonly string[];
   readonly acknowledged: number;
-  /** Acknowledged, but not stored. */
+  /** Records that were acknowledged but not stored. */
   readonly lost: number;
-  /** Stored more than once. */
-  readonly doubled: number;
-  /** Stored, though the caller got an error. */
+  /** Records that were stored more than once. */
+  readonly duplicated: number;
+  /** Records that were stored although the producer reported an error. */
   readonly stored: number;
-  /** Records without outcome. */
+  /** Records that neither succeeded nor failed. */
   readonly unsettled: number;
 }
 
-/** What was acknowledged by then may still be on its way; no other leader can be there. */
-const ON_ITS_WAY = 500;
+/** Acknowledgements this soon after the freeze were already in transit from the old leader. */
+const IN_TRANSIT_MS = 500;
 
-/** Holds what a producer tells against what is stored. */
-export function rowOf(
-  { outcomes, unsettled }: Told,
+/** Compares a producer's report with the records that the cluster stored. */
+export function createRow(
+  { outcomes, unsettled }: ProducerReport,
   values: readonly string[],
-  { stoppedAt, continuedAt }: Times,
+  { frozenAt, resumedAt }: Times,
 ): Row {
-  const stored = countsOf(values.map((value) => Number(value.split(" ")[1])));
+  const stored = countOccurrences(values.map((value) => Number(value.split(" ")[1])));
   const acknowledged = outcomes.filter(({ error }) => error === null);
   const failed = outcomes.filter(({ error }) => error !== null);
-  const later = acknowledged.map(({ at }) => at).filter((at) => at > stoppedAt + ON_ITS_WAY);
-  const errorsIf = (isTold: (at: number) => boolean) =>
-    failed.filter(({ at }) => isTold(at)).map(({ error }) => error!);
+  const later = acknowledged.map(({ at }) => at).filter((at) => at > frozenAt + IN_TRANSIT_MS);
+  const errorsIf = (isIncluded: (at: number) => boolean) =>
+    failed.filter(({ at }) => isIncluded(at)).map(({ error }) => error!);
   return {
-    silenceMs: Math.min(...later) - stoppedAt,
-    errors: errorsIf((at) => at <= continuedAt),
-    laterErrors: errorsIf((at) => at > continuedAt),
+    downtimeMs: Math.min(...later) - frozenAt,
+    errors: errorsIf((at) => at <= resumedAt),
+    laterErrors: errorsIf((at) => at > resumedAt),
     acknowledged: acknowledged.length,
     lost: acknowledged.filter(({ number }) => !stored.has(number)).length,
-    doubled: [...stored.values()].filter((count) => count > 1).length,
+    duplicated: [...stored.values()].filter((count) => count > 1).length,
     stored: failed.filter(({ number }) => stored.has(number)).length,
     unsettled,
   };
 }
 
-function countsOf(numbers: readonly number[]): Map<number, number> {
+function countOccurrences(numbers: readonly number[]): Map<number, number> {
   const counts = new Map<number, number>();
   for (const number of numbers) counts.set(number, (counts.get(number) ?? 0) + 1);
   return counts;
 }
 
-/** Titles of the columns, and so wide they are. */
+/** The title, width and content of each column. */
 const COLUMNS:
   readonly (readonly [title: string, width: number, cell: (rows: readonly Row[]) => string])[] = [
-    ["silent: first stopped, s", 26, (rows) => secondsOf(rows, 0)],
-    ["last stopped, s", 18, (rows) => secondsOf(rows, 1)],
-    ["errors", 8, (rows) => sumOf(rows, ({ errors }) => errors.length)],
-    ["later", 7, (rows) => sumOf(rows, ({ laterErrors }) => laterErrors.length)],
-    ["acknowledged", 14, (rows) => sumOf(rows, ({ acknowledged }) => acknowledged)],
-    ["lost", 6, (rows) => sumOf(rows, ({ lost }) => lost)],
-    ["doubled", 9, (rows) => sumOf(rows, ({ doubled }) => doubled)],
-    ["error, but stored", 19, (rows) => sumOf(rows, ({ stored }) => stored)],
-    ["without outcome", 17, (rows) => sumOf(rows, ({ unsettled }) => unsettled)],
+    ["downtime s: first frozen", 26, (rows) => formatDowntime(rows, 0)],
+    ["last frozen", 18, (rows) => formatDowntime(rows, 1)],
+    ["errors", 8, (rows) => formatSum(rows, ({ errors }) => errors.length)],
+    ["later", 7, (rows) => formatSum(rows, ({ laterErrors }) => laterErrors.length)],
+    ["acknowledged", 14, (rows) => formatSum(rows, ({ acknowledged }) => acknowledged)],
+    ["lost", 6, (rows) => formatSum(rows, ({ lost }) => lost)],
+    ["duplicated", 12, (rows) => formatSum(rows, ({ duplicated }) => duplicated)],
+    ["failed but stored", 19, (rows) => formatSum(rows, ({ stored }) => stored)],
+    ["unsettled", 17, (rows) => formatSum(rows, ({ unsettled }) => unsettled)],
   ];
-const TITLE = 32;
-const MOST_TEXT = 100;
+const TITLE_WIDTH = 32;
+const MAX_ERROR_LENGTH = 100;
 
-/** The line above those of the producers. */
-export function headLine(): string {
-  return " ".repeat(TITLE) + COLUMNS.map(([title, width]) => title.padStart(width)).join("");
+/** Formats the column titles. */
+export function formatHeader(): string {
+  return " ".repeat(TITLE_WIDTH) + COLUMNS.map(([title, width]) => title.padStart(width)).join("");
 }
 
-/** One line for all rounds of a producer, and one for each kind of error. */
-export function linesOf(title: string, rows: readonly Row[]): string {
+/** Formats one line for all rounds of a producer, followed by its distinct errors. */
+export function formatRows(title: string, rows: readonly Row[]): string {
   const cells = COLUMNS.map(([, width, cell]) => cell(rows).padStart(width));
   const errors = rows.flatMap(({ errors, laterErrors }) => [...errors, ...laterErrors]);
-  const kinds = [...new Set(errors.map((text) => text.slice(0, MOST_TEXT)))];
-  return [title.padEnd(TITLE) + cells.join(""), ...kinds.map((kind) => `    ${kind}`)].join("\n");
+  const kinds = [...new Set(errors.map((text) => text.slice(0, MAX_ERROR_LENGTH)))];
+  return [title.padEnd(TITLE_WIDTH) + cells.join(""), ...kinds.map((kind) => `    ${kind}`)].join(
+    "\n",
+  );
 }
 
-/** Of every other round: by turns the first and the last bootstrap server is stopped. */
-function secondsOf(rows: readonly Row[], first: 0 | 1): string {
+/**
+ * Formats the downtime of every second round: those that froze the first or last bootstrap server.
+ */
+function formatDowntime(rows: readonly Row[], first: 0 | 1): string {
   return rows.filter((_, i) => i % 2 === first)
-    .map(({ silenceMs }) => (silenceMs / 1000).toFixed(1)).join(" ");
+    .map(({ downtimeMs }) => (downtimeMs / 1000).toFixed(1)).join(" ");
 }
 
-function sumOf(rows: readonly Row[], of: (row: Row) => number): string {
+function formatSum(rows: readonly Row[], of: (row: Row) => number): string {
   return `${rows.reduce((total, row) => total + of(row), 0)}`;
 }

@@ -1,18 +1,18 @@
-// A producer in a process of its own.
+// Controls a producer_process.ts from the parent process.
 
 import { fork } from "node:child_process";
-import type { Task, Told } from "./producer_process.ts";
+import type { ProducerReport, Task } from "./producer_process.ts";
 
 type Child = ReturnType<typeof fork>;
 
-/** A process that writes. */
+/** A running producer process. */
 export class Writer {
   readonly #child: Child;
 
-  /** Starts it; its first record has its outcome then. */
+  /** Starts the process and waits until its first send has completed. */
   static async start(task: Task): Promise<Writer> {
     const child = fork("test/bench/peers/build/failover_client.js", [JSON.stringify(task)]);
-    await messageOf(child);
+    await receiveMessage(child);
     return new Writer(child);
   }
 
@@ -20,20 +20,20 @@ export class Writer {
     this.#child = child;
   }
 
-  /** Ends it. */
-  async end(): Promise<Told> {
-    const told = messageOf(this.#child);
+  /** Stops the process and returns its report. */
+  async end(): Promise<ProducerReport> {
+    const report = receiveMessage(this.#child);
     this.#child.send("stop");
-    return await told as Told;
+    return await report as ProducerReport;
   }
 }
 
-function messageOf(child: Child): Promise<unknown> {
+function receiveMessage(child: Child): Promise<unknown> {
   return new Promise((resolve, reject) => {
     child.once("message", resolve);
     child.once(
       "exit",
-      (code) => reject(new Error(`Cannot go on: a producer has ended with ${code}`)),
+      (code) => reject(new Error(`A producer process exited with code ${code}`)),
     );
   });
 }

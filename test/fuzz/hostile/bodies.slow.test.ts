@@ -1,0 +1,95 @@
+import { describe, expect, it } from "vitest";
+import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
+import { bodyVectors, frameVectors, recordVectors } from "../../support/vectors.ts";
+import {
+  bitFlips,
+  boundaryValues,
+  fuzz,
+  mutants,
+  roundTrips,
+  shortInputs,
+  truncations,
+} from "./fuzzers.ts";
+import { createFullBody } from "./mutations.ts";
+import { formatRange, isCoreMessage, split } from "./sampling.ts";
+
+const versions = allMessageVersions();
+const core = versions.filter(isCoreMessage);
+const others = versions.filter((version) => !isCoreMessage(version));
+const synthetic = syntheticMessageVersions();
+const bodyFiles = {
+  "kafka-4.4": await bodyVectors("kafka-4.4"),
+  "kafka-3.9": await bodyVectors("kafka-3.9"),
+  "metadata-frames-4.4": await recordVectors("metadata-frames-4.4"),
+};
+const frameFiles = {
+  "frames-4.4": await frameVectors("frames-4.4"),
+  "frames-3.9": await frameVectors("frames-3.9"),
+};
+
+describe("message codecs", () => {
+  it("are fuzzed in 876 versions, 76 of which belong to the core messages", () => {
+    expect([versions.length, core.length]).toEqual([876, 76]);
+  });
+
+  for (const part of split(versions, 12)) {
+    it(`round-trip 200 random messages per version, ${formatRange(part)}`, () => {
+      expect(fuzz(part, roundTrips(200)).failures).toEqual([]);
+    });
+  }
+
+  it("round-trip 2,000 random messages per synthetic version", () => {
+    expect(fuzz(synthetic, roundTrips(2000)).failures).toEqual([]);
+  });
+
+  it("reject or round-trip 160 mutated bodies per version", () => {
+    const { inputs, failures } = fuzz(versions, mutants(160));
+    expect(failures).toEqual([]);
+    expect(inputs).toBeGreaterThan(140_000);
+  });
+
+  it("reject or round-trip 2,000 mutated bodies per synthetic version", () => {
+    expect(fuzz(synthetic, mutants(2000)).failures).toEqual([]);
+  });
+
+  for (const [name, vectors] of Object.entries({ ...bodyFiles, ...frameFiles })) {
+    it(`reject or round-trip every single-bit flip of the vectors in ${name}`, () => {
+      const { inputs, accepted, failures } = fuzz(vectors, bitFlips);
+      expect(failures).toEqual([]);
+      expect(accepted / inputs).toBeGreaterThan(0.5);
+    });
+  }
+
+  it("reject or round-trip every single-bit flip of the synthetic messages", () => {
+    const vectors = synthetic.map((place) => ({ place, body: createFullBody(place) }));
+    expect(fuzz(vectors, bitFlips).failures).toEqual([]);
+  });
+
+  for (const [name, vectors] of Object.entries(bodyFiles)) {
+    it(`reject every truncation of the vectors in ${name}`, () => {
+      expect(vectors.length).toBeGreaterThan(100);
+      expect(fuzz(vectors, truncations).failures).toEqual([]);
+    });
+  }
+
+  for (const codec of new Set(core.map(({ codec }) => codec))) {
+    it(`throw only DecodeError for every ${codec.name} of up to two bytes`, () => {
+      const targets = core.filter((target) => target.codec === codec);
+      const { inputs, failures } = fuzz(targets, shortInputs(1));
+      expect(failures).toEqual([]);
+      expect(inputs).toBe(targets.length * (1 + 256 + 65_536));
+    });
+  }
+
+  it("throw only DecodeError for a sample of the other messages of up to two bytes", () => {
+    expect(fuzz(others, shortInputs(2048)).failures).toEqual([]);
+  });
+
+  it("reject or round-trip every boundary value in the core and synthetic messages", () => {
+    expect(fuzz([...core, ...synthetic], boundaryValues(100)).failures).toEqual([]);
+  });
+
+  it("reject or round-trip 2 % of the boundary values in the other messages", () => {
+    expect(fuzz(others, boundaryValues(2)).failures).toEqual([]);
+  });
+});

@@ -1,0 +1,47 @@
+// A small sample for each fuzzer. bodies.slow.test.ts has the exhaustive runs.
+
+import { describe, expect, it } from "vitest";
+import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
+import { bodyVectors } from "../../support/vectors.ts";
+import {
+  bitFlips,
+  boundaryValues,
+  fuzz,
+  mutants,
+  roundTrips,
+  shortInputs,
+  truncations,
+} from "./fuzzers.ts";
+import { everyNth, isCoreMessage } from "./sampling.ts";
+
+const versions = [...allMessageVersions(), ...syntheticMessageVersions()];
+const core = versions.filter(isCoreMessage);
+const vectors = await bodyVectors("kafka-4.4");
+
+describe("message codecs", () => {
+  it("round-trip random messages in every version", () => {
+    expect(fuzz(versions, roundTrips(2)).failures).toEqual([]);
+  });
+
+  it("reject or round-trip mutated bodies in every version", () => {
+    expect(fuzz(versions, mutants(2)).failures).toEqual([]);
+  });
+
+  it("reject or round-trip a sample of golden vectors with one bit flipped", () => {
+    const { inputs, accepted, failures } = fuzz(everyNth(vectors, 100), bitFlips);
+    expect(failures).toEqual([]);
+    expect(accepted / inputs).toBeGreaterThan(0.5);
+  });
+
+  it("reject every truncation of a sample of golden vectors", () => {
+    expect(fuzz(everyNth(vectors, 20), truncations).failures).toEqual([]);
+  });
+
+  it("throw only DecodeError for a sample of inputs of up to two bytes", () => {
+    expect(fuzz(everyNth(core, 4), shortInputs(512)).failures).toEqual([]);
+  });
+
+  it("reject or round-trip a sample of boundary values as lengths, counts and tags", () => {
+    expect(fuzz(everyNth(core, 4), boundaryValues(10)).failures).toEqual([]);
+  });
+});
