@@ -2,6 +2,7 @@ import { encodeInto } from "../../mod.ts";
 import { describe, expect, it } from "vitest";
 import { decodeDescribeConfigsResponse } from "../../codec/protocol/messages/describe-configs.ts";
 import { decodeMetadataResponse } from "../../codec/protocol/messages/metadata.ts";
+import { type Message, sameBytes } from "../support/same.ts";
 import { type Case, cases, findCase, findMismatch, type metadata } from "./data.ts";
 import { withDoublesAndRopes } from "./variants.ts";
 import { encodeDescribeConfigsNaively, encodeMetadataNaively } from "./naive.ts";
@@ -17,17 +18,17 @@ describe("benchmark messages", () => {
       expect(await findMismatch(benchCase, encodeCase(name))).toBe(undefined);
     });
     it(`decode to the original values: ${name}`, () => {
-      expect(differences(codec.decode(encodeCase(name), version), expectedMessage(benchCase)))
-        .toEqual([]);
+      expect(findDifference(codec.decode(encodeCase(name), version), expectedMessage(benchCase)))
+        .toBe("");
     });
     it(`encode to the same bytes with doubles and ropes: ${name}`, () => {
       const target = new Uint8Array(benchCase.length);
       expect(encodeInto(benchCase.codec, withDoublesAndRopes(message()) as never, version, target))
         .toBe(benchCase.length);
-      expect(differences(target, encodeCase(name))).toEqual([]);
+      expect(sameBytes(target, encodeCase(name))).toBe(true);
     });
     it(`keep their values when converted to doubles and ropes: ${name}`, () => {
-      expect(differences(withDoublesAndRopes(message()), message())).toEqual([]);
+      expect(findDifference(withDoublesAndRopes(message()), message())).toBe("");
     });
   }
 });
@@ -37,15 +38,15 @@ describe("benchmark reference implementations", () => {
   const configs = encodeCase("DescribeConfigs x100 v4");
 
   it("decode Metadata to the same value as the library", () => {
-    expect(differences(decodeMetadataResponse(M, 12), decodeBaseline(M))).toEqual([]);
+    expect(findDifference(decodeMetadataResponse(M, 12), decodeBaseline(M))).toBe("");
   });
   it("encode Metadata to the same bytes as the library", () => {
     const body = encodeMetadataNaively(decodeMetadataResponse(M, 12));
-    expect(differences(body, M)).toEqual([]);
+    expect(sameBytes(body, M)).toBe(true);
   });
   it("encode DescribeConfigs to the same bytes as the library", () => {
     const body = encodeDescribeConfigsNaively(decodeDescribeConfigsResponse(configs, 4));
-    expect(differences(body, configs)).toEqual([]);
+    expect(sameBytes(body, configs)).toBe(true);
   });
 });
 
@@ -73,17 +74,16 @@ function expectedTopic(topic: Topic, version: number): Topic {
   };
 }
 
-/** Lists the first differences from `expected`. Extra fields in `found` are ignored. */
-function differences(found: unknown, expected: unknown, path = ""): string[] {
+/** Returns the first difference from `expected`, or "". Extra fields in `found` are ignored. */
+function findDifference(found: unknown, expected: unknown): string {
   if (typeof expected !== "object" || expected === null || typeof found !== "object") {
-    return Object.is(found, expected) ? [] : [`${path}: ${found}, not ${expected}`];
+    return Object.is(found, expected) ? "" : `: expected ${expected}, found ${found}`;
   }
-  const record = found as Record<string, unknown>;
-  const nested = Object.entries({ ...pickLength(expected), ...expected })
-    .flatMap(([key, field]) => differences(record?.[key], field, `${path}.${key}`));
-  return nested.slice(0, 5);
-}
-
-function pickLength(value: object): object {
-  return "length" in value ? { length: value.length } : {};
+  const keys = Object.keys(expected);
+  if (Array.isArray(expected)) keys.push("length");
+  for (const key of keys) {
+    const difference = findDifference((found as Message)?.[key], (expected as Message)[key]);
+    if (difference !== "") return `.${key}${difference}`;
+  }
+  return "";
 }

@@ -23,6 +23,7 @@ import {
 import type { Message } from "../../support/same.ts";
 import { createFullMessage, createMinimalMessage } from "../../support/values.ts";
 import { errorMessage } from "../../support/codec_errors.ts";
+import { withoutStacks } from "./oracle.ts";
 
 const SECRET = new TextEncoder().encode("\0alice\0hunter2");
 const targets = [...allMessageVersions(), ...syntheticMessageVersions()];
@@ -81,7 +82,9 @@ describe("struct validation", () => {
         const { name } = target.codec;
         const expected = `Cannot encode ${formatPath([name, ...path])}: ` +
           `expected ${path.length > 0 ? "struct" : name}, found ${kind}`;
-        const found = errorMessage(() => target.codec.encode(message, target.version));
+        const found = withoutStacks(() =>
+          errorMessage(() => target.codec.encode(message, target.version))
+        );
         return found === expected ? [] : [`${target.name}: ${found}`];
       });
       expect(cases.length).toBeGreaterThan(2 * targets.length);

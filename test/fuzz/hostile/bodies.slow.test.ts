@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { goldenFrames } from "../../support/golden.ts";
 import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
 import { bodyVectors, frameVectors, recordVectors } from "../../support/vectors.ts";
+import { checkFrameTruncations } from "./frames.ts";
 import {
   bitFlips,
   boundaryValues,
@@ -91,5 +93,22 @@ describe("message codecs", () => {
 
   it("reject or round-trip 2 % of the boundary values in the other messages", () => {
     expect(fuzz(others, boundaryValues(2)).failures).toEqual([]);
+  });
+});
+
+const frames = [...await goldenFrames("frames-4.4"), ...await goldenFrames("frames-3.9")];
+
+describe("frame decoders", () => {
+  it("reject every truncation of the golden frames", () => {
+    expect(frames.length).toBe(148);
+    expect(frames.flatMap((line) => checkFrameTruncations(line, "original"))).toEqual([]);
+  });
+
+  it("reject every truncation of the golden frames even if the size prefix matches", () => {
+    const failures = frames.flatMap((line) => checkFrameTruncations(line, "adjusted"));
+    // Without throttleTimeMs, these are valid v0 responses, which clients must accept (KIP-511).
+    const fallback = /^ApiVersions v[12] response 4 bytes short: decoded$/;
+    expect(failures.filter((failure) => !fallback.test(failure))).toEqual([]);
+    expect(failures.length).toBe(4);
   });
 });

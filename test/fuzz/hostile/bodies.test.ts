@@ -1,8 +1,10 @@
 // A small sample for each fuzzer. bodies.slow.test.ts has the exhaustive runs.
 
 import { describe, expect, it } from "vitest";
+import { goldenFrames } from "../../support/golden.ts";
 import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
 import { bodyVectors } from "../../support/vectors.ts";
+import { checkFrameTruncations } from "./frames.ts";
 import {
   bitFlips,
   boundaryValues,
@@ -28,7 +30,7 @@ describe("message codecs", () => {
   });
 
   it("reject or round-trip a sample of golden vectors with one bit flipped", () => {
-    const { inputs, accepted, failures } = fuzz(everyNth(vectors, 100), bitFlips);
+    const { inputs, accepted, failures } = fuzz(everyNth(vectors, 250), bitFlips);
     expect(failures).toEqual([]);
     expect(accepted / inputs).toBeGreaterThan(0.5);
   });
@@ -43,5 +45,15 @@ describe("message codecs", () => {
 
   it("reject or round-trip a sample of boundary values as lengths, counts and tags", () => {
     expect(fuzz(everyNth(core, 4), boundaryValues(10)).failures).toEqual([]);
+  });
+});
+
+describe("frame decoders", () => {
+  it("reject every truncation of a sample of golden frames, with either size prefix", async () => {
+    const lines = (await goldenFrames("frames-4.4")).filter(({ api }) => api !== "ApiVersions");
+    for (const line of everyNth(lines, 20)) {
+      expect(checkFrameTruncations(line, "original")).toEqual([]);
+      expect(checkFrameTruncations(line, "adjusted")).toEqual([]);
+    }
   });
 });

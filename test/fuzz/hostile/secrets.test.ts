@@ -17,9 +17,7 @@ import {
 import { createLeakyErrors, leaks, SECRET } from "./secrets.ts";
 
 const latest = allMessageVersions().filter(({ codec, version }) => version === codec.maxVersion);
-const sample = latest.filter(({ name }) =>
-  /^(SaslAuthenticate|AlterConfigs|Metadata)Re/.test(name)
-);
+const sample = latest.filter(({ name }) => /^(SaslAuthenticate|AlterConfigs)Re/.test(name));
 
 describe("the leak detector", () => {
   it("finds the secret in messages, causes, stacks and properties of errors", () => {

@@ -67,7 +67,7 @@ async function getErrorCode(response: Promise<ProduceResponse>): Promise<number>
 
 async function compare(
   title: string,
-  callKind: Task["what"],
+  callKind: Task["callKind"],
   concurrency: number,
   expected: number,
   target: Target,
