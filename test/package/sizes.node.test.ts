@@ -22,7 +22,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["scram", "kafka-wire/client", 2_900],
   ["webSocketDialer, workersDialer", "kafka-wire/client", 1_800],
   ["DynamicConfig", "kafka-wire/dynamic-config", 7_500],
-  ["partitionFor", "kafka-wire/pods", 3_500],
+  ["createPartitioner", "kafka-wire/pods", 3_500],
 ];
 
 describe("a bundle", () => {
