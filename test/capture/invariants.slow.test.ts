@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type CaptureEvent, KafkaTracker } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { concat, timeAt } from "../support/capture_writer.ts";
-import { Random, seedOf } from "../support/random.ts";
+import { hashSeed, Random } from "../support/random.ts";
 import { recordingBytes } from "./recordings.ts";
 import { degradeCapture, mutateBytes } from "./support/corruption.ts";
 import { createCapture, decodeAll } from "./support/events.ts";
@@ -62,7 +62,7 @@ describe("Decoding never throws or reorders events", () => {
     it(`for random corruption of ${name}`, async () => {
       const whole = await recordingBytes(name);
       for (let seed = 0; seed < 25; seed++) {
-        const random = new Random(seedOf(name) + seed);
+        const random = new Random(hashSeed(name) + seed);
         const rest = mutateBytes(mutateBytes(whole.subarray(24), random), random);
         const events = await decodeAll(concat(whole.subarray(0, 24), rest), { records: "batches" });
         expect(findOrderViolations(events), `seed ${seed}`).toEqual([]);
@@ -85,7 +85,7 @@ describe("Every captured byte is in exactly one event", () => {
       const items = readPackets(await recordingBytes(name));
       let lost = 0;
       for (let seed = 0; seed < 30; seed++) {
-        const some = degradeCapture(items, new Random(seedOf(name) + seed));
+        const some = degradeCapture(items, new Random(hashSeed(name) + seed));
         const limits = { eventsPerError: seed % 3 };
         const events = decodePackets(some, { limits });
         expect(findUnaccountedBytes(some, events), `seed ${seed}`).toEqual([]);

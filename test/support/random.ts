@@ -43,7 +43,7 @@ export class Random {
 }
 
 /** Hashes a name into a seed (FNV-1a), so that a test case does not depend on earlier cases. */
-export function seedOf(text: string): number {
+export function hashSeed(text: string): number {
   let seed = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) seed = Math.imul(seed ^ text.charCodeAt(i), 0x01000193);
   return seed;

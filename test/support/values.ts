@@ -3,7 +3,7 @@
 
 import type { FieldShape } from "../../codec/protocol/json/shape.ts";
 import type { MessageVersion, Plan, PlannedField } from "./plan.ts";
-import { Random, seedOf } from "./random.ts";
+import { hashSeed, Random } from "./random.ts";
 import type { Message } from "./same.ts";
 
 interface TaggedField {
@@ -73,7 +73,7 @@ const TAGS: readonly number[] = [0, 1, 2, 9, 100, 127, 128, 16_383, 16_384, 2_14
  * Returns the random message number `index` for a version. The result is the same on every engine.
  */
 export function createRandomMessage(place: MessageVersion, index: number): Message {
-  return new MessageGenerator(new Random(seedOf(`${place.name} ${index}`))).struct(place.plan);
+  return new MessageGenerator(new Random(hashSeed(`${place.name} ${index}`))).struct(place.plan);
 }
 
 class MessageGenerator {

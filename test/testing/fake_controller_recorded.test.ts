@@ -14,7 +14,7 @@ import {
   type FakeControllerOptions,
   type FakeSession,
 } from "../../codec/testing/mod.ts";
-import { bytesOf } from "../support/read_file.ts";
+import { readRepoFile } from "../support/read_file.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { call } from "./requests.ts";
 import { withPod } from "./expected_bytes.ts";
@@ -41,7 +41,7 @@ class RealLog {
   }
 
   static async read(): Promise<RealLog> {
-    return new RealLog(await bytesOf(LOG));
+    return new RealLog(await readRepoFile(LOG));
   }
 
   at(offset: bigint): Batch {

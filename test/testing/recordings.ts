@@ -3,7 +3,7 @@
 import { type CaptureEvent, decodeCapture, type MessageEvent } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import type { FakeTopicInit } from "../../codec/testing/mod.ts";
-import { bytesOf } from "../support/read_file.ts";
+import { readRepoFile } from "../support/read_file.ts";
 
 /** A recorded request and its response. */
 export interface Exchange {
@@ -23,7 +23,7 @@ export interface Exchange {
 
 /** Returns the exchanges of a recording in request order. */
 export async function readExchanges(name: string): Promise<Exchange[]> {
-  const bytes = new Blob([await bytesOf(`test/fixtures/captures/broker-4.4/${name}`)]);
+  const bytes = new Blob([await readRepoFile(`test/fixtures/captures/broker-4.4/${name}`)]);
   const ports = new Map<number, number>();
   const responses = new Map<number | undefined, MessageEvent>();
   const requests: MessageEvent[] = [];

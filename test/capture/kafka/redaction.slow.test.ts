@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
 import { leaks } from "../../fuzz/hostile/secrets.ts";
-import { Random, seedOf } from "../../support/random.ts";
+import { hashSeed, Random } from "../../support/random.ts";
 import { heartbeatRequest, heartbeatResponse } from "../support/frames.ts";
 import {
   canCorruptByte,
@@ -52,7 +52,7 @@ describe("Redaction of corrupt or unrecognised frames", () => {
 
   it("hides secrets when any byte is corrupt", async () => {
     const { runs, found } = await findLeaksWhenCorrupted(newest, function* (frame, { name }) {
-      const random = new Random(seedOf(name));
+      const random = new Random(hashSeed(name));
       for (let at = random.below(3); at < frame.length; at += 9) {
         yield [at, random.one([0, 1, 2, 255, random.below(256)])];
       }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../../codec/capture/text/read_text.ts";
 import { toHex } from "../../support/hex.ts";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 import { describeText, getProblem } from "./samples.ts";
 
 const RULE = "===================================================================";
@@ -101,7 +101,7 @@ describe("readText rejects a followed stream", () => {
 describe("readText with recorded tshark output", () => {
   for (const file of ["describe-stream-10.txt", "startup-stream-37.txt"]) {
     it(`returns the bytes of both sides of ${file}`, async () => {
-      const text = new TextDecoder().decode(await bytesOf(`test/fixtures/captures/${file}`));
+      const text = new TextDecoder().decode(await readRepoFile(`test/fixtures/captures/${file}`));
       const { chunks } = readText(text);
       for (const side of [0, 1] as const) {
         const found = chunks.filter((chunk) => chunk.side === side).map(({ bytes }) =>

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeCapture } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 import type { SaslExchange } from "../../../codec/client/sasl/authenticator.ts";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { encode, respond } from "./exchanges.ts";
@@ -51,7 +51,7 @@ it("SCRAM sends the same tokens as kafka-python with a wrong password", async ()
 
 /** Returns the tokens of each SCRAM connection in a capture, in order. */
 async function readExchanges(name: string): Promise<string[][]> {
-  const blob = new Blob([await bytesOf(`test/fixtures/captures/broker-4.4/${name}`)]);
+  const blob = new Blob([await readRepoFile(`test/fixtures/captures/broker-4.4/${name}`)]);
   const connections = new Map<number, string[]>();
   for await (const event of decodeCapture(blob, registry, { redact: false })) {
     const token = getToken(event);

@@ -17,7 +17,7 @@ import { fuzzTargets } from "../../capture/support/fuzz_targets.ts";
 import { recordingBytes, recordings } from "../../capture/recordings.ts";
 import { leaks } from "../hostile/secrets.ts";
 import { Progress } from "../../support/progress.ts";
-import { Random, seedOf } from "../../support/random.ts";
+import { hashSeed, Random } from "../../support/random.ts";
 
 const SECONDS = 30; // CPU time per target.
 const MIN_INPUTS_PER_SECOND = 5_000;
@@ -63,7 +63,7 @@ describe("a capture with lost, truncated and reordered packets", () => {
     it(`has every byte in exactly one event, in stream order: ${name}`, async () => {
       const items = readPackets(await recordingBytes(name));
       for (let seed = 0; seed < 200; seed++) {
-        const degraded = degradeCapture(items, new Random(seedOf(`deep ${name}`) + seed));
+        const degraded = degradeCapture(items, new Random(hashSeed(`deep ${name}`) + seed));
         const events = decodePackets(degraded);
         expect(findUnaccountedBytes(degraded, events), `seed ${seed}`).toEqual([]);
         expect(findOrderViolations(events), `seed ${seed}`).toEqual([]);

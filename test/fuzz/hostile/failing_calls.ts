@@ -14,7 +14,7 @@ import {
   type Plan,
   type PlannedField,
 } from "../../support/plan.ts";
-import { Random, seedOf } from "../../support/random.ts";
+import { hashSeed, Random } from "../../support/random.ts";
 import type { Message } from "../../support/same.ts";
 import { createFullMessage } from "../../support/values.ts";
 import { getClientApi, getCodec, getServerApi } from "../../support/vectors.ts";
@@ -62,7 +62,7 @@ export function* failingDecodes(
   { name, codec, version, plan }: MessageVersion,
 ): Iterable<FailingCall> {
   const body = codec.encode(createSecretMessage(plan), version);
-  const random = new Random(seedOf(name));
+  const random = new Random(hashSeed(name));
   const decode = (bytes: Uint8Array) => codec.decode(bytes, version);
   for (let length = random.below(3); length < body.length; length += 3) {
     yield [`${name} truncated to ${length}`, () => decode(body.slice(0, length))];
@@ -89,7 +89,7 @@ export function* failingDecodes(
 export function* failingEncodes(target: MessageVersion): Iterable<FailingCall> {
   const { name, codec, version, plan } = target;
   const valid = createSecretMessage(plan);
-  const random = new Random(seedOf(name));
+  const random = new Random(hashSeed(name));
   for (const [path, invalid] of invalidMessages(plan, valid)) {
     if (random.chance(SKIPPED_PERCENT)) continue;
     yield [`${name} ${path}`, () => codec.encode(invalid, version)];

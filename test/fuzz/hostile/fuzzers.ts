@@ -5,7 +5,7 @@ import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
 import type { MessageVersion } from "../../support/plan.ts";
 import type { Progress } from "../../support/progress.ts";
-import { Random, seedOf } from "../../support/random.ts";
+import { hashSeed, Random } from "../../support/random.ts";
 import { difference, type Message } from "../../support/same.ts";
 import { createRandomMessage } from "../../support/values.ts";
 import type { Vector } from "../../support/vectors.ts";
@@ -116,7 +116,7 @@ export function shortInputs(step: number): Fuzzer<MessageVersion> {
     checkSmallInput(target, new Uint8Array(0), report);
     for (let byte = 0; byte < 256; byte++) checkSmallInput(target, Uint8Array.of(byte), report);
     const bytes = new Uint8Array(2);
-    for (let n = seedOf(target.name) & (step - 1); n < 65_536; n += step) {
+    for (let n = hashSeed(target.name) & (step - 1); n < 65_536; n += step) {
       bytes[0] = n >> 8;
       bytes[1] = n;
       // Nearly all of these are rejected. To save time, only the others get the full check.
@@ -135,7 +135,7 @@ export function shortInputs(step: number): Fuzzer<MessageVersion> {
 /** Checks `percent` of the bodies that have a boundary value as a length, count, tag or size. */
 export function boundaryValues(percent: number): Fuzzer<MessageVersion> {
   return (target, report) => {
-    const random = new Random(seedOf(target.name));
+    const random = new Random(hashSeed(target.name));
     for (const bytes of generateBoundaryBodies(target)) {
       if (percent < 100 && !random.chance(percent)) continue;
       checkSmallInput(target, bytes, report);

@@ -1,7 +1,7 @@
 // Generates corrupt bodies. A "site" is the position of a length, count, tag or size in a body.
 
 import type { MessageVersion } from "../../support/plan.ts";
-import { Random, seedOf } from "../../support/random.ts";
+import { hashSeed, Random } from "../../support/random.ts";
 import { scan, type Site } from "../../support/scan.ts";
 import { createFullMessage, createRandomMessage } from "../../support/values.ts";
 import { varint } from "../../support/varint.ts";
@@ -46,7 +46,7 @@ export function encodeAtSite({ kind, compact }: Site, n: number): number[][] {
 
 /** Returns a random body with one or two mutations. The result depends only on the arguments. */
 export function createMutant(target: MessageVersion, index: number): Uint8Array {
-  const random = new Random(seedOf(`mutant ${target.name} ${index}`));
+  const random = new Random(hashSeed(`mutant ${target.name} ${index}`));
   const bytes = target.codec.encode(createRandomMessage(target, index), target.version);
   const { sites } = scan(target.plan, bytes, true);
   const mutant = sites.length > 0 && random.chance(70)

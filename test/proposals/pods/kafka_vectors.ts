@@ -1,7 +1,7 @@
 // Reads the vectors that Kafka 4.4.0's classes produced. See README.md.
 
 import type { PodBroker } from "../../../codec/proposals/pods/cluster.ts";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 
 interface KafkaPlacement {
   readonly kind: "placement";
@@ -33,7 +33,7 @@ type Line = KafkaPlacement | KafkaHash | KafkaReassignment;
 export async function readKafkaVectors<K extends Line["kind"]>(
   kind: K,
 ): Promise<Extract<Line, { kind: K }>[]> {
-  const compressed = new Blob([await bytesOf("test/proposals/pods/kafka-4.4.jsonl.gz")]);
+  const compressed = new Blob([await readRepoFile("test/proposals/pods/kafka-4.4.jsonl.gz")]);
   const text = await new Response(
     compressed.stream().pipeThrough(new DecompressionStream("gzip")),
   ).text();

@@ -15,7 +15,7 @@ import {
 import { encodePlainBatch, readBatches, readRecords } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 
 const SNAPSHOT =
   "test/fixtures/captures/logs/__cluster_metadata-0/00000000000000000441-0000000001.checkpoint";
@@ -46,11 +46,11 @@ function addPod(value: Uint8Array, pods: typeof PODS): Uint8Array {
 
 describe("a recorded metadata log with pods added", () => {
   it("is byte-identical to the recording if no pod is added", async () => {
-    const log = await bytesOf(SNAPSHOT);
+    const log = await readRepoFile(SNAPSHOT);
     expect(withPods(log, {})).toEqual(new Uint8Array(log));
   });
   it("yields the pod of each broker and otherwise unchanged registrations", async () => {
-    const log = await bytesOf(SNAPSHOT);
+    const log = await readRepoFile(SNAPSHOT);
     const [before, after] = await Promise.all(
       [log, withPods(log, PODS)].map((one) => readRegistrations(one, registry)),
     );
@@ -63,7 +63,7 @@ describe("a recorded metadata log with pods added", () => {
     expect(withoutPods(after)).toEqual(withoutPods(before));
   });
   it("can be grouped by pod and audited", async () => {
-    const cluster = await readClusterFromLog(withPods(await bytesOf(SNAPSHOT), PODS), {});
+    const cluster = await readClusterFromLog(withPods(await readRepoFile(SNAPSHOT), PODS), {});
     const groups = [...groupByPod(cluster.brokers)].map(([pod, brokers]) => [
       pod,
       brokers.map(({ id }) => id),
@@ -76,7 +76,7 @@ describe("a recorded metadata log with pods added", () => {
     );
   });
   it("causes a DecodeError if a batch has a wrong checksum or length", async () => {
-    const log = await bytesOf(SNAPSHOT);
+    const log = await readRepoFile(SNAPSHOT);
     const second = [...readBatches(log)][1]!;
     const checksum = log.slice();
     checksum[second.offset + second.bytes.length - 1]! ^= 1;

@@ -33,7 +33,7 @@ import {
   type MessageVersion,
   syntheticMessageVersions,
 } from "../../support/plan.ts";
-import { Random, seedOf } from "../../support/random.ts";
+import { hashSeed, Random } from "../../support/random.ts";
 import type { Message } from "../../support/same.ts";
 import {
   createFullMessage,
@@ -170,7 +170,7 @@ function createCodec<T extends object>(read: Read<T>): Pick<MessageCodec<T>, "na
 }
 
 function damaged({ place, body }: Vector, index: number): Vector {
-  const random = new Random(seedOf(`${place.name} ${index}`));
+  const random = new Random(hashSeed(`${place.name} ${index}`));
   const bytes = body.slice();
   if (bytes.length > 0) bytes[random.below(bytes.length)] = random.one([0, 1, 2, 127, 128, 255]);
   return { place, body: bytes };

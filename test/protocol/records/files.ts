@@ -1,10 +1,10 @@
 // Loads the log fixtures in test/fixtures/captures/logs.
 
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 
 /** Returns a log file that a real broker wrote. */
 export function logFile(name: string): Promise<Uint8Array<ArrayBuffer>> {
-  return bytesOf(`test/fixtures/captures/logs/${name}`);
+  return readRepoFile(`test/fixtures/captures/logs/${name}`);
 }
 
 /** Returns the output of kafka-dump-log for a log file. */

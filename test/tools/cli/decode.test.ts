@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 import { readExample, readRecording, runCli, splitLines, utf8 } from "./run_cli.ts";
 
 async function decodeExample(...args: string[]): Promise<string[]> {
@@ -223,7 +223,7 @@ describe("kafka-wire decode input formats", () => {
     expect(err).toMatch(/^Warning: .*\bhex.*\n$/i);
   });
   it("reads a log segment", async () => {
-    const log = await bytesOf(
+    const log = await readRepoFile(
       "test/fixtures/captures/logs/__cluster_metadata-0/00000000000000000415.log",
     );
     const { status, out, err } = await runCli(["decode", "a.log"], { "a.log": log });

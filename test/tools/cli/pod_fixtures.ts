@@ -4,7 +4,7 @@ import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { encodeMetadataRecord } from "../../../codec/protocol/records/mod.ts";
 import { encodePlainBatch, readSegment } from "../../../codec/protocol/records/mod.ts";
 import { conversation, pcapFile, timeAt } from "../../support/capture_writer.ts";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 import { concat, request, response } from "./frames.ts";
 
 /** The type, version and fields of a metadata record. */
@@ -66,7 +66,7 @@ export async function readLogWithPods(
   name: string,
   pods: Readonly<Record<number, string>>,
 ): Promise<Uint8Array> {
-  const log = await bytesOf(`test/fixtures/captures/logs/${name}`);
+  const log = await readRepoFile(`test/fixtures/captures/logs/${name}`);
   const records: LogRecord[] = [];
   const options = { registry, topic: "__cluster_metadata" };
   for await (const event of readSegment(new Blob([log]), options)) {

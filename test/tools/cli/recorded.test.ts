@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 import { runCli, splitLines } from "./run_cli.ts";
 import { describeStream10, type Exchange, startupStream37 } from "./recorded_exchanges.ts";
 
@@ -36,7 +36,7 @@ describe("kafka-wire decode with tshark output", () => {
 });
 
 async function decodeLines(file: string, format: string): Promise<string[]> {
-  const text = await bytesOf(`test/fixtures/captures/${file}`);
+  const text = await readRepoFile(`test/fixtures/captures/${file}`);
   const { status, out } = await runCli(["decode", format, file], { [file]: text });
   expect(status).toBe(0);
   return splitLines(out);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 import { runCli, splitLines } from "./run_cli.ts";
 
 const SNAPSHOT = "__cluster_metadata-0/00000000000000000441-0000000001.checkpoint";
 const SINGLE = "single/__cluster_metadata-0/00000000000000000000.log";
 
 function readLog(name: string): Promise<Uint8Array> {
-  return bytesOf(`test/fixtures/captures/logs/${name}`);
+  return readRepoFile(`test/fixtures/captures/logs/${name}`);
 }
 
 describe("kafka-wire registrations", () => {

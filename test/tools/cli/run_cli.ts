@@ -2,7 +2,7 @@
 
 import type { CliIo, InputFile } from "../../../codec/tools/cli/io.ts";
 import { run } from "../../../codec/tools/cli/run.ts";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 
 /** The outcome of a CLI run. */
 export interface CliResult {
@@ -48,12 +48,12 @@ export function systemError(code: string, description = "failed"): Error {
 
 /** Returns the capture that `npm start` decodes. */
 export function readExample(): Promise<Uint8Array<ArrayBuffer>> {
-  return bytesOf("codec/tools/cli/example.pcap");
+  return readRepoFile("codec/tools/cli/example.pcap");
 }
 
 /** Returns a capture that was recorded against Kafka 4.4. */
 export function readRecording(name: string): Promise<Uint8Array<ArrayBuffer>> {
-  return bytesOf(`test/fixtures/captures/broker-4.4/${name}`);
+  return readRepoFile(`test/fixtures/captures/broker-4.4/${name}`);
 }
 
 /** Splits output into lines, ignoring the final newline. */

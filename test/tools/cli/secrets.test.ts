@@ -3,7 +3,7 @@ import type { FieldShape, StructShape } from "../../../codec/protocol/json/mod.t
 import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { findMessage } from "../../../codec/protocol/catalog/registry.ts";
 import { type SecretField, secrets } from "../../../codec/protocol/catalog/secrets.ts";
-import { bytesOf } from "../../support/read_file.ts";
+import { readRepoFile } from "../../support/read_file.ts";
 import { readRecording, runCli, splitLines, utf8 } from "./run_cli.ts";
 import { concat, request, response } from "./frames.ts";
 
@@ -67,13 +67,13 @@ describe("CLI redaction of application records", () => {
   const name = "payments-0/00000000000000000000.log";
   for (const args of COMMAND_LINES.filter(([command]) => command === "decode")) {
     it(`hides record values from ${args.join(" ")}`, async () => {
-      const a = await bytesOf(`test/fixtures/captures/logs/${name}`);
+      const a = await readRepoFile(`test/fixtures/captures/logs/${name}`);
       const { out } = await runCli([...args, "a"], { a });
       expect(containsSecret(out, "value-2")).toBe(false);
     });
   }
   it("prints record values with --no-redact", async () => {
-    const a = await bytesOf(`test/fixtures/captures/logs/${name}`);
+    const a = await readRepoFile(`test/fixtures/captures/logs/${name}`);
     const { out } = await runCli(["decode", "--ndjson", "--no-redact", "a"], { a });
     expect(containsSecret(out, "value-2")).toBe(true);
   });
