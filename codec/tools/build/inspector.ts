@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { gzipSync } from "node:zlib";
-import { fieldTable } from "../inspector/fields.ts";
+import { fieldTable } from "../inspector/field_docs.ts";
 import { type Bundle, bundle } from "./bundle.ts";
 
 const SOURCES = "codec/tools/inspector";
@@ -15,7 +15,7 @@ const BROWSERS = ["safari16.4", "chrome108", "firefox115"];
 /** Writes the inspector to `outfile`. */
 export async function buildInspector(outfile: string): Promise<void> {
   const page = await bundleScript("page/main.ts");
-  const worker = await bundleScript("worker/worker.ts");
+  const worker = await bundleScript("worker/main.ts");
   const { code: style } = await esbuild.transform(readFileSync(`${SOURCES}/style.css`, "utf8"), {
     loader: "css",
     minify: true,

@@ -6,7 +6,7 @@ import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { CAPTURES, Inspector, inspector, PAGE_FILE } from "./inspector.ts";
+import { CAPTURES, Inspector, inspector, PAGE_FILE } from "./inspector_page.ts";
 
 const REGISTRATION = `${CAPTURES}/pod-registration.pcap`;
 

@@ -7,7 +7,7 @@ import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts"
 import { FakeBroker, FakeController, memoryDial } from "../../../codec/testing/mod.ts";
 import { type BrokerResponse, captureResponses, metadataTopic, node } from "../cli/pod_fixtures.ts";
 import { runCli, splitLines } from "../cli/run_cli.ts";
-import { CAPTURES, type Inspector, inspector } from "./inspector.ts";
+import { CAPTURES, type Inspector, inspector } from "./inspector_page.ts";
 
 const LOGS = "test/fixtures/captures/logs";
 const SNAPSHOT = `${LOGS}/__cluster_metadata-0/00000000000000000441-0000000001.checkpoint`;

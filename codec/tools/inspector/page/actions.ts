@@ -11,7 +11,7 @@ import type {
   SourceData,
 } from "../protocol.ts";
 import { announce, byId } from "./dom.ts";
-import { WorkerLink } from "./link.ts";
+import { WorkerLink } from "./worker_client.ts";
 import { currentSource, NO_TREE, type SourceState, type State, Store, type Tab } from "./state.ts";
 
 /** The actions, and the state they change. */

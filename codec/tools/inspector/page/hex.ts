@@ -7,7 +7,7 @@ import type { Actions } from "./actions.ts";
 import { byId, make } from "./dom.ts";
 import type { Range, State } from "./state.ts";
 import { VirtualList } from "./virtual_list.ts";
-import { WindowCache } from "./window_cache.ts";
+import { WindowCache } from "./block_cache.ts";
 
 const WIDTH = 16;
 

@@ -4,18 +4,18 @@
 
 import { Actions } from "./actions.ts";
 import { ConnectionList } from "./connections.ts";
-import { DetailHead } from "./detail.ts";
+import { DetailHead } from "./details.ts";
 import { wireDialog } from "./dialog.ts";
 import { byId, setText } from "./dom.ts";
 import { FieldTree } from "./tree.ts";
 import { FilterBox } from "./filter.ts";
-import { FrameList } from "./frames.ts";
+import { FrameList } from "./events.ts";
 import { HexView } from "./hex.ts";
-import { wireKeys } from "./keys.ts";
-import { Opening, SourceBar } from "./open.ts";
+import { wireKeys } from "./shortcuts.ts";
+import { Opening, SourceBar } from "./start_screen.ts";
 import { PodsPanel } from "./pods.ts";
 import { SummaryPanel } from "./summary.ts";
-import { wireTabs } from "./tabs.ts";
+import { wireTabs } from "./toolbar.ts";
 
 const actions = new Actions(byId("worker-source").textContent ?? "");
 const opening = new Opening(actions, byId("example-source").textContent ?? "");

@@ -1,8 +1,8 @@
 // Filters that would find what was pointed at.
 
 import type { FilterChoice } from "../protocol.ts";
-import { type EventIndex, KINDS } from "./index_events.ts";
-import { apiName, errorName } from "./names.ts";
+import { type EventIndex, KINDS } from "./event_index.ts";
+import { apiName, errorName } from "./format.ts";
 import { flagsOf } from "./rows.ts";
 import type { NodeFacts } from "./tree.ts";
 

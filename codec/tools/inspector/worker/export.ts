@@ -3,9 +3,9 @@
 import { exportConnection, exportFrame } from "kafka-wire/analysis";
 import type { Exported, ExportForm } from "../protocol.ts";
 import type { Connections } from "./connections.ts";
-import { type EventIndex, KINDS } from "./index_events.ts";
+import { type EventIndex, KINDS } from "./event_index.ts";
 import { titleOf } from "./rows.ts";
-import type { Replay } from "./replay.ts";
+import type { Replay } from "./event_reader.ts";
 
 /** Saves a frame, or the connection it is on. */
 export function exported(

@@ -1,8 +1,8 @@
 // An event as far as the index knows it: enough for most filters, without reading the file again.
 
 import type { CaptureEvent } from "kafka-wire/capture";
-import { type EventIndex, FLAGS, KINDS, REASONS } from "./index_events.ts";
-import { apiName } from "./names.ts";
+import { type EventIndex, FLAGS, KINDS, REASONS } from "./event_index.ts";
+import { apiName } from "./format.ts";
 
 /** Whether something was asked for that only the file can tell. */
 export interface Shortage {

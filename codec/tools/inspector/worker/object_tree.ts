@@ -1,7 +1,7 @@
 // Plain data as a tree, for what has no bytes of its own in the frame: records, and what they say.
 
 import type { Path } from "kafka-wire";
-import { errorName } from "./names.ts";
+import { errorName } from "./format.ts";
 import type { NodeFacts } from "./tree.ts";
 import { preview } from "./span_tree.ts";
 

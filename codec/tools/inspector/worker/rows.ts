@@ -2,8 +2,8 @@
 
 import type { CaptureEvent } from "kafka-wire/capture";
 import type { RowView, Severity } from "../protocol.ts";
-import { BIT, type EventIndex, FLAGS, KINDS, REASONS, type SmallEvent } from "./index_events.ts";
-import { apiName, errorName } from "./names.ts";
+import { BIT, type EventIndex, FLAGS, KINDS, REASONS, type SmallEvent } from "./event_index.ts";
+import { apiName, errorName } from "./format.ts";
 import { preview } from "./span_tree.ts";
 
 /** The row of an event, without its place in the view. */

@@ -22,17 +22,17 @@ import type {
 } from "../protocol.ts";
 import { fieldChoices, rowChoices } from "./choices.ts";
 import { Connections } from "./connections.ts";
-import { bytesOf, type Opened, opened } from "./detail.ts";
+import { bytesOf, type Opened, opened } from "./details.ts";
 import { exported, linkOf } from "./export.ts";
-import { filterOf, rowsByIndex, rowsByReading } from "./filtering.ts";
-import { EventIndex } from "./index_events.ts";
+import { filterOf, rowsByIndex, rowsByReading } from "./filter.ts";
+import { EventIndex } from "./event_index.ts";
 import { clustersOf, type FoundClusters } from "./pods.ts";
 import { podsView } from "./pods_view.ts";
-import { Replay } from "./replay.ts";
+import { Replay } from "./event_reader.ts";
 import { chunksOf, type Source, sourceOf } from "./source.ts";
 import { summaryView } from "./summary.ts";
 import { timelineOf } from "./timeline.ts";
-import { View } from "./view.ts";
+import { View } from "./row_list.ts";
 import { zstd } from "./zstd.ts";
 
 // Milliseconds between two words on the progress; the first rows are told at once.

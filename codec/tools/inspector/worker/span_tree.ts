@@ -3,7 +3,7 @@
 import { formatPath, type Path } from "kafka-wire";
 import { findFieldSpans, findSpanAt, type Span } from "kafka-wire/inspect";
 import { aboutField } from "./fields.ts";
-import { errorName } from "./names.ts";
+import { errorName } from "./format.ts";
 import type { NodeFacts } from "./tree.ts";
 import { ROLE } from "../protocol.ts";
 

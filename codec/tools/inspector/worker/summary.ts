@@ -2,7 +2,7 @@
 
 import type { CaptureSummary } from "kafka-wire/analysis";
 import type { SummaryView, TableView } from "../protocol.ts";
-import { errorName } from "./names.ts";
+import { errorName } from "./format.ts";
 
 type ApiSummary = CaptureSummary["apis"][number];
 

@@ -1,7 +1,7 @@
 // The requests of a connection that are in flight, over time.
 
 import type { Timeline, TimelineRequest } from "../protocol.ts";
-import { type EventIndex, KINDS } from "./index_events.ts";
+import { type EventIndex, KINDS } from "./event_index.ts";
 import { titleOf } from "./rows.ts";
 
 // More would be a line for each pixel.

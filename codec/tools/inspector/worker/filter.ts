@@ -2,7 +2,7 @@
 
 import { type CaptureEvent } from "kafka-wire/capture";
 import { parseFilter } from "kafka-wire/analysis";
-import type { EventIndex } from "./index_events.ts";
+import type { EventIndex } from "./event_index.ts";
 import { lightEvent, type Shortage } from "./light_event.ts";
 
 /**

@@ -5,7 +5,7 @@
 import type { ReadOptions } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { byId, setText } from "./dom.ts";
-import { textOfFragment } from "./fragment.ts";
+import { textOfFragment } from "../link.ts";
 import { currentSource, type State } from "./state.ts";
 
 /** Wires all ways to open something. */

@@ -11,7 +11,7 @@ import {
   METADATA_VERSION,
   topicNamesBody,
 } from "../../../codec/tools/inspector/worker/metadata_bytes.ts";
-import { CAPTURES, type Inspector, inspector } from "./inspector.ts";
+import { CAPTURES, type Inspector, inspector } from "./inspector_page.ts";
 
 const REGISTRATION = `${CAPTURES}/pod-registration.pcap`;
 const METADATA_LOG =

@@ -3,7 +3,7 @@
 import axe from "axe-core";
 import { expect, it } from "vitest";
 import { metadataLog, partition, registerBroker, topic } from "../cli/pod_fixtures.ts";
-import { CAPTURES, type Inspector, inspector } from "./inspector.ts";
+import { CAPTURES, type Inspector, inspector } from "./inspector_page.ts";
 
 const REGISTRATION = `${CAPTURES}/pod-registration.pcap`;
 

@@ -2,9 +2,9 @@
 
 import { existsSync, mkdirSync } from "node:fs";
 import { expect, it } from "vitest";
-import { writeBigCapture } from "./big_capture.ts";
+import { writeBigCapture } from "./large_capture.ts";
 import { BIG_FOLDER } from "./build_page.ts";
-import { CAPTURES, type Inspector, inspector } from "./inspector.ts";
+import { CAPTURES, type Inspector, inspector } from "./inspector_page.ts";
 
 const BIG = `${BIG_FOLDER}/200-MB.pcap`;
 const SIZE = 200_000_000;

@@ -2,7 +2,7 @@
 
 import type { RowView } from "../protocol.ts";
 import { type Column, IntColumn } from "./columns.ts";
-import { BIT, type EventIndex, KINDS } from "./index_events.ts";
+import { BIT, type EventIndex, KINDS } from "./event_index.ts";
 import { foldRow, rowOf } from "./rows.ts";
 
 const BATCH = KINDS.indexOf("batch");

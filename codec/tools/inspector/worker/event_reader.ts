@@ -16,7 +16,7 @@ import {
 import { registry } from "kafka-wire/messages";
 import type { ReadOptions } from "../protocol.ts";
 import { zstd } from "./zstd.ts";
-import { BIT, type EventIndex, KINDS } from "./index_events.ts";
+import { BIT, type EventIndex, KINDS } from "./event_index.ts";
 import { ALL_TOPICS, METADATA_VERSION, topicNamesBody } from "./metadata_bytes.ts";
 import { bytesAt, type Source } from "./source.ts";
 

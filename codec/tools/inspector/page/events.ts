@@ -7,7 +7,7 @@ import type { Actions } from "./actions.ts";
 import { byId, make, setText } from "./dom.ts";
 import { currentSource, type State } from "./state.ts";
 import { movedBy, VirtualList } from "./virtual_list.ts";
-import { WindowCache } from "./window_cache.ts";
+import { WindowCache } from "./block_cache.ts";
 
 interface ColumnOf {
   readonly title: string;
