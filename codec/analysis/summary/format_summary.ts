@@ -41,7 +41,8 @@ export function formatSummary(summary: CaptureSummary): string[] {
   return sections.filter((lines) => lines.length > 0).flatMap((lines) => ["", ...lines]).slice(1);
 }
 
-function formatTotals(summary: CaptureSummary): string[] {
+/** Returns the first lines of the report: packets, duration, connections, frames and records. */
+export function formatTotals(summary: CaptureSummary): string[] {
   const { packets, bytes, from, to, lostPackets, connections, apis, otherFrames, batches } =
     summary;
   const sum = (field: "requests" | "responses" | "undecodable") =>

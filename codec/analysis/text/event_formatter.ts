@@ -41,7 +41,8 @@ const GAP_CAUSES: Readonly<Record<GapEvent["cause"], string>> = {
   "stream-end": "the stream ends in the middle of a frame",
 };
 
-const CONNECTION_STATES: Readonly<Record<TcpConnectionEvent["state"], string>> = {
+/** The description of each connection state. */
+export const CONNECTION_STATES: Readonly<Record<TcpConnectionEvent["state"], string>> = {
   "open": "opened",
   "midstream": "opened before the capture started",
   "closed": "closed",
@@ -171,7 +172,8 @@ export class EventFormatter {
   }
 }
 
-function describeGap({ bytes, cause, resyncedAfter, range: { missing } }: GapEvent): string {
+/** Returns the size and cause of a gap, and whether decoding resumed after it. */
+export function describeGap({ bytes, cause, resyncedAfter, range: { missing } }: GapEvent): string {
   const notCaptured = missing > 0 ? ` (${formatNumber(missing)} not captured)` : "";
   let recovery = "no later frame found";
   if (resyncedAfter === 0) recovery = "resumed at the next frame";
@@ -179,7 +181,8 @@ function describeGap({ bytes, cause, resyncedAfter, range: { missing } }: GapEve
   return `gap of ${formatCount(bytes, "byte")}${notCaptured}: ${GAP_CAUSES[cause]}; ${recovery}`;
 }
 
-function describeWarning(warning: Extract<CaptureEvent, { kind: "warning" }>): string {
+/** Returns the text of a warning with its count, size and file offset. */
+export function describeWarning(warning: Extract<CaptureEvent, { kind: "warning" }>): string {
   const { text, count, fileOffset, bytes } = warning;
   const notes = [
     count > 1 && `×${formatNumber(count)}`,

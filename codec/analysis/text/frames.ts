@@ -109,7 +109,8 @@ function listMessageNotes({ trailingBytes, issues, records }: MessageEvent): str
   return notes;
 }
 
-function describeReason({ reason, version, apiKey, failedAt }: UndecodableEvent): string {
+/** Returns why a frame could not be decoded. */
+export function describeReason({ reason, version, apiKey, failedAt }: Pick<UndecodableEvent, "reason" | "version" | "apiKey" | "failedAt">): string {
   switch (reason) {
     case "unsupported-version":
       return `unsupported version ${version}`;

@@ -17,7 +17,8 @@ const SECRET_FIELDS = /* @__PURE__ */ groupByMessage<SecretField>([
   ...recordFields.map((field) => ({ ...field, when: null })),
 ]);
 
-const ASTERISK = 0x2a;
+/** The byte that replaces each byte of a secret. */
+export const ASTERISK = 0x2a;
 
 /** Returns the placeholder for a secret of `length` bytes. */
 export function formatMask(length: number): string {

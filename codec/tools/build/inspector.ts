@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { gzipSync } from "node:zlib";
-import { fieldTable } from "../inspector/field_docs.ts";
+import { buildFieldDocs } from "../inspector/field_docs.ts";
 import { type Bundle, bundle } from "./bundle.ts";
 
 const SOURCES = "codec/tools/inspector";
@@ -57,7 +57,7 @@ async function bundleScript(entry: string): Promise<Bundle> {
     format: "iife",
     platform: "browser",
     target: ["es2022", ...BROWSERS],
-    define: { FIELD_TABLE: JSON.stringify(fieldTable(readSchemas())) },
+    define: { FIELD_DOCS: JSON.stringify(buildFieldDocs(readSchemas())) },
     charset: "utf8",
   });
   return { code: code.trim().replace(/<(\/script|!--)/gi, "\\x3c$1"), notices };

@@ -1,4 +1,4 @@
-// What the page knows of fields beside their bytes: versions, tags and the sentences of the schemas, as one text.
+// Runs at build time. Extracts the field documentation that the status bar shows from the schemas.
 
 import { parseMessages } from "../../../schemas/generate/generate.ts";
 import { fieldName } from "../../../schemas/generate/names.ts";
@@ -7,35 +7,31 @@ import type { FieldSpec, MessageSpec, StructSpec } from "../../../schemas/genera
 import { structName } from "../../../schemas/generate/types.ts";
 import { formatVersions, isSame } from "../../../schemas/generate/versions.ts";
 
-const OVERLAYS = "schemas/overlays/";
-
 /**
- * A line for each message and, below it, one for each field: as many spaces as the field is deep, its name, a space,
- * and what is said of it.
+ * Returns the documentation of every field, with keys such as `MetadataResponse.brokers.port`.
  *
- * @param sources The schemas by path from the root of the repository.
+ * @param sources The text of each schema file, by its path from the repository root.
  */
-export function fieldTable(sources: ReadonlyMap<string, string>): string {
+export function buildFieldDocs(sources: ReadonlyMap<string, string>): Record<string, string> {
   const files = [...sources].sort().map(([file, text]) => ({ file, text }));
-  const overlays = parseOverlays(files.filter(({ file }) => file.startsWith(OVERLAYS)));
-  return parseMessages(sources, overlays).flatMap(linesOf).join("\n");
+  const overlays = parseOverlays(files.filter(({ file }) => file.startsWith("schemas/overlays/")));
+  const docs: Record<string, string> = {};
+  const addFields = (message: MessageSpec, struct: StructSpec, prefix: string) => {
+    for (const field of struct.fields) {
+      const key = `${prefix}.${fieldName(field.name)}`;
+      docs[key] = formatFieldDoc(field);
+      const nested = message.structs.get(structName(field.type) ?? "");
+      if (nested) addFields(message, nested, key);
+    }
+  };
+  for (const message of parseMessages(sources, overlays)) addFields(message, message, message.name);
+  return docs;
 }
 
-function linesOf(message: MessageSpec): string[] {
-  return [message.name, ...linesBelow(message, message, 1)];
-}
-
-function linesBelow({ fields }: StructSpec, message: MessageSpec, depth: number): string[] {
-  return fields.flatMap((field) => {
-    const line = `${" ".repeat(depth)}${fieldName(field.name)} ${textOf(field)}`;
-    const struct = message.structs.get(structName(field.type) ?? "");
-    return struct ? [line, ...linesBelow(struct, message, depth + 1)] : [line];
-  });
-}
-
-/** "0+ · tag 2 · The pod that the broker belongs to…" */
-function textOf({ versions, taggedVersions, tag, about }: FieldSpec): string {
-  const tagged = isSame(versions, taggedVersions) ? "" : ` in ${formatVersions(taggedVersions)}`;
-  const parts = [formatVersions(versions), tag === null ? "" : `tag ${tag}${tagged}`, about];
-  return parts.filter((part) => part !== "").join(" · ");
+/** Returns text such as `versions 0+ · tag 2 · The pod of the broker.` */
+function formatFieldDoc({ versions, taggedVersions, tag, about }: FieldSpec): string {
+  const noun = versions.lowest === versions.highest ? "version" : "versions";
+  const tagScope = isSame(versions, taggedVersions) ? "" : ` in ${formatVersions(taggedVersions)}`;
+  return [`${noun} ${formatVersions(versions)}`, tag !== null && `tag ${tag}${tagScope}`, about]
+    .filter(Boolean).join(" · ");
 }

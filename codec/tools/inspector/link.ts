@@ -1,20 +1,26 @@
-// What a link holds after "#": "q=" a request, "a=" an answer, both frames in base64url.
+// Links to a request and its response. The frames are in the URL fragment, which browsers do not
+// send to the server: `#request=…&response=…`, both in unpadded base64url.
 
-/** The frames as the text of a followed stream, answers behind a tab; undefined if there are none. */
-export function textOfFragment(hash: string): string | undefined {
-  const parts = new URLSearchParams(hash.replace(/^#/, ""));
-  const lines = [hexOf(parts.get("q"), ""), hexOf(parts.get("a"), "\t")];
-  const found = lines.filter((line) => line !== undefined);
-  return found.length === 0 ? undefined : found.join("\n");
+/** Returns the fragment for a link, including the `#`. */
+export function formatLinkFragment(frames: ReadonlyMap<Direction, Uint8Array>): string {
+  const parameters = [...frames].map(([direction, bytes]) => {
+    const base64 = formatBase64(bytes);
+    return `${direction}=${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+  });
+  return `#${parameters.join("&")}`;
 }
 
-function hexOf(base64url: string | null, indent: string): string | undefined {
-  if (base64url === null || !/^[\w-]+$/.test(base64url)) return undefined;
-  try {
-    const text = atob(base64url.replace(/-/g, "+").replace(/_/g, "/"));
-    const pairs = Array.from(text, (c) => c.charCodeAt(0).toString(16).padStart(2, "0"));
-    return indent + pairs.join("");
-  } catch {
-    return undefined;
-  }
+/**
+ * Returns the frames of a link as text that `decodeCapture` can read, or `undefined` if there are
+ * none. As in the output of `tshark -z follow`, a response is indented by a tab.
+ */
+export function parseLinkFragment(fragment: string): string | undefined {
+  const parameters = new URLSearchParams(fragment.replace(/^#/, ""));
+  const lines = ["request", "response"].flatMap((direction) => {
+    const base64 = (parameters.get(direction) ?? "").replaceAll("-", "+").replaceAll("_", "/");
+    const bytes = parseBase64(base64.padEnd(Math.ceil(base64.length / 4) * 4, "="));
+    if (!bytes?.length) return [];
+    return (direction === "response" ? "\t" : "") + toHexPairs(bytes).join("");
+  });
+  return lines.length === 0 ? undefined : lines.join("\n");
 }

@@ -1,301 +1,203 @@
-// What the page and its worker say to each other. All plain data: it survives `postMessage`.
+// The messages between the page and its worker. Every value must survive `postMessage`.
 
-/** How a source is to be read; what the page offers of the options of `decodeCapture`. */
+/** The options of `decodeCapture` that the user can change. */
 export interface ReadOptions {
-  /** Mask secrets: true whenever the page is loaded. */
+  /** Whether secrets and record data are masked. */
   readonly redact: boolean;
-  /** Ports of brokers, a hint. */
+  /** Broker ports, as a hint for protocol detection. */
   readonly ports: readonly number[];
-  /** Bodies too, or headers alone, which is three times as fast. */
   readonly decode: "all" | "headers";
-  /** Responses whose request is not in the capture: try what they may be, or leave them. */
+  /** Whether to infer the API of a response whose request is not in the capture. */
   readonly orphans: "infer" | "header";
 }
 
-/** What can be opened. */
-export type SourceData = Blob | string;
-
-/** What the page asks. `source` is the number that the page gave to a file. */
-export type Ask =
-  | {
-    readonly type: "open";
-    readonly source: number;
-    readonly data: SourceData;
-    readonly options: ReadOptions;
-  }
-  | { readonly type: "vocabulary" }
-  | { readonly type: "cancel"; readonly source: number }
-  | { readonly type: "close"; readonly source: number }
-  | { readonly type: "filter"; readonly source: number; readonly text: string }
-  | {
-    readonly type: "rows";
-    readonly source: number;
-    readonly from: number;
-    readonly count: number;
-  }
-  | { readonly type: "find"; readonly source: number; readonly id: number }
-  | { readonly type: "unfold"; readonly source: number; readonly index: number }
-  | {
-    readonly type: "detail";
-    readonly source: number;
-    readonly id: number;
-    readonly version?: number;
-  }
-  | { readonly type: "children"; readonly source: number; readonly node: number }
-  | { readonly type: "reveal"; readonly source: number; readonly offset: number }
-  | {
-    readonly type: "bytes";
-    readonly source: number;
-    readonly from: number;
-    readonly count: number;
-  }
-  | { readonly type: "summary"; readonly source: number }
-  | {
-    readonly type: "pods";
-    readonly source: number;
-    /** What is audited; absent: nothing is. */
-    readonly canaries?: CanaryTexts;
-  }
-  | {
-    readonly type: "connections";
-    readonly source: number;
-    readonly from: number;
-    readonly count: number;
-  }
-  | { readonly type: "words"; readonly source: number; readonly id: number; readonly node?: number }
-  | {
-    readonly type: "export";
-    readonly source: number;
-    readonly id: number;
-    readonly form: ExportForm;
-  }
-  | { readonly type: "link"; readonly source: number; readonly id: number }
-  | { readonly type: "timeline"; readonly source: number; readonly connection: number };
-
-/** The settings of a controller for canaries, as they were typed. */
-export interface CanaryTexts {
-  /** `canary.partition.interval`. */
-  readonly interval: string;
-  /** `canary.pod.name`. */
-  readonly pod: string;
+/**
+ * The methods that the page can call on an open source.
+ *
+ * An `id` is an event number. A `position` is an index into the event list, after filtering and
+ * collapsing. Tree nodes and byte offsets refer to the event of the last `selectEvent` call.
+ */
+export interface SessionApi {
+  /** Stops reading or filtering. The events found so far stay available. */
+  cancel(): void;
+  /** Starts filtering the event list. Throws if the expression is invalid. */
+  setFilter(expression: string): void;
+  getRows(position: number, count: number): readonly EventRow[];
+  /** Returns the position of an event or of the nearest one before it, or -1. */
+  findPosition(id: number): number;
+  /** Expands a collapsed run of NoOp records. */
+  expandRun(position: number): void;
+  /** Decodes an event again. `version` overrides the API version of a frame. */
+  selectEvent(id: number, version?: number): Promise<EventDetails>;
+  getChildren(nodeId: number): readonly FieldNode[];
+  findField(offset: number): FieldMatch;
+  getBytes(offset: number, count: number): readonly AnnotatedByte[];
+  /** Returns filter expressions for a field, or for the event if no field applies. */
+  suggestFilters(id: number, nodeId?: number): readonly string[];
+  exportEvent(id: number, format: ExportFormat): Promise<ExportedFile>;
+  /** Returns a URL fragment that contains a request and its response. It is always redacted. */
+  createLink(id: number): Promise<string>;
+  getConnections(): readonly ConnectionRow[];
+  getTimeline(connection: number): Timeline;
+  getSummary(): SummaryReport;
+  /** Lists the brokers by pod. With `canary`, it also audits the replica placement. */
+  getPods(canary: CanarySettings | null): Promise<PodsReport>;
 }
 
-/** What a frame or its connection can be saved as. */
-export type ExportForm = "pcapng" | "hex" | "c" | "ts";
-
-/** The answer to each question. */
-export interface Answers {
-  open: null;
-  vocabulary: readonly FilterWord[];
-  cancel: null;
-  close: null;
-  filter: FilterAnswer;
-  rows: readonly RowView[];
-  find: { readonly index: number };
-  unfold: null;
-  detail: Detail;
-  children: readonly NodeView[];
-  reveal: Revealed;
-  bytes: BytesView;
-  summary: SummaryView;
-  pods: PodsView;
-  connections: ConnectionsView;
-  words: readonly FilterChoice[];
-  export: Exported;
-  link: { readonly fragment: string };
-  timeline: Timeline;
+/** All methods of the worker. */
+export interface WorkerApi extends SessionApi {
+  /** Starts reading a file or pasted text, replacing any source with the same ID. */
+  open(data: Blob | string, options: ReadOptions): void;
+  close(): void;
 }
 
-/** A question with its number. */
-export interface Asked {
-  readonly number: number;
-  readonly ask: Ask;
+/** A method call from the page. The page assigns both IDs. */
+export interface WorkerRequest {
+  readonly callId: number;
+  readonly sourceId: number;
+  readonly method: keyof WorkerApi;
+  readonly args: readonly unknown[];
 }
 
-/** What the worker says, asked or not. */
-export type Told =
-  | { readonly type: "answer"; readonly number: number; readonly answer: unknown }
-  | { readonly type: "refused"; readonly number: number; readonly text: string }
-  | ({ readonly type: "progress" } & Progress);
+/** A message from the worker. */
+export type WorkerMessage =
+  | { readonly type: "result"; readonly callId: number; readonly result: unknown }
+  | { readonly type: "error"; readonly callId: number; readonly message: string }
+  | { readonly type: "progress"; readonly sourceId: number; readonly progress: Progress };
 
-/** How far a source is. */
+/** The state of reading a source. */
 export interface Progress {
-  readonly source: number;
-  /** `filtering`: the file is read again, for what the index does not hold. */
+  /** `"filtering"` means that the file is being read again to evaluate a filter. */
   readonly phase: "reading" | "filtering" | "done" | "stopped" | "failed";
-  /** Bytes read, of so many. */
-  readonly read: number;
-  readonly total: number;
-  /** Events found so far. */
-  readonly events: number;
-  /** Rows of the view: those that the filter lets through, runs of NoOp records as one. */
-  readonly rows: number;
-  /** Changes whenever rows that were there before may have changed. */
+  readonly bytesRead: number;
+  readonly totalBytes: number;
+  readonly eventCount: number;
+  /** The length of the event list, after filtering and collapsing. */
+  readonly rowCount: number;
+  /** Changes whenever rows that the page has cached may be out of date. */
   readonly generation: number;
-  /** What cannot be done, as a sentence. */
-  readonly error?: string;
+  readonly error?: string | undefined;
 }
 
-/** Whether the text is a filter. */
-export type FilterAnswer =
-  | { readonly ok: true }
-  | { readonly ok: false; readonly text: string; readonly column: number };
+/** How a row, field or notice is highlighted. */
+export type Severity = "normal" | "warning" | "error";
 
-/** How a row is to be taken. */
-export type Severity = "plain" | "note" | "bad";
+/** A range of bytes in the selected frame or batch. `end` is exclusive. */
+export interface OffsetRange {
+  readonly start: number;
+  readonly end: number;
+}
 
-/** A row of the list of frames. */
-export interface RowView {
-  /** Place in the view, from 0. */
-  readonly index: number;
-  /** Number of the event; of a fold that of its first. */
+/** A row of the event list, formatted for display. */
+export interface EventRow {
+  /** The event number. A collapsed run has the number of its first event. */
   readonly id: number;
   readonly kind: string;
-  /** Seconds since the first event, or the offset of a record. */
+  /** Seconds since the first event or, in a log segment, the offset. */
   readonly time: string;
   readonly connection: string;
-  readonly direction: "request" | "response" | "";
+  readonly direction: "request" | "response" | undefined;
   readonly title: string;
-  readonly correlation: string;
+  readonly correlationId: string;
   readonly size: string;
-  /** Client id of a request, latency of a response. */
-  readonly who: string;
+  /** The client ID of a request or the latency of a response. */
+  readonly clientOrLatency: string;
   readonly notes: string;
   readonly severity: Severity;
-  /** How many records a fold stands for. */
-  readonly folded?: number;
-  /** 1 for what is inside another: records in a batch, frames in an Envelope. */
-  readonly depth: 0 | 1;
+  /** Whether the row represents a run of NoOp records. */
+  readonly isCollapsed?: boolean;
+  /** Whether this is a record in a batch or a frame in an Envelope. */
+  readonly isNested?: boolean;
 }
 
-/** Something worth knowing of an event. */
-export interface Note {
+/** A remark or problem that is shown above the fields of an event. */
+export interface Notice {
   readonly severity: Severity;
   readonly text: string;
-  /** Where to look, if that is a byte of the frame. */
+  /** The byte that the notice refers to. */
   readonly offset?: number;
 }
 
-/** An event, opened. The worker keeps its tree and bytes until the next one. */
-export interface Detail {
+/** The contents of the details pane. */
+export interface EventDetails {
   readonly id: number;
   readonly title: string;
-  /** Short facts in pairs: "client id", "etl". */
-  readonly facts: readonly (readonly [name: string, value: string])[];
-  readonly notes: readonly Note[];
-  /** Number of the event of the other direction. */
-  readonly pair?: number;
-  /** The Envelope or the batch it was in, and its name. */
-  readonly outer?: { readonly id: number; readonly title: string };
-  /** Bytes that can be shown. */
-  readonly bytes: number;
-  /** Offset in the file of the first of them, if they lie there in one piece. */
-  readonly fileOffset?: number;
-  /** Versions that the bytes can be read as. */
-  readonly versions?: {
-    readonly lowest: number;
-    readonly highest: number;
-    /** That of the event. */
-    readonly own: number;
-    /** That of the tree. */
-    readonly shown: number;
-  };
-  /** The top of the tree. */
-  readonly roots: readonly NodeView[];
-  /** Nodes to open at first. */
-  readonly open: readonly number[];
-  /** Of a failure: the lines that the command line prints. */
-  readonly text?: readonly string[];
-  /** Whether it is a frame that can be exported and linked to. */
+  /** Labelled values, such as the client ID. Empty values are not shown. */
+  readonly properties: Readonly<Record<string, string>>;
+  readonly notices: readonly Notice[];
+  /** The response of a request, or the request of a response. */
+  readonly paired?: EventReference | undefined;
+  /** The Envelope or batch that contains the event. */
+  readonly parent?: EventReference | undefined;
+  readonly byteLength: number;
+  /** The position of the bytes in the file, if they are contiguous there. */
+  readonly fileOffset?: number | undefined;
+  /** The supported version range, the version on the wire, and the version being shown. */
+  readonly versions?: Readonly<Record<"min" | "max" | "actual" | "shown", number>> | undefined;
+  readonly roots: readonly FieldNode[];
+  /** The IDs of the nodes that are expanded initially. */
+  readonly expanded: readonly number[];
+  /** For an undecodable frame, the report that the CLI prints. */
+  readonly failureReport?: string | undefined;
+  /** Whether the event is a frame, which can be exported and linked to. */
   readonly isFrame: boolean;
 }
 
-/** A node of the tree of fields. */
-export interface NodeView {
-  readonly node: number;
+/** Another event that the details pane has a button for. */
+export interface EventReference {
+  readonly id: number;
+  readonly label: string;
+}
+
+/** A node of the field tree. */
+export interface FieldNode {
+  readonly id: number;
   readonly label: string;
   readonly type: string;
   readonly value: string;
-  /** How many nodes it has below it. */
-  readonly children: number;
-  /** Bytes of the frame, if they are known. */
-  readonly start?: number;
-  readonly end?: number;
-  /** Path as errors and filters write it. */
+  readonly hasChildren: boolean;
+  /** `null` for values that were decoded from a record, whose bytes may be compressed. */
+  readonly range: OffsetRange | null;
+  /** The field path, such as `brokers[0].port`. Empty outside the message body. */
   readonly path: string;
-  /** What the schema says of the field: versions, tag, a sentence. */
-  readonly about: string;
+  /** The versions, tag and description from the schema. */
+  readonly doc: string;
   readonly severity: Severity;
-  /** Shown dim: it says that there is nothing. */
-  readonly isEmpty?: boolean;
+  /** Whether this is an empty set of tagged fields, which is dimmed. */
+  readonly isEmpty: boolean;
 }
 
-/** The way from the top of the tree to what a byte belongs to, and what that byte is for. */
-export interface Revealed {
-  readonly nodes: readonly number[];
-  /** Children of every node on the way but the last. */
-  readonly children: readonly (readonly NodeView[])[];
-  readonly start: number;
-  readonly end: number;
-  /** For the status line. */
-  readonly text: string;
+/** The innermost field that contains a byte. */
+export interface FieldMatch {
+  /** `null` if the byte is not part of any field. */
+  readonly nodeId: number | null;
+  /** The children of each ancestor of the field, by the ancestor's ID. */
+  readonly ancestors: ReadonlyMap<number, readonly FieldNode[]>;
+  readonly range: OffsetRange;
+  /** Text for the status bar. */
+  readonly description: string;
 }
 
-/** What a byte is for; masked bytes are secret. */
-export const ROLE = { none: 0, tag: 1, length: 2, value: 3, masked: 8 } as const;
-
-/** A stretch of bytes, and what each is for: {@linkcode ROLE}. */
-export interface BytesView {
-  readonly from: number;
-  readonly bytes: Uint8Array;
-  readonly roles: Uint8Array;
+/** A byte and its purpose in the encoding. */
+export interface AnnotatedByte {
+  readonly value: number;
+  readonly role: "tag" | "length" | "value" | undefined;
+  readonly isRedacted: boolean;
 }
 
-/** A part of the summary: a caption, column names and rows of text. */
-export interface TableView {
-  readonly caption: string;
-  readonly columns: readonly string[];
-  readonly rows: readonly (readonly string[])[];
-  /** A filter for each row, where there is one. */
-  readonly filters?: readonly string[];
+/** `"pcapng"` exports the frame's whole connection. The other formats export the frame. */
+export type ExportFormat = "pcapng" | "hex" | "c" | "typescript";
+
+/** A file to download. */
+export interface ExportedFile {
+  readonly name: string;
+  readonly mediaType: string;
+  readonly data: Uint8Array | string;
 }
 
-/** The summary of a source. */
-export interface SummaryView {
-  readonly lines: readonly string[];
-  readonly tables: readonly TableView[];
-}
-
-/** The brokers of a source by pod. */
-export interface PodsView {
-  /** What the settings lack, as sentences; empty: nothing. With one of them nothing is audited. */
-  readonly wrong: CanaryTexts;
-  /** Why there is no cluster, or not all of it; empty: there is. */
-  readonly remark: string;
-  readonly clusters: readonly ClusterPods[];
-}
-
-/** A cluster by pod. */
-export interface ClusterPods {
-  readonly title: string;
-  readonly tables: readonly TableView[];
-  readonly audit?: ClusterAudit;
-}
-
-/** What is wrong in a cluster, and what to do about it. */
-export interface ClusterAudit {
-  readonly text: string;
-  /** A table for each kind of finding, the worst first. */
-  readonly tables: readonly TableView[];
-  /** What to give to Kafka's tool, as JSON; empty if there is nothing to move. */
-  readonly plan: string;
-  /** What the plan leaves as it is, as sentences. */
-  readonly stays: readonly string[];
-}
-
-/** A connection of the capture. */
-export interface ConnectionView {
-  readonly number: number;
+/** A row of the connection list. */
+export interface ConnectionRow {
+  readonly id: number;
   readonly client: string;
   readonly server: string;
   readonly clientId: string;
@@ -303,53 +205,75 @@ export interface ConnectionView {
   readonly requests: number;
   readonly responses: number;
   readonly bytes: number;
+  /** The number of undecodable frames, gaps and warnings. */
   readonly problems: number;
-  /** Why it is not Kafka's, and what to do about it. */
+  /** What to do if the connection cannot be decoded, for example because it uses TLS. */
   readonly advice: string;
 }
 
-/** Some of the connections. */
-export interface ConnectionsView {
-  readonly total: number;
-  readonly connections: readonly ConnectionView[];
-}
-
-/** A word of the filter language. */
-export interface FilterWord {
-  readonly word: string;
-  readonly about: string;
-}
-
-/** The requests of a connection that have an answer, or wait for one, over time. */
+/** The in-flight requests of a connection over time. */
 export interface Timeline {
-  /** Seconds from the first to the last moment. */
-  readonly seconds: number;
+  readonly durationMs: number;
   readonly requests: readonly TimelineRequest[];
-  /** How many more there are. */
-  readonly more: number;
+  /** The number of later requests that were left out. */
+  readonly omitted: number;
 }
 
-/** A request in flight. */
+/** A bar in a timeline. Times are relative to the first request. */
 export interface TimelineRequest {
   readonly id: number;
   readonly title: string;
-  /** Seconds from the start of the timeline. */
-  readonly from: number;
-  /** When it was answered; null: never. */
-  readonly to: number | null;
-  /** The lowest line that was free. */
-  readonly lane: number;
+  readonly startMs: number;
+  /** `null` if the response is not in the capture. */
+  readonly endMs: number | null;
+  /** The line to draw on. Requests that overlap in time get different tracks. */
+  readonly track: number;
 }
 
-/** A filter that would find what was pointed at. */
-export interface FilterChoice {
-  readonly label: string;
-  readonly filter: string;
+/** A table of formatted values. */
+export interface TextTable {
+  readonly caption: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+  /** For each row, a filter expression that selects its events. */
+  readonly filters?: readonly string[];
 }
 
-/** What is saved or copied. */
-export interface Exported {
-  readonly name: string;
-  readonly type: string;
-  readonly data: Uint8Array | string;
+/** The contents of the Summary tab. */
+export interface SummaryReport {
+  readonly totals: readonly string[];
+  readonly tables: readonly TextTable[];
+}
+
+/** The canary settings of KIP-1095. */
+export interface CanarySettings {
+  /** `canary.partition.interval`. */
+  readonly interval: number;
+  /** `canary.pod.name`. */
+  readonly pod: string;
+}
+
+/** The contents of the Pods tab. */
+export interface PodsReport {
+  /** Why clusters are missing or incomplete. */
+  readonly problem: string | undefined;
+  readonly clusters: readonly ClusterReport[];
+}
+
+/** The pods of one cluster. */
+export interface ClusterReport {
+  readonly heading: string;
+  readonly pods: TextTable | undefined;
+  readonly audit: AuditReport | undefined;
+}
+
+/** The result of auditing a cluster's replica placement. */
+export interface AuditReport {
+  readonly heading: string;
+  /** One table for each issue code, most severe first. */
+  readonly tables: readonly TextTable[];
+  /** JSON for `kafka-reassign-partitions.sh`. Absent if there is nothing to move. */
+  readonly plan?: string | undefined;
+  /** Remarks on the plan, such as partitions that cannot be moved. */
+  readonly planNotes: readonly string[];
 }

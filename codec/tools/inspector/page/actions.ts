@@ -1,382 +1,218 @@
-// What can be done. Each action asks the worker, and puts what it hears into the state.
-
 /// <reference lib="dom" />
 
-import type {
-  CanaryTexts,
-  Detail,
-  ExportForm,
-  Progress,
-  ReadOptions,
-  SourceData,
-} from "../protocol.ts";
-import { announce, byId } from "./dom.ts";
-import { WorkerLink } from "./worker_client.ts";
-import { currentSource, NO_TREE, type SourceState, type State, Store, type Tab } from "./state.ts";
-
-/** The actions, and the state they change. */
+/** The user actions that involve the worker. Each calls it and stores the result in the state. */
 export class Actions {
-  readonly store: Store = new Store();
-  readonly link: WorkerLink;
-  #number = 0;
-  #asked = 0; // the newest question for a detail
+  readonly store = new Store();
+  readonly #worker: WorkerClient;
+  #lastSourceId = 0;
+  /** Identifies the latest `selectEvent` call, so that the results of earlier ones are dropped. */
+  #lastSelection = 0;
 
-  /** @param program That of the worker. */
-  constructor(program: string) {
-    this.link = new WorkerLink(
-      program,
-      (progress) => this.#progress(progress),
-      () => this.fail("The decoder has stopped: the browser may have run out of memory"),
+  constructor(workerCode: string) {
+    const error = "The decoder crashed, possibly because it ran out of memory. Reload the page.";
+    this.#worker = new WorkerClient(
+      workerCode,
+      (sourceId, progress) => this.#handleProgress(sourceId, progress),
+      () => this.store.update({ error }),
     );
   }
 
-  /** The state as it is. */
-  get state(): State {
+  get state(): PageState {
     return this.store.state;
   }
 
-  /** Opens files; the first of them is shown. */
+  /** Calls a method of the worker for the source being shown. */
+  call<Method extends keyof WorkerApi>(method: Method, ...args: Parameters<WorkerApi[Method]>) {
+    return this.#worker.call(this.state.sourceId, method, ...args);
+  }
+
+  /** Opens files and shows the first one. */
   openFiles(files: Iterable<File>): void {
-    const opened = [...files].map((file) => this.#open(file.name, file));
-    if (opened[0] !== undefined) this.show(opened[0]);
+    const [firstId] = [...files].map((file) => this.#addSource(file.name, file));
+    if (firstId !== undefined) this.showSource(firstId);
   }
 
-  /** Opens a text, or a Blob with a name. */
-  open(name: string, data: SourceData): void {
-    this.show(this.#open(name, data));
+  /** Opens and shows a text or blob. */
+  open(name: string, data: Blob | string): void {
+    this.showSource(this.#addSource(name, data));
   }
 
-  #open(name: string, data: SourceData): number {
-    const number = ++this.#number;
-    const total = typeof data === "string" ? data.length : data.size;
-    const source: SourceState = {
-      number,
-      name,
-      data,
-      filter: "",
-      progress: {
-        source: number,
-        phase: "reading",
-        read: 0,
-        total,
-        events: 0,
-        rows: 0,
-        generation: 0,
-      },
-    };
-    this.store.set({ sources: [...this.state.sources, source], error: "" });
-    this.#read(source);
-    return number;
-  }
-
-  #read({ number, data }: SourceState): void {
-    const { options } = this.state;
-    void this.link.ask({ type: "open", source: number, data, options });
-  }
-
-  /** Shows a source that is open. */
-  show(number: number): void {
-    const source = this.state.sources.find((source) => source.number === number);
-    this.store.set({
-      current: number,
-      showsStart: false,
+  showSource(sourceId: number): void {
+    const source = this.state.sources.find(({ id }) => id === sourceId);
+    this.store.update({
+      ...NO_SELECTION,
+      sourceId,
+      isStartScreenVisible: !source,
       filterError: "",
       error: source?.progress.error ?? "",
-      ...NOTHING_SELECTED,
     });
   }
 
-  /** Closes the source that is shown. */
-  close(): void {
-    const { sources, current } = this.state;
-    void this.link.ask({ type: "close", source: current });
-    const left = sources.filter(({ number }) => number !== current);
-    this.store.set({ sources: left });
-    const next = left.at(-1);
-    if (next) this.show(next.number);
-    else this.store.set({ current: 0, showsStart: true, error: "", ...NOTHING_SELECTED });
+  /** Closes a source. If it was being shown, the most recently opened one takes its place. */
+  closeSource(sourceId: number): void {
+    void this.#worker.call(sourceId, "close");
+    const sources = this.state.sources.filter(({ id }) => id !== sourceId);
+    this.store.update({ sources });
+    if (sourceId === this.state.sourceId) this.showSource(sources.at(-1)?.id ?? 0);
   }
 
-  /** Reads all sources again, with other options. */
-  readAgain(options: ReadOptions): void {
-    this.store.set({ options, ...NOTHING_SELECTED });
+  /** Reads all sources again with new options, and clears their filters. */
+  reloadSources(options: ReadOptions): void {
     const sources = this.state.sources.map((source) => ({ ...source, filter: "" }));
-    this.store.set({ sources, filterError: "", error: "", showsStart: sources.length === 0 });
-    for (const source of sources) this.#read(source);
+    this.store.update({
+      ...NO_SELECTION,
+      options,
+      sources,
+      isStartScreenVisible: sources.length === 0,
+      filterError: "",
+      error: "",
+    });
+    for (const { id, data } of sources) void this.#worker.call(id, "open", data, options);
   }
 
-  /** Sets the options for what is opened next. */
-  setOptions(options: ReadOptions): void {
-    this.store.set({ options });
-  }
-
-  /** Shows or hides what files are opened with. */
-  toggleStart(): void {
-    this.store.set({ showsStart: !this.state.showsStart });
-  }
-
-  /** Stops reading; what was read stays. */
-  cancel(): void {
-    void this.link.ask({ type: "cancel", source: this.state.current });
-  }
-
-  /** Says what went wrong. */
-  fail(error: string): void {
-    this.store.set({ error });
-  }
-
-  /** Shows a view. */
-  setTab(tab: Tab): void {
-    this.store.set({ tab });
-  }
-
-  /** Audits pods by these settings. */
-  setCanaries(canaries: CanaryTexts): void {
-    this.store.set({ canaries });
-  }
-
-  #progress(progress: Progress): void {
-    const { sources, current } = this.state;
-    const before = sources.find(({ number }) => number === progress.source);
-    if (!before) return;
-    const changed = sources.map((source) =>
-      source.number === progress.source ? { ...source, progress } : source
-    );
-    this.store.set({ sources: changed });
-    if (progress.phase === "failed" && progress.events === 0) return this.#giveUp(before, progress);
-    if (progress.source !== current) return;
-    if (progress.error !== undefined) this.fail(`${before.name}: ${progress.error}`);
-    if (progress.phase !== before.progress.phase) announce(phaseText(before.name, progress));
-    if (progress.rows > 0 && this.state.row < 0 && this.state.tab === "frames") void this.choose(0);
-  }
-
-  /** A source of which nothing can be read is closed again; the sentence says why. */
-  #giveUp({ number, name }: SourceState, { error = "" }: Progress): void {
-    const { sources, current } = this.state;
-    const left = sources.filter((source) => source.number !== number);
-    this.store.set({ sources: left });
-    void this.link.ask({ type: "close", source: number });
-    const next = left.at(-1);
-    if (current === number && next) this.show(next.number);
-    else if (current === number) this.store.set({ current: 0, showsStart: true });
-    this.fail(`${name}: ${error}`);
-  }
-
-  /** Filters the frames of the source that is shown. */
-  async filter(text: string): Promise<void> {
-    const { current } = this.state;
-    this.store.set({ isFiltering: true });
-    const answer = await this.link.ask({ type: "filter", source: current, text });
-    this.store.set({ isFiltering: false });
-    if (!answer.ok) return this.store.set({ filterError: answer.text });
-    const sources = this.state.sources.map((source) =>
-      source.number === current ? { ...source, filter: text } : source
-    );
-    this.store.set({ sources, filterError: "", row: -1, tab: "frames" });
-    await this.#chooseAgain();
-  }
-
-  /** Goes to the frames that fit a filter. */
-  async showFrames(filter: string): Promise<void> {
-    await this.filter(filter);
-    byId("frames").focus(); // what had it is no longer there
-  }
-
-  /** Goes to an event in the list of frames. */
-  async showEvent(id: number): Promise<void> {
-    this.setTab("frames");
-    await this.chooseEvent(id);
-    byId("frames").focus();
-  }
-
-  /** After a filter: the same event, else the one before it that is still shown, else the first. */
-  async #chooseAgain(): Promise<void> {
-    const { current, detail } = this.state;
-    const { index } = detail
-      ? await this.link.ask({ type: "find", source: current, id: detail.id })
-      : { index: -1 };
-    if (index >= 0) return await this.choose(index);
-    this.store.set(NOTHING_SELECTED);
-    if ((currentSource(this.state)?.progress.rows ?? 0) > 0) await this.choose(0);
-  }
-
-  /** Selects a row of the list of frames. */
-  async choose(row: number): Promise<void> {
-    const { current } = this.state;
-    this.store.set({ row });
-    const rows = await this.link.ask({ type: "rows", source: current, from: row, count: 1 });
-    const id = rows[0]?.id;
-    if (id === undefined || this.state.row !== row) return;
-    if (id !== this.state.detail?.id) await this.#detail(id);
-  }
-
-  /** Selects an event by its number, if the list has it. */
-  async chooseEvent(id: number): Promise<void> {
-    await this.#follow(id);
-    await this.#detail(id);
-  }
-
-  async #follow(id: number): Promise<void> {
-    const { index } = await this.link.ask({ type: "find", source: this.state.current, id });
-    if (index >= 0) this.store.set({ row: index });
-  }
-
-  /** Shows the rows that a fold stands for. */
-  async unfold(index: number): Promise<void> {
-    await this.link.ask({ type: "unfold", source: this.state.current, index });
-  }
-
-  async #detail(id: number, version?: number): Promise<void> {
-    const asked = ++this.#asked;
-    const { current } = this.state;
-    const wanted = version === undefined ? {} : { version };
+  /** Filters the event list, and selects the event nearest to the previous selection. */
+  async applyFilter(filter: string): Promise<void> {
+    const { sourceId } = this.state;
+    this.store.update({ isFilterPending: true });
     try {
-      const detail = await this.link.ask({ type: "detail", source: current, id, ...wanted });
-      if (asked === this.#asked) await this.#opened(detail);
+      await this.call("setFilter", filter);
     } catch (error) {
-      this.fail((error as Error).message);
+      return this.store.update({ isFilterPending: false, filterError: (error as Error).message });
     }
+    this.#updateSource(sourceId, { filter });
+    this.store.update({ isFilterPending: false, filterError: "", position: -1, tab: "events" });
+
+    const { details } = this.state;
+    const position = details ? await this.call("findPosition", details.id) : -1;
+    if (position >= 0) return await this.selectPosition(position);
+    this.store.update(NO_SELECTION);
+    if (getCurrentSource(this.state)?.progress.rowCount) await this.selectPosition(0);
   }
 
-  async #opened(detail: Detail): Promise<void> {
-    const children = new Map();
-    for (const node of detail.open) children.set(node, await this.#children(node));
-    const tree = { children, open: new Set(detail.open), chosen: null };
-    this.store.set({ detail, tree, range: null, cursor: 0, hovered: null, status: "" });
+  /** Switches to the Events tab and applies a filter. */
+  async showMatchingEvents(filter: string): Promise<void> {
+    await this.applyFilter(filter);
+    byId("events").focus();
   }
 
-  #children(node: number) {
-    return this.link.ask({ type: "children", source: this.state.current, node });
+  /** Switches to the Events tab and selects an event. */
+  async showEvent(id: number): Promise<void> {
+    this.store.update({ tab: "events" });
+    await this.selectEvent(id);
+    byId("events").focus();
   }
 
-  /** Reads the bytes of the frame as another version. */
-  async setVersion(version: number): Promise<void> {
-    const { detail } = this.state;
-    if (detail) await this.#detail(detail.id, version);
+  /** Selects a row of the event list. */
+  async selectPosition(position: number): Promise<void> {
+    this.store.update({ position });
+    const [row] = await this.call("getRows", position, 1);
+    if (!row || this.state.position !== position) return;
+    if (row.id !== this.state.details?.id) await this.loadDetails(row.id);
   }
 
-  /** Goes to the other half of the exchange. */
-  async jump(): Promise<void> {
-    const { detail } = this.state;
-    const to = detail?.pair ?? detail?.outer?.id;
-    if (to !== undefined) await this.chooseEvent(to);
+  /** Selects an event. Its details are shown even if the filter hides its row. */
+  async selectEvent(id: number): Promise<void> {
+    const position = await this.call("findPosition", id);
+    if (position >= 0) this.store.update({ position });
+    await this.loadDetails(id);
   }
 
-  /** Opens or closes a node of the tree. */
-  async toggle(node: number, isOpen: boolean): Promise<void> {
-    const open = new Set(this.state.tree.open);
-    if (isOpen) open.add(node);
-    else open.delete(node);
-    const children = new Map(this.state.tree.children);
-    if (isOpen && !children.has(node)) children.set(node, await this.#children(node));
-    this.store.set({ tree: { ...this.state.tree, children, open } });
-  }
-
-  /** Selects a node, and the bytes it was read from. */
-  chooseNode(node: number, range: { start: number; end: number } | null, status: string): void {
-    this.store.set({
-      tree: { ...this.state.tree, chosen: node },
-      range,
-      cursor: range?.start ?? this.state.cursor,
-      status,
+  /** Shows the fields and bytes of an event. `version` overrides the API version of a frame. */
+  async loadDetails(id: number, version?: number): Promise<void> {
+    const selection = ++this.#lastSelection;
+    await this.reportErrors(async () => {
+      const details = await this.call("selectEvent", id, version);
+      const children = new Map<number, readonly FieldNode[]>();
+      for (const nodeId of details.expanded) {
+        children.set(nodeId, await this.call("getChildren", nodeId));
+      }
+      if (selection !== this.#lastSelection) return;
+      const tree = { children, expanded: new Set(details.expanded), selected: null };
+      this.store.update({ ...NO_SELECTION, position: this.state.position, details, tree });
     });
   }
 
-  /** Selects a byte, and the field it belongs to. */
-  async chooseByte(offset: number): Promise<void> {
-    const { current, detail } = this.state;
-    if (!detail || offset < 0 || offset >= detail.bytes) return;
-    this.store.set({ cursor: offset });
-    const way = await this.link.ask({ type: "reveal", source: current, offset });
+  /** Expands or collapses a node of the field tree. */
+  async toggleNode(nodeId: number): Promise<void> {
+    const expanded = new Set(this.state.tree.expanded);
+    if (!expanded.delete(nodeId)) expanded.add(nodeId);
+    const children = new Map(this.state.tree.children);
+    if (!children.has(nodeId)) children.set(nodeId, await this.call("getChildren", nodeId));
+    this.store.update({ tree: { ...this.state.tree, children, expanded } });
+  }
+
+  /** Selects a byte and the field that contains it. */
+  async selectByte(offset: number): Promise<void> {
+    if (offset < 0 || offset >= (this.state.details?.byteLength ?? 0)) return;
+    this.store.update({ cursor: offset });
+    const { nodeId, ancestors, range, description } = await this.call("findField", offset);
     if (this.state.cursor !== offset) return;
-    const { tree } = this.state;
-    const children = new Map(tree.children);
-    const above = way.nodes.slice(0, -1);
-    above.forEach((node, i) => children.set(node, way.children[i]!));
-    const open = new Set([...tree.open, ...above]);
-    const chosen = way.nodes.at(-1) ?? null;
-    const range = { start: way.start, end: way.end };
-    const status = `byte ${offset} (0x${offset.toString(16)}) · ${way.text || "no field"}`;
-    this.store.set({ tree: { children, open, chosen }, range, status });
+    const { children, expanded } = this.state.tree;
+    this.store.update({
+      tree: {
+        children: new Map([...children, ...ancestors]),
+        expanded: new Set([...expanded, ...ancestors.keys()]),
+        selected: nodeId,
+      },
+      selectedBytes: range,
+      status: `byte ${offset} (0x${offset.toString(16)}) · ${description || "not in any field"}`,
+    });
   }
 
-  /** Shows what the pointer is over. */
-  hover(hovered: State["hovered"], status: string): void {
-    this.store.set({ hovered, status });
-  }
-
-  /** Saves the frame or its connection as a file. */
-  async save(form: ExportForm): Promise<void> {
-    const { current, detail } = this.state;
-    if (!detail) return;
+  /** Runs a task and shows its error, if any, in the banner. */
+  async reportErrors(task: () => Promise<void>): Promise<void> {
     try {
-      const saved = await this.link.ask({ type: "export", source: current, id: detail.id, form });
-      download(saved.name, new Blob([saved.data as BlobPart], { type: saved.type }));
-      announce(`Saved ${saved.name}`);
+      await task();
     } catch (error) {
-      this.fail((error as Error).message);
+      this.store.update({ error: (error as Error).message });
     }
   }
 
-  /** Saves a text as a file. */
-  saveText(name: string, text: string): void {
-    download(name, new Blob([text], { type: "application/json" }));
-    announce(`Saved ${name}`);
+  #addSource(name: string, data: Blob | string): number {
+    const id = ++this.#lastSourceId;
+    const counts = { bytesRead: 0, totalBytes: 0, eventCount: 0, rowCount: 0 };
+    const progress: Progress = { phase: "reading", generation: 0, ...counts };
+    const sources = [...this.state.sources, { id, name, data, filter: "", progress }];
+    this.store.update({ sources, error: "" });
+    void this.#worker.call(id, "open", data, this.state.options);
+    return id;
   }
 
-  /** A link that shows the frame and its other half, masked; undefined if there can be none. */
-  async linkToFrame(): Promise<string | undefined> {
-    const { current, detail } = this.state;
-    if (!detail) return undefined;
-    try {
-      const { fragment } = await this.link.ask({ type: "link", source: current, id: detail.id });
-      return `${location.href.split("#")[0]}${fragment}`;
-    } catch (error) {
-      this.fail((error as Error).message);
-      return undefined;
+  #updateSource(sourceId: number, changes: Partial<OpenSource>): void {
+    const sources = this.state.sources
+      .map((source) => source.id === sourceId ? { ...source, ...changes } : source);
+    this.store.update({ sources });
+  }
+
+  #handleProgress(sourceId: number, progress: Progress): void {
+    const source = this.state.sources.find(({ id }) => id === sourceId);
+    if (!source) return;
+    this.#updateSource(sourceId, { progress });
+    const error = progress.error && `${source.name}: ${progress.error}`;
+    if (progress.phase === "failed" && progress.eventCount === 0) {
+      this.closeSource(sourceId);
+      return this.store.update({ error: error ?? "" });
     }
-  }
-
-  /** Filters that would find the frame, or the field, that is selected. */
-  async choices(node?: number): Promise<readonly { label: string; filter: string }[]> {
-    const { current, detail } = this.state;
-    if (!detail) return [];
-    const of = node === undefined ? {} : { node };
-    return await this.link.ask({ type: "words", source: current, id: detail.id, ...of });
+    if (sourceId !== this.state.sourceId) return;
+    if (error) this.store.update({ error });
+    if (progress.phase !== source.progress.phase) {
+      announce(`${source.name}: ${formatProgress(progress)}`);
+    }
+    const { position, tab } = this.state;
+    if (progress.rowCount > 0 && position < 0 && tab === "events") void this.selectPosition(0);
   }
 }
 
-const NOTHING_SELECTED = {
-  row: -1,
-  detail: null,
-  tree: NO_TREE,
-  range: null,
-  cursor: 0,
-  hovered: null,
-  status: "",
+const PHASE_LABELS = {
+  reading: "Reading… ",
+  filtering: "Filtering… ",
+  done: "",
+  stopped: "Stopped: ",
+  failed: "Failed: ",
 } as const;
 
-function phaseText(name: string, { phase, events }: Progress): string {
-  const count = `${events.toLocaleString("en")} events`;
-  switch (phase) {
-    case "reading":
-      return `Reading ${name}`;
-    case "filtering":
-      return "Filtering";
-    case "done":
-      return `${name}: ${count}`;
-    case "stopped":
-      return `Stopped, ${count} so far`;
-    case "failed":
-      return `${name} cannot be read`;
-  }
-}
-
-function download(name: string, data: Blob): void {
-  const url = URL.createObjectURL(data);
-  const link = document.createElement("a");
-  link.href = url;
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(url), 60_000);
+/** Returns text such as `Reading… 1,200 events, 15 shown`. */
+export function formatProgress({ phase, eventCount, rowCount }: Progress): string {
+  const shown = rowCount === eventCount ? "" : `, ${formatNumber(rowCount)} shown`;
+  return PHASE_LABELS[phase] + formatCount(eventCount, "event") + shown;
 }

@@ -1,68 +1,56 @@
-// What the worker has told of a long list, block by block; what is missing is asked for when it is drawn.
+const MAX_BLOCKS = 64;
 
-/** Keeps some blocks of a list. */
-export class WindowCache<T> {
-  readonly #size: number;
-  readonly #fetch: (from: number, count: number) => Promise<readonly T[]>;
-  readonly #arrived: () => void;
+/** Caches blocks of a long list that lives in the worker, and loads missing blocks on demand. */
+export class BlockCache<T> {
+  /** The length of the list. Growing it keeps the cached blocks. */
+  length = 0;
+  readonly #blockSize: number;
+  readonly #load: (start: number, count: number) => Promise<readonly T[]>;
+  readonly #onLoad: () => void;
   readonly #blocks = new Map<number, readonly T[]>();
-  readonly #asked = new Map<number, number>(); // by block: how many items were asked for
-  #count = 0;
-  #age = 0;
+  /** How many items were requested for each block. The last block is reloaded when it grows. */
+  readonly #requestedCounts = new Map<number, number>();
+  /** Incremented to discard the loads that are in flight. */
+  #epoch = 0;
 
-  /**
-   * @param size Items of a block.
-   * @param arrived Called when items that were missing are there.
-   */
   constructor(
-    size: number,
-    fetch: (from: number, count: number) => Promise<readonly T[]>,
-    arrived: () => void,
+    blockSize: number,
+    load: (start: number, count: number) => Promise<readonly T[]>,
+    onLoad: () => void,
   ) {
-    this.#size = size;
-    this.#fetch = fetch;
-    this.#arrived = arrived;
+    this.#blockSize = blockSize;
+    this.#load = load;
+    this.#onLoad = onLoad;
   }
 
-  /** Says how many items there are now; those that were there stay. */
-  grow(count: number): void {
-    this.#count = count;
-  }
-
-  /** Forgets all items. */
-  clear(count: number): void {
-    this.#age++;
-    this.#count = count;
+  clear(): void {
+    this.#epoch++;
     this.#blocks.clear();
-    this.#asked.clear();
+    this.#requestedCounts.clear();
   }
 
-  /** An item; undefined while it is on its way. */
+  /** Returns an item. If it is not cached, returns `undefined` and calls `onLoad` later. */
   get(index: number): T | undefined {
-    const block = Math.floor(index / this.#size);
-    const found = this.#blocks.get(block)?.[index % this.#size];
-    if (found === undefined) void this.#ask(block);
-    return found;
+    const block = Math.floor(index / this.#blockSize);
+    const item = this.#blocks.get(block)?.[index % this.#blockSize];
+    if (item === undefined) void this.#loadBlock(block);
+    return item;
   }
 
-  async #ask(block: number): Promise<void> {
-    const from = block * this.#size;
-    const count = Math.min(this.#size, this.#count - from);
-    if (count <= 0 || this.#asked.get(block) === count) return;
-    this.#asked.set(block, count);
-    const age = this.#age;
-    const items = await this.#fetch(from, count).catch(() => []);
-    if (age !== this.#age) return;
-    this.#forgetSome();
+  async #loadBlock(block: number): Promise<void> {
+    const start = block * this.#blockSize;
+    const count = Math.min(this.#blockSize, this.length - start);
+    if (count <= 0 || this.#requestedCounts.get(block) === count) return;
+    this.#requestedCounts.set(block, count);
+    const epoch = this.#epoch;
+    const items = await this.#load(start, count).catch(() => []);
+    if (epoch !== this.#epoch) return;
+    if (this.#blocks.size >= MAX_BLOCKS) {
+      const [oldest] = this.#blocks.keys();
+      this.#blocks.delete(oldest!);
+      this.#requestedCounts.delete(oldest!);
+    }
     this.#blocks.set(block, items);
-    this.#arrived();
-  }
-
-  /** A list of millions is not to be kept as a whole. */
-  #forgetSome(): void {
-    if (this.#blocks.size < 64) return;
-    const oldest = this.#blocks.keys().next().value!;
-    this.#blocks.delete(oldest);
-    this.#asked.delete(oldest);
+    this.#onLoad();
   }
 }

@@ -1,109 +1,112 @@
-// The head of the middle pane: what the frame is, what can be done with it, what is wrong with it.
+// The title, buttons, properties and notices above the field tree, and the status bar.
 
 /// <reference lib="dom" />
 
-import type { Detail, ExportForm, Note } from "../protocol.ts";
-import type { Actions } from "./actions.ts";
-import { showLink } from "./dialog.ts";
-import { button, byId, make, setText } from "./dom.ts";
-import type { State } from "./state.ts";
+const EXPORT_LABELS: Readonly<Record<ExportFormat, string>> = {
+  hex: "Frame as hex",
+  c: "Frame as a C array",
+  typescript: "Frame as TypeScript",
+  pcapng: "Connection as pcapng",
+};
 
-/** Shows the frame that is selected. */
-export class DetailHead {
-  readonly #actions: Actions;
-
-  /** A head that follows the state. */
-  constructor(actions: Actions) {
-    this.#actions = actions;
-    actions.store.subscribe((state, before) => this.#draw(state, before));
-  }
-
-  #draw({ detail }: State, before: State): void {
-    if (detail === before.detail) return;
-    const title = byId("detail-title");
-    title.dataset["event"] = `${detail?.id ?? ""}`;
-    setText(title, detail?.title ?? "No frame selected");
-    const isBare = !detail?.bytes && !detail?.roots.length;
-    byId("panes").classList.toggle("is-bare", isBare);
-    byId("detail-actions").replaceChildren(...detail ? this.#buttons(detail) : []);
-    byId("facts").replaceChildren(...(detail?.facts ?? []).map(fact));
-    byId("notes").replaceChildren(...detail ? this.#notes(detail) : []);
-  }
-
-  #buttons(detail: Detail): Node[] {
-    const { pair, outer, isFrame } = detail;
-    return [
-      ...this.#versions(detail),
-      ...pair === undefined ? [] : [
-        button("Other half", () => void this.#actions.jump(), {
-          title: "To the answer, or to the request (j)",
-        }),
-      ],
-      ...outer === undefined ? [] : [
-        button(outer.title, () => void this.#actions.chooseEvent(outer.id), {
-          title: "To what it is in",
-        }),
-      ],
-      ...isFrame
-        ? [
-          this.#exports(),
-          button("Link…", () => void showLink(this.#actions)),
-        ]
-        : [],
-    ];
-  }
-
-  #versions({ versions }: Detail): Node[] {
-    if (!versions) return [];
-    const { lowest, highest, own, shown } = versions;
-    const select = make("select", {
-      attributes: { id: "version", "aria-label": "Read the bytes as version" },
-    });
-    for (let version = lowest; version <= highest; version++) {
-      const text = version === own ? `as v${version}, its own` : `as v${version}`;
-      select.append(new Option(text, `${version}`, false, version === shown));
-    }
-    if (own < lowest || own > highest) select.prepend(new Option(`v${own}`, `${own}`, false, true));
-    select.addEventListener("change", () => void this.#actions.setVersion(Number(select.value)));
-    return [select];
-  }
-
-  #exports(): Node {
-    const select = make("select", { attributes: { id: "export", "aria-label": "Save as" } });
-    select.append(
-      new Option("Save…", ""),
-      new Option("frame as hex", "hex"),
-      new Option("frame as a C array", "c"),
-      new Option("frame as TypeScript", "ts"),
-      new Option("connection as pcapng", "pcapng"),
-    );
-    select.addEventListener("change", () => {
-      const form = select.value as ExportForm | "";
-      select.value = "";
-      if (form !== "") void this.#actions.save(form);
-    });
-    return select;
-  }
-
-  #notes({ notes, text }: Detail): Node[] {
-    const items = notes.map((note) => this.#note(note));
-    if (!text?.length) return items;
-    const lines = make("pre", {
-      text: text.join("\n"),
-      attributes: { tabindex: 0, role: "region", "aria-label": "Where it breaks" },
-    });
-    return [...items, make("li", { class: "plain" }, lines)];
-  }
-
-  #note({ severity, text, offset }: Note): Node {
-    const item = make("li", { class: severity, text });
-    if (offset !== undefined) {
-      item.append(button(`Byte ${offset}`, () => void this.#actions.chooseByte(offset)));
-    }
-    return item;
-  }
+export function setUpDetailsPane(actions: Actions): void {
+  byId("link-close").addEventListener("click", () => byId<HTMLDialogElement>("link-dialog").close());
+  byId("link-copy").addEventListener("click", () => {
+    void copyToClipboard(byId<HTMLInputElement>("link-url"), byId("link-status"));
+  });
+  actions.store.subscribe(({ details, status }, previous) => {
+    if (details !== previous.details) render(actions, details);
+    const location = status && details?.fileOffset !== undefined
+      ? ` · ${details.isFrame ? "frame" : "batch"} at file offset ${formatNumber(details.fileOffset)}`
+      : "";
+    setText(byId("status"), status + location);
+  });
 }
 
-function fact([name, value]: readonly [string, string]): Node {
-  return make("div", {}, make("dt", { text: name }), make("dd", { text: value }));
+function render(actions: Actions, details: EventDetails | null): void {
+  const title = byId("details-title");
+  title.dataset["event"] = `${details?.id ?? ""}`;
+  setText(title, details?.title ?? "No event selected");
+  byId("panes").classList.toggle("has-no-bytes", !details?.byteLength && !details?.roots.length);
+  const properties = Object.entries(details?.properties ?? {}).filter(([, value]) => value !== "");
+  byId("properties").replaceChildren(
+    ...properties.map(([name, value]) =>
+      createElement("div", {}, createElement("dt", {}, name), createElement("dd", {}, value))
+    ),
+  );
+  byId("details-actions").replaceChildren(...details ? createControls(actions, details) : []);
+  byId("notices").replaceChildren(...details ? createNotices(actions, details) : []);
+}
+
+function createControls(actions: Actions, details: EventDetails): HTMLElement[] {
+  const { id, versions, paired, parent, isFrame } = details;
+  const controls: HTMLElement[] = [];
+  if (versions) {
+    controls.push(createVersionSelect(versions, (version) => actions.loadDetails(id, version)));
+  }
+  for (const target of [paired, parent]) {
+    if (!target) continue;
+    controls.push(createButton(`Go to ${target.label}`, () => actions.selectEvent(target.id)));
+  }
+  if (isFrame) {
+    const showLink = async () => showLinkDialog(await actions.call("createLink", id));
+    controls.push(
+      createExportSelect((format) =>
+        actions.reportErrors(async () => download(await actions.call("exportEvent", id, format)))
+      ),
+      createButton("Link…", () => actions.reportErrors(showLink)),
+    );
+  }
+  return controls;
+}
+
+function createVersionSelect(
+  { min, max, actual, shown }: NonNullable<EventDetails["versions"]>,
+  onChange: (version: number) => unknown,
+): HTMLElement {
+  const versions = Array.from({ length: max - min + 1 }, (_, i) => min + i);
+  if (!versions.includes(actual)) versions.unshift(actual);
+  const options = versions.map((version) => {
+    const label = version === actual ? `v${version} (as sent)` : `Decode as v${version}`;
+    return new Option(label, `${version}`, false, version === shown);
+  });
+  const attributes = { id: "version", "aria-label": "Version to decode as" };
+  const select = createElement("select", attributes, ...options);
+  select.addEventListener("change", () => onChange(Number(select.value)));
+  return select;
+}
+
+function createExportSelect(onSelect: (format: ExportFormat) => unknown): HTMLElement {
+  const select = createElement(
+    "select",
+    { id: "export", "aria-label": "Export" },
+    new Option("Export…", ""),
+    ...Object.entries(EXPORT_LABELS).map(([format, label]) => new Option(label, format)),
+  );
+  select.addEventListener("change", () => {
+    if (select.value) onSelect(select.value as ExportFormat);
+    select.value = "";
+  });
+  return select;
+}
+
+function showLinkDialog(fragment: string): void {
+  const input = byId<HTMLInputElement>("link-url");
+  input.value = location.href.split("#")[0] + fragment;
+  setText(byId("link-status"), "");
+  byId<HTMLDialogElement>("link-dialog").showModal();
+  input.select();
+}
+
+function createNotices(actions: Actions, { notices, failureReport }: EventDetails): HTMLElement[] {
+  const items = notices.map(({ severity, text, offset }) => {
+    const item = createElement("li", { class: severity }, text);
+    if (offset !== undefined) {
+      item.append(createButton(`Go to byte ${offset}`, () => actions.selectByte(offset)));
+    }
+    return item;
+  });
+  if (!failureReport) return items;
+  const attributes = { tabindex: 0, role: "region", "aria-label": "Decode error report" };
+  return [...items, createElement("li", {}, createElement("pre", attributes, failureReport))];
 }

@@ -1,192 +1,117 @@
-// The list of frames.
-
 /// <reference lib="dom" />
 
-import type { RowView } from "../protocol.ts";
-import type { Actions } from "./actions.ts";
-import { byId, make, setText } from "./dom.ts";
-import { currentSource, type State } from "./state.ts";
-import { movedBy, VirtualList } from "./virtual_list.ts";
-import { WindowCache } from "./block_cache.ts";
+const ROWS_PER_BLOCK = 64;
+const ARROWS = { request: "→", response: "←" } as const;
 
-interface ColumnOf {
-  readonly title: string;
-  readonly short?: string;
-  readonly class: string;
-  readonly text: (row: RowView) => string;
-}
-
-const ARROWS = { request: "→", response: "←", "": "" } as const;
-
-const COLUMNS: readonly ColumnOf[] = [
-  { title: "Event", class: "number", text: ({ id }) => `${id}` },
-  { title: "Time, s", class: "number time", text: ({ time }) => time },
+const COLUMNS: readonly GridColumn<EventRow>[] = [
+  { title: "Event", class: "number", format: (row) => `${row.id}` },
+  { title: "Time (s)", class: "number time", format: (row) => row.time },
+  { title: "Connection", shortTitle: "Conn", class: "number connection", format: (row) => row.connection },
   {
-    title: "Connection",
-    short: "Con",
-    class: "number connection-cell",
-    text: ({ connection }) => connection,
+    title: "Direction",
+    shortTitle: "⇄",
+    class: "direction",
+    format: (row) => row.direction ? ARROWS[row.direction] : "",
   },
-  { title: "Direction", short: "⇄", class: "arrow", text: ({ direction }) => ARROWS[direction] },
-  { title: "What", class: "title", text: ({ title }) => title },
-  {
-    title: "Correlation",
-    short: "Corr",
-    class: "number correlation",
-    text: ({ correlation }) => correlation,
-  },
-  { title: "Bytes", class: "number size", text: ({ size }) => size },
-  { title: "Client, latency", class: "who", text: ({ who }) => who },
-  { title: "Notes", class: "notes-cell", text: ({ notes }) => notes },
+  { title: "Type", class: "title", format: (row) => row.title },
+  { title: "Correlation ID", shortTitle: "Corr ID", class: "number correlation", format: (row) => row.correlationId },
+  { title: "Bytes", class: "number size", format: (row) => row.size },
+  { title: "Client ID / latency", class: "client", format: (row) => row.clientOrLatency },
+  { title: "Notes", class: "notes", format: (row) => row.notes },
 ];
 
-/** Shows the frames of the source. */
-export class FrameList {
+/** The list of events. */
+export class EventList {
   readonly #actions: Actions;
-  readonly #box: HTMLElement = byId("frames");
+  readonly #element = byId("events");
   readonly #list: VirtualList;
-  readonly #rows: WindowCache<RowView>;
+  readonly #rows: BlockCache<EventRow>;
 
-  /** A list that follows the state. */
   constructor(actions: Actions) {
     this.#actions = actions;
-    this.#list = new VirtualList(this.#box, {
-      row: (i) => this.#row(i),
-      head: headOf(COLUMNS),
-      bodyRole: "rowgroup",
-    });
-    this.#rows = new WindowCache(
-      64,
-      (from, count) =>
-        actions.link.ask({ type: "rows", source: actions.state.current, from, count }),
-      () => this.#drawRows(),
+    const header = createGridHeader(COLUMNS);
+    this.#list = new VirtualList(this.#element, (position) => this.#renderRow(position), header);
+    this.#rows = new BlockCache(
+      ROWS_PER_BLOCK,
+      (position, count) => actions.call("getRows", position, count),
+      () => this.#renderRows(),
     );
-    this.#box.addEventListener("keydown", (event) => this.#key(event));
-    this.#box.addEventListener("contextmenu", (event) => this.#menu(event));
-    this.#box.addEventListener("mousedown", (event) => this.#press(event));
-    actions.store.subscribe((state, before) => this.#draw(state, before));
+    this.#element.addEventListener("keydown", (event) => this.#handleKey(event));
+    this.#element.addEventListener("mousedown", (event) => this.#handleMouseDown(event));
+    this.#element.addEventListener("contextmenu", (event) => this.#handleContextMenu(event));
+    actions.store.subscribe((state, previous) => this.#render(state, previous));
   }
 
-  #draw(state: State, before: State): void {
-    const source = currentSource(state);
-    const rows = source?.progress.rows ?? 0;
-    const old = currentSource(before);
-    const isOther = state.current !== before.current ||
-      source?.progress.generation !== old?.progress.generation;
-    const isBusy = state.isFiltering || /ing$/.test(source?.progress.phase ?? "");
-    this.#box.setAttribute("aria-busy", `${isBusy}`);
-    const wasShown = before.tab === "frames" && !before.showsStart;
-    if (isOther) this.#rows.clear(rows);
-    if (isOther || rows !== old?.progress.rows || !wasShown) {
-      this.#rows.grow(rows);
-      this.#box.setAttribute("aria-rowcount", `${rows + 1}`);
-      this.#list.show(rows);
+  #render(state: PageState, previous: PageState): void {
+    const progress = getCurrentSource(state)?.progress;
+    const oldProgress = getCurrentSource(previous)?.progress;
+    const rowCount = progress?.rowCount ?? 0;
+    const isStale = state.sourceId !== previous.sourceId ||
+      progress?.generation !== oldProgress?.generation;
+    this.#element.setAttribute("aria-busy", `${state.isFilterPending || isBusy(progress)}`);
+    this.#list.setActive(state.position);
+    if (isStale) this.#rows.clear();
+    if (isStale || rowCount !== oldProgress?.rowCount || !isTabVisible(previous, "events")) {
+      this.#rows.length = rowCount;
+      this.#element.setAttribute("aria-rowcount", `${rowCount + 1}`);
+      this.#list.setCount(rowCount);
     }
-    if (state.row !== before.row || isOther) {
-      if (state.row >= 0) this.#list.reveal(state.row);
-      this.#drawRows();
+    if (isStale || state.position !== previous.position) {
+      if (state.position >= 0) this.#list.scrollTo(state.position);
+      this.#renderRows();
     }
   }
 
-  /** A log has offsets where a capture has times, and no connections. */
-  #nameColumns(): void {
-    const isLog = /^(?:batch|record)$/.test(this.#rows.get(0)?.kind ?? "");
-    this.#box.classList.toggle("is-log", isLog);
-    const title = this.#box.querySelector<HTMLElement>("[role=columnheader].time");
-    if (title) setText(title, isLog ? "Offset" : "Time, s");
+  #renderRows(): void {
+    // A log segment has offsets instead of times, and no connection columns.
+    const firstKind = this.#rows.get(0)?.kind;
+    const isLog = firstKind === "batch" || firstKind === "record";
+    this.#element.classList.toggle("is-log", isLog);
+    setText(this.#element.querySelector(".grid-header .time")!, isLog ? "Offset" : "Time (s)");
+    this.#list.render();
   }
 
-  #drawRows(): void {
-    this.#nameColumns();
-    this.#list.draw();
-    const { row } = this.#actions.state;
-    const id = `frame-${row}`;
-    if (document.getElementById(id)) this.#box.setAttribute("aria-activedescendant", id);
-    else this.#box.removeAttribute("aria-activedescendant");
+  #renderRow(position: number): HTMLElement {
+    const row = this.#rows.get(position);
+    const isSelected = position === this.#actions.state.position;
+    const element = createGridRow(COLUMNS, row, position, isSelected);
+    if (!row) return element;
+    element.dataset["kind"] = row.kind;
+    element.classList.add(row.severity);
+    if (row.isNested) element.classList.add("nested");
+    if (row.isCollapsed) element.classList.add("collapsed");
+    setAttributes(element.querySelector(".direction")!, { "aria-label": row.direction });
+    return element;
   }
 
-  #row(index: number): HTMLElement {
-    const row = this.#rows.get(index);
-    const isSelected = index === this.#actions.state.row;
-    const cells = COLUMNS.map((column) =>
-      make("span", {
-        class: column.class,
-        text: row ? column.text(row) : "",
-        attributes: { role: "gridcell", ...row && arrowName(column, row) },
-      })
-    );
-    const inner = row && row.depth > 0 ? " inner" : "";
-    const fold = row?.folded ? " fold" : "";
-    return make("div", {
-      class: `line ${row?.severity ?? ""} ${row?.kind ?? ""}${inner}${fold}`,
-      attributes: {
-        role: "row",
-        id: `frame-${index}`,
-        "aria-rowindex": index + 2,
-        "aria-selected": isSelected,
-        "data-index": index,
-      },
-    }, ...cells);
+  #handleMouseDown(event: MouseEvent): void {
+    const position = this.#list.findIndex(event);
+    if (event.button !== 0 || position === undefined) return;
+    const isDoubleClick = event.detail === 2;
+    if (!isDoubleClick || !this.#expandRun(position)) void this.#actions.selectPosition(position);
   }
 
-  /** Not a click: rows may be drawn anew between pressing and letting go. */
-  #press(event: MouseEvent): void {
-    const index = event.button === 0 ? indexOf(event) : undefined;
-    if (index === undefined) return;
-    if (event.detail === 2 && this.#rows.get(index)?.folded) void this.#actions.unfold(index);
-    else void this.#actions.choose(index);
-  }
-
-  #menu(event: MouseEvent): void {
-    const index = indexOf(event);
-    if (index === undefined) return;
+  async #handleContextMenu(event: MouseEvent): Promise<void> {
+    const position = this.#list.findIndex(event);
+    if (position === undefined) return;
     event.preventDefault();
-    const { clientX: x, clientY: y } = event;
-    void this.#actions.choose(index).then(() =>
-      this.#box.dispatchEvent(new CustomEvent("filter-menu", { bubbles: true, detail: { x, y } }))
-    );
+    await this.#actions.selectPosition(position);
+    requestFilterMenu({ x: event.clientX, y: event.clientY });
   }
 
-  #key(event: KeyboardEvent): void {
-    const { row } = this.#actions.state;
-    const to = movedBy(event.key, row, this.#list.count, this.#list.page);
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (to !== undefined) void this.#actions.choose(to);
-    else if (event.key === "Enter") this.#enter(row);
-    else return;
+  #handleKey(event: KeyboardEvent): void {
+    const { position } = this.#actions.state;
+    const target = this.#list.navigate(event.key, position);
+    if (hasModifier(event) || (target === undefined && event.key !== "Enter")) return;
     event.preventDefault();
+    if (target !== undefined) void this.#actions.selectPosition(target);
+    else if (!this.#expandRun(position)) byId("tree").focus();
   }
 
-  #enter(index: number): void {
-    if (this.#rows.get(index)?.folded) void this.#actions.unfold(index);
-    else byId("tree").focus();
+  /** Expands a collapsed run. Returns `false` if the row is not one. */
+  #expandRun(position: number): boolean {
+    if (!this.#rows.get(position)?.isCollapsed) return false;
+    void this.#actions.call("expandRun", position);
+    return true;
   }
-}
-
-/** An arrow is read out as what it stands for. */
-function arrowName(column: ColumnOf, { direction }: RowView): Record<string, string> {
-  return column.class === "arrow" && direction ? { "aria-label": direction } : {};
-}
-
-/** The row of column titles. */
-function headOf(columns: readonly ColumnOf[]): HTMLElement {
-  const cells = columns.map(({ title, short, class: name }) =>
-    make("span", {
-      class: name,
-      text: short ?? title,
-      attributes: { role: "columnheader", ...short !== undefined && { "aria-label": title } },
-    })
-  );
-  const line = make(
-    "div",
-    { class: "line", attributes: { role: "row", "aria-rowindex": 1 } },
-    ...cells,
-  );
-  return make("div", { class: "head", attributes: { role: "rowgroup" } }, line);
-}
-
-/** The row that an event happened on. */
-function indexOf({ target }: Event): number | undefined {
-  const index = (target as Element).closest<HTMLElement>("[data-index]")?.dataset["index"];
-  return index === undefined ? undefined : Number(index);
 }

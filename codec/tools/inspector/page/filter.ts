@@ -1,113 +1,98 @@
-// The filter box, and the menu of filters for what is selected.
-
 /// <reference lib="dom" />
 
-import type { FilterChoice } from "../protocol.ts";
-import type { Actions } from "./actions.ts";
-import { button, byId, setText } from "./dom.ts";
-import { currentSource, type State } from "./state.ts";
-
-/** Where a menu is to open, and what for. */
-interface MenuPlace {
+/** Where to open the filter menu, in viewport coordinates, and for which field. */
+interface MenuRequest {
   readonly x: number;
   readonly y: number;
-  readonly node?: number;
+  readonly nodeId?: number | undefined;
 }
 
-/** Wires the filter box. */
-export class FilterBox {
-  readonly #actions: Actions;
-  readonly #input: HTMLInputElement = byId("filter");
-  readonly #menu: HTMLElement = byId("menu");
-  #opener: Element | null = null;
+const MENU_EVENT = "filter-menu";
+const VIEWPORT_MARGIN_PX = 4;
 
-  /** A box that follows the state. */
+/** Opens the menu of suggested filters. Other views call this on a right-click. */
+export function requestFilterMenu(request: MenuRequest): void {
+  dispatchEvent(new CustomEvent(MENU_EVENT, { detail: request }));
+}
+
+/** The filter input, and the menu of suggested filters for the selection. */
+export class FilterBar {
+  readonly #actions: Actions;
+  readonly #input = byId<HTMLInputElement>("filter");
+  readonly #menu = byId("menu");
+  /** The element that had the focus before the menu opened. */
+  #opener: HTMLElement | null = null;
+
   constructor(actions: Actions) {
     this.#actions = actions;
-    void this.#offerWords();
-    byId("filter-form").addEventListener("submit", (event) => {
-      event.preventDefault();
-      void actions.filter(this.#input.value);
-    });
+    const options = filterFields.map(({ name, description }) => new Option(description, name));
+    byId("filter-fields").append(...options);
+    onSubmit("filter-form", () => actions.applyFilter(this.#input.value));
     byId("filter-clear").addEventListener("click", () => this.#apply(""));
-    byId("filter-by").addEventListener("click", () => this.openAt(byId("filter-by")));
-    addEventListener("filter-menu", (event) => {
-      void this.#open((event as CustomEvent<MenuPlace>).detail);
-    });
-    this.#menu.addEventListener("keydown", (event) => this.#key(event));
+    byId("filter-by").addEventListener("click", () => this.openMenuAt(byId("filter-by")));
+    addEventListener(MENU_EVENT, (event) => this.#openMenu((event as CustomEvent).detail));
     addEventListener("pointerdown", ({ target }) => {
-      if (!this.#menu.contains(target as Node)) this.#close(false);
+      if (!this.#menu.contains(target as Node)) this.#menu.hidden = true;
     });
-    actions.store.subscribe((state, before) => this.#draw(state, before));
+    this.#menu.addEventListener("keydown", (event) => this.#handleMenuKey(event));
+    actions.store.subscribe((state, previous) => this.#render(state, previous));
   }
 
-  /** Opens the menu below an element, for the field that is selected there, else for the frame. */
-  openAt(element: Element): void {
+  /** Opens the menu next to an element. At the tree, it suggests filters for the selected field. */
+  openMenuAt(element: Element): void {
     const { left, bottom } = element.getBoundingClientRect();
-    const { chosen } = this.#actions.state.tree;
-    const isTree = element.id === "tree" && chosen !== null;
-    void this.#open({
-      x: left + 12,
-      y: Math.min(bottom, innerHeight / 2),
-      ...isTree && { node: chosen },
-    });
+    const nodeId = element.id === "tree" ? this.#actions.state.tree.selected : null;
+    const y = Math.min(bottom, innerHeight / 2);
+    void this.#openMenu({ x: left + 12, y, nodeId: nodeId ?? undefined });
   }
 
-  async #offerWords(): Promise<void> {
-    const words = await this.#actions.link.ask({ type: "vocabulary" });
-    byId("filter-words").append(...words.map(({ word, about }) => new Option(about, word)));
-  }
-
-  #draw(state: State, before: State): void {
-    setText(byId("filter-error"), state.filterError);
-    this.#input.toggleAttribute("aria-invalid", state.filterError !== "");
-    const filter = currentSource(state)?.filter ?? "";
+  #render(state: PageState, previous: PageState): void {
+    const filter = getCurrentSource(state)?.filter ?? "";
+    const oldFilter = getCurrentSource(previous)?.filter ?? "";
+    setInputError("filter", state.filterError);
     byId("filter-clear").hidden = filter === "";
-    byId<HTMLButtonElement>("filter-by").disabled = state.detail === null;
-    const isOther = state.current !== before.current ||
-      filter !== (currentSource(before)?.filter ?? "");
-    if (isOther) this.#input.value = filter;
+    byId<HTMLButtonElement>("filter-by").disabled = state.details === null;
+    if (state.sourceId !== previous.sourceId || filter !== oldFilter) this.#input.value = filter;
   }
 
   #apply(filter: string): void {
     this.#input.value = filter;
-    void this.#actions.filter(filter);
+    void this.#actions.applyFilter(filter);
   }
 
-  async #open({ x, y, node }: MenuPlace): Promise<void> {
-    this.#opener = document.activeElement;
-    const own = node === undefined ? [] : await this.#actions.choices(node);
-    const choices = own.length > 0 ? own : await this.#actions.choices();
-    if (choices.length === 0) return;
-    this.#menu.replaceChildren(...choices.map((choice) => this.#item(choice)));
-    this.#menu.hidden = false;
-    const { offsetWidth, offsetHeight } = this.#menu;
-    this.#menu.style.left = `${Math.max(4, Math.min(x, innerWidth - offsetWidth - 4))}px`;
-    this.#menu.style.top = `${Math.max(4, Math.min(y, innerHeight - offsetHeight - 4))}px`;
-    (this.#menu.firstElementChild as HTMLElement).focus();
+  async #openMenu({ x, y, nodeId }: MenuRequest): Promise<void> {
+    const { details } = this.#actions.state;
+    if (!details) return;
+    this.#opener = document.activeElement as HTMLElement | null;
+    const filters = await this.#actions.call("suggestFilters", details.id, nodeId);
+    const items = filters.map((filter) =>
+      createButton(filter, () => {
+        this.#closeMenu();
+        this.#apply(filter);
+      }, { role: "menuitem", tabindex: -1 })
+    );
+    const menu = this.#menu;
+    menu.replaceChildren(...items);
+    menu.hidden = false;
+    const clamp = (position: number, max: number) =>
+      Math.max(VIEWPORT_MARGIN_PX, Math.min(position, max - VIEWPORT_MARGIN_PX));
+    menu.style.left = `${clamp(x, innerWidth - menu.offsetWidth)}px`;
+    menu.style.top = `${clamp(y, innerHeight - menu.offsetHeight)}px`;
+    items[0]?.focus();
   }
 
-  #item({ label, filter }: FilterChoice): HTMLElement {
-    const choose = () => {
-      this.#close(true);
-      this.#apply(filter);
-    };
-    return button(label, choose, { attributes: { role: "menuitem", tabindex: -1 } });
-  }
-
-  #close(givesFocusBack: boolean): void {
-    if (this.#menu.hidden) return;
+  #closeMenu(): void {
     this.#menu.hidden = true;
-    if (givesFocusBack) (this.#opener as HTMLElement | null)?.focus();
+    this.#opener?.focus();
   }
 
-  #key(event: KeyboardEvent): void {
+  #handleMenuKey(event: KeyboardEvent): void {
     const items = [...this.#menu.children] as HTMLElement[];
-    const at = items.indexOf(document.activeElement as HTMLElement);
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key];
-    if (event.key === "Escape" || event.key === "Tab") this.#close(true);
-    else if (to === undefined) return;
-    else items[(to + items.length) % items.length]!.focus();
+    const index = items.indexOf(document.activeElement as HTMLElement);
+    const target = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: -1 }[event.key];
+    if (event.key === "Escape" || event.key === "Tab") this.#closeMenu();
+    else if (target === undefined) return;
+    else items.at(target % items.length)!.focus();
     event.preventDefault();
     event.stopPropagation();
   }

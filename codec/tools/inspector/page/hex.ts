@@ -1,192 +1,145 @@
-// The bytes of the frame: offset, hexadecimal, ASCII. Only the rows in sight exist.
-
 /// <reference lib="dom" />
 
-import { ROLE } from "../protocol.ts";
-import type { Actions } from "./actions.ts";
-import { byId, make } from "./dom.ts";
-import type { Range, State } from "./state.ts";
-import { VirtualList } from "./virtual_list.ts";
-import { WindowCache } from "./block_cache.ts";
+const BYTES_PER_BLOCK = 2_048;
 
-const WIDTH = 16;
-
-/** A byte and what it is for. */
-interface Cell {
-  readonly byte: number;
-  readonly role: number;
-}
-
-/** Shows the bytes of the frame. */
+/** The hex dump of the selected event, and its "Go to byte" form. */
 export class HexView {
   readonly #actions: Actions;
-  readonly #box: HTMLElement = byId("hex");
-  readonly #list: VirtualList;
-  readonly #cells: WindowCache<Cell>;
+  readonly #element = byId("hex");
+  readonly #list = new VirtualList(this.#element, (index) => this.#renderRow(index));
+  readonly #bytes: BlockCache<AnnotatedByte>;
 
-  /** A view that follows the state. */
   constructor(actions: Actions) {
     this.#actions = actions;
-    this.#list = new VirtualList(this.#box, { row: (i) => this.#row(i), bodyRole: "rowgroup" });
-    this.#cells = new WindowCache(
-      2_048,
-      (from, count) => this.#fetch(from, count),
-      () => this.#list.draw(),
+    this.#bytes = new BlockCache(
+      BYTES_PER_BLOCK,
+      (offset, count) => actions.call("getBytes", offset, count),
+      () => this.#list.render(),
     );
-    this.#box.addEventListener("mousedown", (event) => {
-      const offset = event.button === 0 ? offsetOf(event) : undefined;
-      if (offset !== undefined) void actions.chooseByte(offset);
+    this.#element.addEventListener("mousedown", (event) => {
+      const offset = findOffset(event);
+      if (event.button === 0 && offset !== undefined) void actions.selectByte(offset);
     });
-    this.#box.addEventListener("pointermove", (event) => this.#hover(event));
-    this.#box.addEventListener("keydown", (event) => this.#key(event));
-    actions.store.subscribe((state, before) => this.#draw(state, before));
+    this.#element.addEventListener("pointermove", (event) => this.#handleHover(event));
+    this.#element.addEventListener("keydown", (event) => this.#handleKey(event));
+    onSubmit("goto-form", () => this.#goToByte(byId<HTMLInputElement>("goto").value.trim()));
+    actions.store.subscribe((state, previous) => this.#render(state, previous));
   }
 
-  async #fetch(from: number, count: number): Promise<Cell[]> {
-    const source = this.#actions.state.current;
-    const { bytes, roles } = await this.#actions.link.ask({ type: "bytes", source, from, count });
-    return Array.from(bytes, (byte, i) => ({ byte, role: roles[i]! }));
-  }
-
-  #draw(state: State, before: State): void {
-    const { detail, range, cursor, hovered } = state;
-    if (detail !== before.detail) {
-      this.#cells.clear(detail?.bytes ?? 0);
-      const rows = Math.ceil((detail?.bytes ?? 0) / WIDTH);
-      this.#box.setAttribute("aria-rowcount", `${rows}`);
-      this.#box.scrollTop = 0;
-      this.#list.show(rows);
+  #render({ details, selectedBytes, hoveredBytes, cursor }: PageState, previous: PageState): void {
+    this.#list.setActive(toRowIndex(cursor));
+    if (details !== previous.details) {
+      this.#bytes.clear();
+      this.#bytes.length = details?.byteLength ?? 0;
+      const rowCount = Math.ceil(this.#bytes.length / ROW_BYTES);
+      this.#element.setAttribute("aria-rowcount", `${rowCount}`);
+      this.#element.scrollTop = 0;
+      this.#list.setCount(rowCount);
     }
-    const isMoved = range !== before.range || cursor !== before.cursor;
-    if (isMoved && range) this.#reveal(range, cursor);
-    else if (isMoved || hovered !== before.hovered) this.#list.draw();
-    this.#activate(cursor);
+    const hasMoved = selectedBytes !== previous.selectedBytes || cursor !== previous.cursor;
+    if (hasMoved && selectedBytes) this.#scrollTo(selectedBytes, cursor);
+    else if (hasMoved || hoveredBytes !== previous.hoveredBytes) this.#list.render();
   }
 
-  /** The end of the range too, if both fit. */
-  #reveal({ start, end }: Range, cursor: number): void {
-    const first = Math.floor(start / WIDTH);
-    const last = Math.floor(Math.max(start, end - 1) / WIDTH);
-    if (last - first < this.#list.page) this.#list.reveal(last);
-    const isInside = cursor >= start && cursor < end;
-    this.#list.reveal(isInside ? Math.floor(cursor / WIDTH) : first);
+  /** Shows the whole range if it fits. Otherwise it shows the cursor or the start of the range. */
+  #scrollTo(range: OffsetRange, cursor: number): void {
+    const first = toRowIndex(range.start);
+    const last = toRowIndex(Math.max(range.start, range.end - 1));
+    if (last - first < this.#list.pageSize) this.#list.scrollTo(last);
+    this.#list.scrollTo(contains(range, cursor) ? toRowIndex(cursor) : first);
   }
 
-  #activate(cursor: number): void {
-    const id = `bytes-${Math.floor(cursor / WIDTH)}`;
-    if (document.getElementById(id)) this.#box.setAttribute("aria-activedescendant", id);
-    else this.#box.removeAttribute("aria-activedescendant");
-  }
-
-  #row(index: number): HTMLElement {
-    const { detail, cursor } = this.#actions.state;
-    const start = index * WIDTH;
-    const end = Math.min(start + WIDTH, detail?.bytes ?? 0);
-    const hex = make("span", { class: "pairs", attributes: { role: "gridcell" } });
-    const ascii = make("span", { class: "ascii", attributes: { role: "gridcell" } });
-    for (let offset = start; offset < end; offset++) {
-      const cell = this.#cells.get(offset);
-      const name = `byte ${this.#classes(offset, cell)}`;
-      const attributes = { "data-offset": offset };
-      hex.append(make("span", { class: name, text: hexOf(cell), attributes }));
-      ascii.append(make("span", { class: name, text: asciiOf(cell), attributes }));
+  #renderRow(index: number): HTMLElement {
+    const { selectedBytes, hoveredBytes, cursor } = this.#actions.state;
+    const start = index * ROW_BYTES;
+    const hex = createElement("span", { class: "pairs", role: "gridcell" });
+    const ascii = createElement("span", { class: "ascii", role: "gridcell" });
+    for (let offset = start; offset < Math.min(start + ROW_BYTES, this.#bytes.length); offset++) {
+      const byte = this.#bytes.get(offset);
+      const classes = [
+        "byte",
+        byte?.role,
+        byte?.isRedacted && "redacted",
+        contains(selectedBytes, offset) && "selected",
+        contains(hoveredBytes, offset) && "hovered",
+        selectedBytes && offset === cursor && "cursor",
+      ];
+      const attributes = { class: classes.filter(Boolean).join(" "), "data-offset": offset };
+      const [hexText, asciiText] = formatByte(byte);
+      hex.append(createElement("span", attributes, hexText));
+      ascii.append(createElement("span", attributes, asciiText));
     }
-    const place = start.toString(16).padStart(6, "0");
-    const offset = make("span", {
-      class: "offset",
-      text: place,
-      attributes: { role: "rowheader" },
-    });
-    return make(
-      "div",
-      {
-        class: "line",
-        attributes: {
-          role: "row",
-          id: `bytes-${index}`,
-          "aria-rowindex": index + 1,
-          ...cursor >= start && cursor < end && { "aria-current": true },
-        },
-      },
-      offset,
-      hex,
-      ascii,
-    );
+    const address = start.toString(16).padStart(6, "0");
+    const heading = createElement("span", { class: "offset", role: "rowheader" }, address);
+    const isCurrent = toRowIndex(cursor) === index;
+    const aria = { role: "row", "aria-rowindex": index + 1, "aria-current": isCurrent || undefined };
+    return createElement("div", { class: "line", ...aria }, heading, hex, ascii);
   }
 
-  #classes(offset: number, cell: Cell | undefined): string {
-    const { range, cursor, hovered } = this.#actions.state;
-    const role = cell ? cell.role & ~ROLE.masked : ROLE.none;
-    const names = [
-      role === ROLE.tag
-        ? "tag"
-        : role === ROLE.length
-        ? "length"
-        : role === ROLE.value
-        ? "value"
-        : "",
-      cell && cell.role & ROLE.masked ? "masked" : "",
-      isIn(range, offset) ? "chosen" : "",
-      isIn(hovered, offset) ? "hovered" : "",
-      range && offset === cursor ? "cursor" : "",
-    ];
-    return names.filter((name) => name !== "").join(" ");
-  }
-
-  #hover(event: PointerEvent): void {
-    const offset = offsetOf(event);
+  #handleHover(event: PointerEvent): void {
+    const offset = findOffset(event);
     if (offset === undefined) return;
-    const cell = this.#cells.get(offset);
-    if (!cell) return;
-    const what = ["", "tag", "length", "value"][cell.role & ~ROLE.masked];
-    const byte = cell.role & ROLE.masked ? "masked" : `${cell.byte}`;
-    const status = [`byte ${offset} (0x${offset.toString(16)})`, byte, what];
-    const hovered = this.#actions.state.hovered;
-    if (hovered?.start === offset && hovered.end === offset + 1) return;
-    this.#actions.hover(
-      { start: offset, end: offset + 1 },
-      status.filter((part) => part).join(" · "),
-    );
+    const byte = this.#bytes.get(offset);
+    const { hoveredBytes } = this.#actions.state;
+    if (!byte || (hoveredBytes?.start === offset && hoveredBytes.end === offset + 1)) return;
+    const value = byte.isRedacted ? "redacted" : `${byte.value}`;
+    const parts = [`byte ${offset} (0x${offset.toString(16)})`, value, byte.role];
+    this.#actions.store.update({
+      hoveredBytes: { start: offset, end: offset + 1 },
+      status: parts.filter(Boolean).join(" · "),
+    });
   }
 
-  #key(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const { cursor, detail } = this.#actions.state;
-    const last = (detail?.bytes ?? 0) - 1;
-    const steps: Readonly<Record<string, number>> = {
-      ArrowLeft: -1,
-      ArrowRight: 1,
-      ArrowUp: -WIDTH,
-      ArrowDown: WIDTH,
-      PageUp: -WIDTH * this.#list.page,
-      PageDown: WIDTH * this.#list.page,
-      Home: -cursor,
-      End: last - cursor,
-      Enter: 0,
-    };
-    const step = steps[event.key];
-    if (step === undefined || last < 0) return;
+  #handleKey(event: KeyboardEvent): void {
+    const { cursor } = this.#actions.state;
+    const lastOffset = this.#bytes.length - 1;
+    const pageBytes = ROW_BYTES * this.#list.pageSize;
+    const target = {
+      ArrowLeft: cursor - 1,
+      ArrowRight: cursor + 1,
+      ArrowUp: cursor - ROW_BYTES,
+      ArrowDown: cursor + ROW_BYTES,
+      PageUp: cursor - pageBytes,
+      PageDown: cursor + pageBytes,
+      Home: 0,
+      End: lastOffset,
+      Enter: cursor,
+    }[event.key];
+    if (hasModifier(event) || target === undefined || lastOffset < 0) return;
     event.preventDefault();
-    void this.#actions.chooseByte(Math.max(0, Math.min(last, cursor + step)));
+    void this.#actions.selectByte(Math.max(0, Math.min(lastOffset, target)));
+  }
+
+  #goToByte(text: string): void {
+    const { length } = this.#bytes;
+    if (length === 0) return setInputError("goto", "This event has no bytes.");
+    if (!/^(?:\d+|0x[\da-f]+)$/i.test(text) || Number(text) >= length) {
+      return setInputError("goto", `Enter an offset from 0 to ${length - 1}.`);
+    }
+    setInputError("goto", "");
+    void this.#actions.selectByte(Number(text));
+    this.#element.focus();
   }
 }
 
-function isIn(range: Range | null, offset: number): boolean {
+function toRowIndex(offset: number): number {
+  return Math.floor(offset / ROW_BYTES);
+}
+
+function contains(range: OffsetRange | null, offset: number): boolean {
   return range !== null && range.start <= offset && offset < range.end;
 }
 
-function offsetOf({ target }: Event): number | undefined {
+/** Returns the offset of the byte under a pointer event. */
+function findOffset({ target }: Event): number | undefined {
   const { offset } = (target as HTMLElement).dataset;
   return offset === undefined ? undefined : Number(offset);
 }
 
-function hexOf(cell: Cell | undefined): string {
-  if (!cell) return "  ";
-  return cell.role & ROLE.masked ? "**" : cell.byte.toString(16).padStart(2, "0");
-}
-
-function asciiOf(cell: Cell | undefined): string {
-  if (!cell) return " ";
-  if (cell.role & ROLE.masked) return "*";
-  return cell.byte >= 32 && cell.byte < 127 ? String.fromCharCode(cell.byte) : ".";
+/** A byte that is still loading is blank. */
+function formatByte(byte: AnnotatedByte | undefined): [hex: string, ascii: string] {
+  if (!byte) return ["  ", " "];
+  if (byte.isRedacted) return ["**", "*"];
+  const bytes = Uint8Array.of(byte.value);
+  return [toHexPairs(bytes)[0]!, toAscii(bytes)];
 }

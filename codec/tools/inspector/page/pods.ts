@@ -1,127 +1,100 @@
-// Brokers by pod, what an audit finds, and a plan to copy.
-
 /// <reference lib="dom" />
 
-import type { ClusterAudit, ClusterPods, PodsView } from "../protocol.ts";
-import type { Actions } from "./actions.ts";
-import { copyFrom } from "./dialog.ts";
-import { announce, button, byId, make, setText } from "./dom.ts";
-import { currentSource, type State } from "./state.ts";
-import { tableOf } from "./table.ts";
+const MAX_INTERVAL = 2 ** 31 - 1;
 
-/** Shows the pods of the source. */
-export class PodsPanel {
+/** The Pods tab: brokers by pod, a canary audit and a reassignment plan (KIP-1095). */
+export class PodsTab {
   readonly #actions: Actions;
-  readonly #panel: HTMLElement = byId("pods");
-  readonly #interval: HTMLInputElement = byId("canary-interval");
-  readonly #pod: HTMLInputElement = byId("canary-pod");
-  #asked = 0; // the newest question
-  #place = ""; // what it was about
+  readonly #element = byId("pods");
+  /** Identifies the latest `getPods` call, so that the results of earlier ones are dropped. */
+  #lastCall = 0;
+  #renderedVersion = "";
 
-  /** A panel that follows the state. */
   constructor(actions: Actions) {
     this.#actions = actions;
-    byId("canaries").addEventListener("submit", (event) => {
-      event.preventDefault();
-      actions.setCanaries({ interval: this.#interval.value, pod: this.#pod.value });
-    });
-    actions.store.subscribe((state, before) => void this.#draw(state, before));
+    onSubmit("canary-form", () => actions.store.update({ canary: readCanarySettings() }));
+    actions.store.subscribe((state, previous) => this.#render(state, previous));
   }
 
-  async #draw(state: State, before: State): Promise<void> {
-    if (state.tab !== "pods" || state.showsStart) return;
-    const isSame = before.tab === "pods" && !before.showsStart &&
-      state.canaries === before.canaries && placeOf(state) === placeOf(before);
-    if (isSame) return;
-    const asked = ++this.#asked;
-    const isReading = currentSource(state)?.progress.phase === "reading";
-    if (isReading || placeOf(state) !== this.#place) this.#say("Looking for brokers …");
-    this.#place = placeOf(state);
-    this.#panel.setAttribute("aria-busy", "true");
-    if (isReading) return; // until it is read
-    const { current: source, canaries } = state;
-    try {
-      const view = await this.#actions.link.ask({
-        type: "pods",
-        source,
-        ...canaries && { canaries },
-      });
-      if (asked === this.#asked) this.#show(view);
-    } catch (error) {
-      if (asked === this.#asked) this.#say((error as Error).message);
+  async #render(state: PageState, previous: PageState): Promise<void> {
+    const version = getSourceVersion(state);
+    const isUnchanged = isTabVisible(previous, "pods") && state.canary === previous.canary &&
+      version === getSourceVersion(previous);
+    if (!isTabVisible(state, "pods") || isUnchanged) return;
+    const call = ++this.#lastCall;
+    const isReading = getCurrentSource(state)?.progress.phase === "reading";
+    if (isReading || version !== this.#renderedVersion) {
+      this.#element.replaceChildren(createPlaceholder("Searching for brokers…"));
     }
-  }
+    this.#renderedVersion = version;
+    this.#element.setAttribute("aria-busy", "true");
+    if (isReading) return;
 
-  #say(text: string): void {
-    this.#panel.setAttribute("aria-busy", "false");
-    this.#panel.replaceChildren(make("p", { class: "empty-text", text }));
-  }
-
-  #show({ wrong, remark, clusters }: PodsView): void {
-    showError(this.#interval, wrong.interval);
-    showError(this.#pod, wrong.pod);
-    this.#panel.setAttribute("aria-busy", "false");
-    this.#panel.replaceChildren(
-      ...remark === "" ? [] : [make("p", { class: "empty-text", text: remark })],
-      ...clusters.map((cluster, i) => this.#cluster(cluster, i)),
+    const { problem, clusters } = await this.#actions.call("getPods", state.canary)
+      .catch((error: Error): PodsReport => ({ problem: error.message, clusters: [] }));
+    if (call !== this.#lastCall) return;
+    this.#element.setAttribute("aria-busy", "false");
+    this.#element.replaceChildren(
+      ...problem ? [createPlaceholder(problem)] : [],
+      ...clusters.map(createClusterSection),
     );
-    const texts = clusters.flatMap(({ audit }) => audit ? [audit.text] : []);
-    announce([wrong.interval, wrong.pod, ...texts].filter((text) => text !== "").join(". "));
-  }
-
-  #cluster({ title, tables, audit }: ClusterPods, i: number): HTMLElement {
-    return make(
-      "section",
-      { attributes: { "aria-label": title } },
-      make("h2", { text: title }),
-      ...tables.map((table) => tableOf(table)),
-      ...audit ? this.#audit(audit, i) : [],
-    );
-  }
-
-  #audit({ text, tables, plan, stays }: ClusterAudit, i: number): readonly HTMLElement[] {
-    return [
-      make("h3", { text }),
-      ...tables.map((table) => tableOf(table)),
-      ...plan === "" ? [] : [this.#plan(plan, i)],
-      make("ul", { class: "stays" }, ...stays.map((text) => make("li", { text }))),
-    ];
-  }
-
-  #plan(plan: string, i: number): HTMLElement {
-    const id = `plan-${i}`;
-    const text = make("textarea", {
-      attributes: { id, rows: 5, readonly: "", spellcheck: false },
-    });
-    text.value = plan;
-    const note = make("span");
-    return make(
-      "div",
-      { class: "plan" },
-      make("label", {
-        text: "The moves that clear LEAK and SPILL, for kafka-reassign-partitions",
-        attributes: { for: id },
-      }),
-      text,
-      make(
-        "div",
-        { class: "row" },
-        button("Copy", () => void copyFrom(text, note)),
-        button("Save", () => this.#actions.saveText("reassignment.json", plan)),
-        note,
-      ),
-    );
+    const headings = clusters.flatMap(({ audit }) => audit?.heading ?? []);
+    if (headings.length > 0) announce(headings.join(". "));
   }
 }
 
-/** What must not have changed for an answer to hold: the source, and how often it was read. */
-function placeOf(state: State): string {
-  const { phase, generation } = currentSource(state)?.progress ?? {};
-  return `${state.current} ${phase === "reading" ? "" : generation}`;
+/** Returns a key that changes when another source is shown or the source is read again. */
+function getSourceVersion(state: PageState): string {
+  const progress = getCurrentSource(state)?.progress;
+  return `${state.sourceId}/${progress?.phase === "reading" ? "reading" : progress?.generation}`;
 }
 
-function showError(input: HTMLInputElement, text: string): void {
-  setText(byId(`${input.id}-error`), text);
-  if (text === "") input.removeAttribute("aria-invalid");
-  else input.setAttribute("aria-invalid", "true");
+/** Returns the settings in the form. If they are invalid, it shows why and returns `null`. */
+function readCanarySettings(): CanarySettings | null {
+  const intervalText = byId<HTMLInputElement>("canary-interval").value.trim();
+  const pod = byId<HTMLInputElement>("canary-pod").value;
+  const interval = /^\d+$/.test(intervalText) ? Number(intervalText) : 0;
+  const intervalError = interval >= 1 && interval <= MAX_INTERVAL
+    ? ""
+    : `The interval must be an integer from 1 to ${formatNumber(MAX_INTERVAL)}.`;
+  const podError = pod ? "" : "Enter the name of the canary pod.";
+  setInputError("canary-interval", intervalError);
+  setInputError("canary-pod", podError);
+  if (!intervalError && !podError) return { interval, pod };
+  announce(`${intervalError} ${podError}`);
+  return null;
+}
+
+function createPlaceholder(text: string): HTMLElement {
+  return createElement("p", { class: "placeholder" }, text);
+}
+
+function createClusterSection({ heading, pods, audit }: ClusterReport, i: number): HTMLElement {
+  const section = createElement("section", { "aria-label": heading });
+  section.append(createElement("h2", {}, heading));
+  if (pods) section.append(createTable(pods));
+  if (!audit) return section;
+  const notes = audit.planNotes.map((note) => createElement("li", {}, note));
+  section.append(
+    createElement("h3", {}, audit.heading),
+    ...audit.tables.map((table) => createTable(table)),
+    ...audit.plan ? [createPlanBox(audit.plan, `plan-${i}`)] : [],
+    createElement("ul", { class: "plan-notes" }, ...notes),
+  );
+  return section;
+}
+
+function createPlanBox(plan: string, id: string): HTMLElement {
+  const label = "Plan for kafka-reassign-partitions.sh that fixes the LEAK and SPILL issues";
+  const input = createElement("textarea", { id, rows: 5, readonly: "", spellcheck: false }, plan);
+  const file = { name: "reassignment.json", mediaType: "application/json", data: plan };
+  const status = createElement("span");
+  const buttons = createElement(
+    "div",
+    { class: "row" },
+    createButton("Copy", () => copyToClipboard(input, status)),
+    createButton("Save", () => download(file)),
+    status,
+  );
+  return createElement("div", { class: "plan" }, createElement("label", { for: id }, label), input, buttons);
 }

@@ -1,125 +1,123 @@
-// All that the page knows, in one object. Actions replace it; views are drawn from it.
+// The state of the page. It is immutable: actions replace it, and views render the differences.
 
-import type {
-  CanaryTexts,
-  Detail,
-  NodeView,
-  Progress,
-  ReadOptions,
-  SourceData,
-} from "../protocol.ts";
-
-/** A file, or a text. */
-export interface SourceState {
-  readonly number: number;
+/** A file or text that the user has opened. */
+export interface OpenSource {
+  readonly id: number;
   readonly name: string;
-  readonly data: SourceData;
+  readonly data: Blob | string;
   readonly progress: Progress;
   readonly filter: string;
 }
 
-/** Bytes of the frame that is shown. */
-export interface Range {
-  readonly start: number;
-  readonly end: number;
-}
+export const TABS = ["events", "connections", "summary", "pods"] as const;
+export type Tab = (typeof TABS)[number];
 
-/** The views. */
-export type Tab = "frames" | "connections" | "summary" | "pods";
-
-/** Which nodes of the tree are there, open and chosen. */
+/** The state of the field tree. All numbers are node IDs. */
 export interface TreeState {
-  readonly children: ReadonlyMap<number, readonly NodeView[]>;
-  readonly open: ReadonlySet<number>;
-  readonly chosen: number | null;
+  /** The children that have been loaded from the worker. */
+  readonly children: ReadonlyMap<number, readonly FieldNode[]>;
+  readonly expanded: ReadonlySet<number>;
+  readonly selected: number | null;
 }
 
-/** The state of the page. */
-export interface State {
-  readonly options: ReadOptions;
-  readonly sources: readonly SourceState[];
-  /** Number of the source that is shown; 0: none. */
-  readonly current: number;
-  readonly showsStart: boolean;
-  readonly tab: Tab;
-  /** By what pods are audited; null: nobody has asked for it. */
-  readonly canaries: CanaryTexts | null;
-  readonly error: string;
-  readonly filterError: string;
-  /** The worker has not answered yet. */
-  readonly isFiltering: boolean;
-  /** Row of the list that is selected, −1: none. */
-  readonly row: number;
-  readonly detail: Detail | null;
+/** What is selected in the Events tab. */
+interface SelectionState {
+  /** The selected position in the event list, or -1. */
+  readonly position: number;
+  readonly details: EventDetails | null;
   readonly tree: TreeState;
-  readonly range: Range | null;
-  /** The byte at the cursor of the byte pane. */
+  readonly selectedBytes: OffsetRange | null;
+  readonly hoveredBytes: OffsetRange | null;
+  /** The offset of the keyboard cursor in the hex view. */
   readonly cursor: number;
-  /** What the pointer is over. */
-  readonly hovered: Range | null;
+  /** The text of the status bar. */
   readonly status: string;
 }
 
-/** Nothing opened. Secrets are masked at every start. */
-export const NO_TREE: TreeState = { children: new Map(), open: new Set(), chosen: null };
+export interface PageState extends SelectionState {
+  /** The options for the sources that are opened next. */
+  readonly options: ReadOptions;
+  readonly sources: readonly OpenSource[];
+  /** The ID of the source being shown, or 0. */
+  readonly sourceId: number;
+  readonly isStartScreenVisible: boolean;
+  readonly tab: Tab;
+  /** The settings of the last audit that the user ran. */
+  readonly canary: CanarySettings | null;
+  readonly error: string;
+  readonly filterError: string;
+  /** Whether the worker has yet to accept or reject a new filter. */
+  readonly isFilterPending: boolean;
+}
 
-/** Before anything has been opened. */
-export const START: State = {
-  options: { redact: true, ports: [], decode: "all", orphans: "infer" },
-  sources: [],
-  current: 0,
-  showsStart: true,
-  tab: "frames",
-  canaries: null,
-  error: "",
-  filterError: "",
-  isFiltering: false,
-  row: -1,
-  detail: null,
-  tree: NO_TREE,
-  range: null,
+export const NO_SELECTION: SelectionState = {
+  position: -1,
+  details: null,
+  tree: { children: new Map(), expanded: new Set(), selected: null },
+  selectedBytes: null,
+  hoveredBytes: null,
   cursor: 0,
-  hovered: null,
   status: "",
 };
 
-/** Draws what has changed. */
-export type Draw = (state: State, before: State) => void;
+const INITIAL_STATE: PageState = {
+  ...NO_SELECTION,
+  options: { redact: true, ports: [], decode: "all", orphans: "infer" },
+  sources: [],
+  sourceId: 0,
+  isStartScreenVisible: true,
+  tab: "events",
+  canary: null,
+  error: "",
+  filterError: "",
+  isFilterPending: false,
+};
 
-/** Holds the state, and tells the views when it is another. */
+type Subscriber = (state: PageState, previous: PageState) => unknown;
+
+/** Holds the state and notifies the views of changes. */
 export class Store {
-  #state: State = START;
-  #drawn: State = START;
-  #isDue = false;
-  readonly #views: Draw[] = [];
+  readonly #subscribers: Subscriber[] = [];
+  #state = INITIAL_STATE;
+  #renderedState = INITIAL_STATE;
 
-  /** The state as it is. */
-  get state(): State {
+  get state(): PageState {
     return this.#state;
   }
 
-  /** Calls `draw` after every change, once for all that change together. */
-  subscribe(draw: Draw): void {
-    this.#views.push(draw);
+  /** Calls `subscriber` after the state changes. Synchronous updates are batched into one call. */
+  subscribe(subscriber: Subscriber): void {
+    this.#subscribers.push(subscriber);
   }
 
-  /** Changes some of it. */
-  set(change: Partial<State>): void {
-    this.#state = { ...this.#state, ...change };
-    if (this.#isDue) return;
-    this.#isDue = true;
-    queueMicrotask(() => this.#draw());
+  update(changes: Partial<PageState>): void {
+    if (this.#state === this.#renderedState) queueMicrotask(() => this.#notify());
+    this.#state = { ...this.#state, ...changes };
   }
 
-  #draw(): void {
-    this.#isDue = false;
-    const before = this.#drawn;
-    this.#drawn = this.#state;
-    for (const draw of this.#views) draw(this.#drawn, before);
+  #notify(): void {
+    const previous = this.#renderedState;
+    this.#renderedState = this.#state;
+    for (const subscriber of this.#subscribers) subscriber(this.#renderedState, previous);
   }
 }
 
-/** The source that is shown. */
-export function currentSource({ sources, current }: State): SourceState | undefined {
-  return sources.find(({ number }) => number === current);
+/** Returns the source being shown. */
+export function getCurrentSource({ sources, sourceId }: PageState): OpenSource | undefined {
+  return sources.find(({ id }) => id === sourceId);
+}
+
+/** Returns whether the worker is reading a source, for the first time or for a filter. */
+export function isBusy(progress: Progress | undefined): boolean {
+  return progress?.phase === "reading" || progress?.phase === "filtering";
+}
+
+export function isTabVisible(state: PageState, tab: Tab): boolean {
+  return state.tab === tab && !state.isStartScreenVisible;
+}
+
+/** Returns whether a tab has just become visible, or is visible and its source has changed. */
+export function needsRefresh(tab: Tab, state: PageState, previous: PageState): boolean {
+  const hasChanged = getCurrentSource(state)?.progress !== getCurrentSource(previous)?.progress;
+  return isTabVisible(state, tab) && (hasChanged || !isTabVisible(previous, tab));
 }

@@ -1,73 +1,54 @@
-// The requests of a connection in flight, as bars over time.
-
 /// <reference lib="dom" />
 
-import type { Timeline, TimelineRequest } from "../protocol.ts";
-import { make } from "./dom.ts";
-
-const SVG = "http://www.w3.org/2000/svg";
+// Lengths are in SVG user units.
 const WIDTH = 1_000;
-const LANE = 10;
-const LANES = 12; // those above share the last one
+const TRACK_HEIGHT = 10;
+const MIN_BAR_WIDTH = 1.5;
+/** Requests on higher tracks share the last one. */
+const MAX_TRACKS = 12;
 
-/** Draws a timeline; `choose` is called with the request that is pointed at. */
-export function timelineFigure(
-  timeline: Timeline,
-  choose: (id: number) => void,
-): HTMLElement | undefined {
-  const { requests, seconds, more } = timeline;
-  if (requests.length === 0) return undefined;
-  const lanes = Math.min(LANES, Math.max(...requests.map(({ lane }) => lane)) + 1);
-  const picture = element("svg", {
-    viewBox: `0 0 ${WIDTH} ${lanes * LANE}`,
+/** Draws one bar for each request, from the request to its response. */
+export function createTimeline(
+  { requests, durationMs, omitted }: Timeline,
+  onSelect: (id: number) => unknown,
+): HTMLElement {
+  const trackCount = Math.max(...requests.map(({ track }) => track)) + 1;
+  const unanswered = requests.filter(({ endMs }) => endMs === null).length;
+  const caption = [
+    `${formatCount(requests.length, "request")} in ${formatSeconds(durationMs)}`,
+    `up to ${trackCount} in flight`,
+    unanswered > 0 && `${formatNumber(unanswered)} without a response`,
+    omitted > 0 && `${formatNumber(omitted)} more not shown`,
+  ].filter(Boolean).join(", ");
+
+  const height = Math.min(MAX_TRACKS, trackCount) * TRACK_HEIGHT;
+  const svg = createSvgElement("svg", {
+    viewBox: `0 0 ${WIDTH} ${height}`,
     preserveAspectRatio: "none",
     role: "img",
-    "aria-label": captionOf(timeline),
+    "aria-label": caption,
   });
-  picture.style.height = `${lanes * LANE}px`;
-  const scale = seconds === 0 ? 0 : (WIDTH - 2) / seconds;
-  for (const request of requests) picture.append(bar(request, scale, choose));
-  const caption = make("figcaption", {
-    text: captionOf(timeline) + (more > 0 ? `; ${more.toLocaleString("en")} more not drawn` : ""),
-  });
-  return make("figure", {}, caption, picture);
+  svg.style.height = `${height}px`;
+  const unitsPerMs = durationMs === 0 ? 0 : (WIDTH - MIN_BAR_WIDTH) / durationMs;
+  for (const { id, title, startMs, endMs, track } of requests) {
+    const latencyMs = (endMs ?? startMs) - startMs;
+    const bar = createSvgElement("rect", {
+      x: startMs * unitsPerMs,
+      y: Math.min(track, MAX_TRACKS - 1) * TRACK_HEIGHT + 1,
+      width: Math.max(MIN_BAR_WIDTH, latencyMs * unitsPerMs),
+      height: TRACK_HEIGHT - 2,
+      class: endMs === null ? "unanswered" : undefined,
+    });
+    const outcome = endMs === null ? "no response" : `${latencyMs.toFixed(3)} ms`;
+    bar.appendChild(createSvgElement("title", {})).append(`Event ${id}, ${title}: ${outcome}`);
+    bar.addEventListener("click", () => onSelect(id));
+    svg.append(bar);
+  }
+  return createElement("figure", {}, createElement("figcaption", {}, caption), svg);
 }
 
-function captionOf({ requests, seconds }: Timeline): string {
-  const most = Math.max(...requests.map(({ lane }) => lane)) + 1;
-  const open = requests.filter(({ to }) => to === null).length;
-  const parts = [
-    `${requests.length.toLocaleString("en")} request${requests.length === 1 ? "" : "s"} in ${
-      seconds.toFixed(3)
-    } s`,
-    `at most ${most} at a time`,
-    open > 0 ? `${open.toLocaleString("en")} without an answer` : "",
-  ];
-  return parts.filter((part) => part !== "").join(", ");
-}
-
-function bar(
-  { id, title, from, to, lane }: TimelineRequest,
-  scale: number,
-  choose: (id: number) => void,
-): SVGElement {
-  const made = element("rect", {
-    x: from * scale,
-    y: Math.min(lane, LANES - 1) * LANE + 1,
-    width: Math.max(1.5, ((to ?? from) - from) * scale),
-    height: LANE - 2,
-    class: to === null ? "open" : "answered",
-  });
-  const tip = element("title", {});
-  const took = to === null ? "no answer" : `${((to - from) * 1_000).toFixed(3)} ms`;
-  tip.textContent = `Event ${id}, ${title}: ${took}`;
-  made.append(tip);
-  made.addEventListener("click", () => choose(id));
-  return made;
-}
-
-function element(tag: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
-  const made = document.createElementNS(SVG, tag) as SVGElement;
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, `${value}`);
-  return made;
+function createSvgElement(tag: string, attributes: Attributes): SVGElement {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  setAttributes(element, attributes);
+  return element;
 }

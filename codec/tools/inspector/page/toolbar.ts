@@ -1,32 +1,48 @@
-// The views of a source.
+// The bar at the top of the workspace: the file selector, the progress indicator and the tabs.
 
 /// <reference lib="dom" />
 
-import type { Actions } from "./actions.ts";
-import { byId } from "./dom.ts";
-import type { Tab } from "./state.ts";
-
-const TABS: readonly Tab[] = ["frames", "connections", "summary", "pods"];
-
-/** Wires the tabs: a click or the arrows show a view. */
-export function wireTabs(actions: Actions): void {
-  for (const tab of TABS) byId(`tab-${tab}`).addEventListener("click", () => actions.setTab(tab));
+export function setUpToolbar(actions: Actions): void {
+  const { store } = actions;
+  const select = byId<HTMLSelectElement>("source");
+  select.addEventListener("change", () => actions.showSource(Number(select.value)));
+  byId("close-source").addEventListener("click", () => actions.closeSource(store.state.sourceId));
+  byId("cancel").addEventListener("click", () => actions.call("cancel"));
+  for (const tab of TABS) byId(`tab-${tab}`).addEventListener("click", () => store.update({ tab }));
   byId("tabs").addEventListener("keydown", (event) => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (step === undefined) return;
     event.preventDefault();
-    const at = TABS.indexOf(actions.state.tab);
-    const tab = TABS[(at + step + TABS.length) % TABS.length]!;
-    actions.setTab(tab);
+    const tab = TABS.at((TABS.indexOf(store.state.tab) + step) % TABS.length)!;
+    store.update({ tab });
     byId(`tab-${tab}`).focus();
   });
-  actions.store.subscribe((state, before) => {
-    if (state.tab === before.tab) return;
-    for (const tab of TABS) {
-      const isShown = tab === state.tab;
-      byId(`panel-${tab}`).hidden = !isShown;
-      byId(`tab-${tab}`).setAttribute("aria-selected", `${isShown}`);
-      byId(`tab-${tab}`).tabIndex = isShown ? 0 : -1;
+
+  store.subscribe((state, previous) => {
+    // Replacing the options would close the drop-down, so progress updates leave them alone.
+    const listIds = ({ sources }: PageState) => sources.map(({ id }) => id).join();
+    const hasNewList = listIds(state) !== listIds(previous);
+    if (hasNewList) {
+      select.replaceChildren(...state.sources.map(({ id, name }) => new Option(name, `${id}`)));
     }
+    if (hasNewList || state.sourceId !== previous.sourceId) select.value = `${state.sourceId}`;
+    const source = getCurrentSource(state);
+    if (source) renderProgress(source.progress);
+    if (state.tab !== previous.tab) renderTabs(state.tab);
   });
+}
+
+function renderProgress(progress: Progress): void {
+  const bar = byId<HTMLProgressElement>("progress");
+  bar.hidden = byId("cancel").hidden = !isBusy(progress);
+  bar.value = progress.totalBytes === 0 ? 0 : progress.bytesRead / progress.totalBytes * 100;
+  setText(byId("progress-text"), formatProgress(progress));
+}
+
+function renderTabs(selected: Tab): void {
+  for (const tab of TABS) {
+    const isSelected = tab === selected;
+    byId(`panel-${tab}`).hidden = !isSelected;
+    setAttributes(byId(`tab-${tab}`), { "aria-selected": isSelected, tabindex: isSelected ? 0 : -1 });
+  }
 }

@@ -1,211 +1,164 @@
-// The fields of the frame as a tree. It is kept flat: only the nodes in sight are elements.
-
 /// <reference lib="dom" />
 
-import type { NodeView } from "../protocol.ts";
-import type { Actions } from "./actions.ts";
-import { byId, make } from "./dom.ts";
-import type { State, TreeState } from "./state.ts";
-import { movedBy, VirtualList } from "./virtual_list.ts";
+const INDENT_REM = 1.1;
+/** Longer values are shortened in the status bar, so that the field's description stays visible. */
+const MAX_STATUS_VALUE_LENGTH = 80;
 
-/** A node where it stands. */
-interface Placed {
-  readonly view: NodeView;
+/** A node in the flattened tree. */
+interface TreeRow {
+  readonly node: FieldNode;
+  /** 1 for a root. */
   readonly level: number;
-  readonly place: number;
-  readonly siblings: number;
-  readonly parent: number;
+  readonly siblingIndex: number;
+  readonly siblingCount: number;
+  readonly parent: FieldNode | undefined;
 }
 
-/** Shows the fields of the frame. */
+/** The fields of the selected event. The tree is flattened into a virtual list. */
 export class FieldTree {
   readonly #actions: Actions;
-  readonly #box: HTMLElement = byId("tree");
-  readonly #list: VirtualList;
-  #nodes: Placed[] = [];
+  readonly #element = byId("tree");
+  readonly #list = new VirtualList(this.#element, (index) => this.#renderRow(index));
+  #rows: readonly TreeRow[] = [];
 
-  /** A tree that follows the state. */
   constructor(actions: Actions) {
     this.#actions = actions;
-    this.#list = new VirtualList(this.#box, { row: (i) => this.#row(i) });
-    this.#box.addEventListener("keydown", (event) => this.#key(event));
-    this.#box.addEventListener("mousedown", (event) => this.#press(event));
-    this.#box.addEventListener("contextmenu", (event) => this.#menu(event));
-    this.#box.addEventListener("pointermove", (event) => this.#hover(event));
-    this.#box.addEventListener("pointerleave", () => actions.hover(null, this.#status()));
-    this.#box.addEventListener("focus", () => this.#chooseFirst());
-    actions.store.subscribe((state, before) => this.#draw(state, before));
+    this.#element.addEventListener("keydown", (event) => this.#handleKey(event));
+    this.#element.addEventListener("mousedown", (event) => this.#handleMouseDown(event));
+    this.#element.addEventListener("contextmenu", (event) => this.#handleContextMenu(event));
+    this.#element.addEventListener("pointermove", (event) => this.#hover(this.#findNode(event)));
+    this.#element.addEventListener("pointerleave", () => this.#hover(undefined));
+    this.#element.addEventListener("focus", () => {
+      // Keyboard navigation needs a starting point. A click selects a node by itself.
+      const isKeyboardFocus = this.#element.matches(":focus-visible");
+      if (isKeyboardFocus && actions.state.tree.selected === null) this.#select(this.#rows[0]?.node);
+    });
+    actions.store.subscribe((state, previous) => this.#render(state, previous));
   }
 
-  #draw(state: State, before: State): void {
-    const { detail, tree } = state;
-    if (tree === before.tree && detail === before.detail) return;
-    const isNew = detail !== before.detail;
-    if (isNew) this.#box.scrollTop = 0;
-    this.#nodes = detail ? flat(detail.roots, tree) : [];
-    this.#list.show(this.#nodes.length);
-    const at = this.#at(tree.chosen);
-    if (at >= 0 && tree.chosen !== before.tree.chosen) this.#list.reveal(at);
-    this.#activate(at);
+  get #selectedIndex(): number {
+    const { selected } = this.#actions.state.tree;
+    return this.#rows.findIndex(({ node }) => node.id === selected);
   }
 
-  #at(node: number | null): number {
-    return this.#nodes.findIndex(({ view }) => view.node === node);
+  #render({ details, tree }: PageState, previous: PageState): void {
+    if (tree === previous.tree && details === previous.details) return;
+    if (details !== previous.details) this.#element.scrollTop = 0;
+    this.#rows = flattenTree(details?.roots ?? [], tree);
+    const index = this.#selectedIndex;
+    this.#list.setActive(index);
+    this.#list.setCount(this.#rows.length);
+    if (index >= 0 && tree.selected !== previous.tree.selected) this.#list.scrollTo(index);
   }
 
-  #activate(at: number): void {
-    const id = `node-${this.#nodes[at]?.view.node}`;
-    if (at >= 0 && document.getElementById(id)) this.#box.setAttribute("aria-activedescendant", id);
-    else this.#box.removeAttribute("aria-activedescendant");
-  }
-
-  #row(index: number): HTMLElement {
-    const placed = this.#nodes[index]!;
-    const { view, level, place, siblings } = placed;
-    const { open, chosen } = this.#actions.state.tree;
-    const isOpen = open.has(view.node);
-    const line = make(
+  #renderRow(index: number): HTMLElement {
+    const { node, level, siblingIndex, siblingCount } = this.#rows[index]!;
+    const { expanded, selected } = this.#actions.state.tree;
+    const isExpanded = expanded.has(node.id);
+    const toggle = !node.hasChildren ? "" : isExpanded ? "▾" : "▸";
+    const row = createElement(
       "div",
       {
-        class: `line ${view.severity}${view.isEmpty ? " empty" : ""}`,
-        attributes: {
-          role: "treeitem",
-          id: `node-${view.node}`,
-          "aria-level": level,
-          "aria-posinset": place,
-          "aria-setsize": siblings,
-          "aria-selected": view.node === chosen,
-          ...view.children > 0 && { "aria-expanded": isOpen },
-          "data-index": index,
-        },
+        class: `line ${node.severity}${node.isEmpty ? " empty" : ""}`,
+        role: "treeitem",
+        "aria-level": level,
+        "aria-posinset": siblingIndex + 1,
+        "aria-setsize": siblingCount,
+        "aria-selected": node.id === selected,
+        "aria-expanded": node.hasChildren ? isExpanded : undefined,
       },
-      make("span", {
-        class: "twist",
-        text: view.children === 0 ? "" : isOpen ? "▾" : "▸",
-        attributes: { "aria-hidden": true },
-      }),
-      make("span", { class: "label", text: view.label }),
-      make("span", { class: "value", text: view.value }),
-      make("span", { class: "type", text: view.type }),
+      createElement("span", { class: "toggle", "aria-hidden": true }, toggle),
+      createElement("span", { class: "label" }, node.label),
+      createElement("span", { class: "value" }, node.value),
+      createElement("span", { class: "type" }, node.type),
     );
-    line.style.paddingLeft = `${(level - 1) * 1.1}rem`;
-    return line;
+    row.style.paddingLeft = `${(level - 1) * INDENT_REM}rem`;
+    return row;
   }
 
-  #placed({ target }: Event): Placed | undefined {
-    const index = (target as Element).closest<HTMLElement>("[data-index]")?.dataset["index"];
-    return index === undefined ? undefined : this.#nodes[Number(index)];
+  #findNode(event: Event): FieldNode | undefined {
+    return this.#rows[this.#list.findIndex(event) ?? -1]?.node;
   }
 
-  /** Not a click: nodes may be drawn anew between pressing and letting go. */
-  #press(event: MouseEvent): void {
-    const placed = event.button === 0 ? this.#placed(event) : undefined;
-    if (!placed) return;
-    const isTwist = (event.target as Element).classList.contains("twist");
-    if (isTwist || event.detail === 2) this.#toggle(placed);
-    this.#choose(placed);
+  #handleMouseDown(event: MouseEvent): void {
+    const node = this.#findNode(event);
+    if (event.button !== 0 || !node) return;
+    const isToggle = event.detail === 2 || (event.target as Element).matches(".toggle");
+    if (isToggle && node.hasChildren) void this.#actions.toggleNode(node.id);
+    this.#select(node);
   }
 
-  #menu(event: MouseEvent): void {
-    const placed = this.#placed(event);
-    if (!placed) return;
+  #handleContextMenu(event: MouseEvent): void {
+    const node = this.#findNode(event);
+    if (!node) return;
     event.preventDefault();
-    this.#choose(placed);
-    const { clientX: x, clientY: y } = event;
-    const detail = { x, y, node: placed.view.node };
-    this.#box.dispatchEvent(new CustomEvent("filter-menu", { bubbles: true, detail }));
+    this.#select(node);
+    requestFilterMenu({ x: event.clientX, y: event.clientY, nodeId: node.id });
   }
 
-  #hover(event: PointerEvent): void {
-    const placed = this.#placed(event);
-    if (!placed) return this.#actions.hover(null, this.#status());
-    const { view } = placed;
-    this.#actions.hover(rangeOf(view), statusOf(view));
-  }
-
-  #status(): string {
-    const placed = this.#nodes[this.#at(this.#actions.state.tree.chosen)];
-    return placed ? statusOf(placed.view) : "";
-  }
-
-  #choose({ view }: Placed): void {
-    this.#actions.chooseNode(view.node, rangeOf(view), statusOf(view));
-  }
-
-  #toggle({ view }: Placed): void {
-    if (view.children === 0) return;
-    void this.#actions.toggle(view.node, !this.#actions.state.tree.open.has(view.node));
-  }
-
-  /** So that the first key moves from somewhere. */
-  #chooseFirst(): void {
-    const first = this.#nodes[0];
-    if (!this.#box.matches(":focus-visible")) return; // by the pointer, which chooses itself
-    if (this.#actions.state.tree.chosen === null && first) this.#choose(first);
-  }
-
-  #key(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const at = this.#at(this.#actions.state.tree.chosen);
-    const to = movedBy(event.key, at, this.#nodes.length, this.#list.page);
-    const isTaken = to === undefined ? this.#fold(event.key, at) : true;
-    if (to !== undefined) this.#choose(this.#nodes[to]!);
-    if (isTaken) event.preventDefault();
-  }
-
-  /** Right opens a node, or goes into it; left closes it, or goes out of it. */
-  #fold(key: string, at: number): boolean {
-    const placed = this.#nodes[at];
-    if (!placed) return false;
-    const { node, children } = placed.view;
-    const isOpen = this.#actions.state.tree.open.has(node);
-    if (key === "ArrowRight" || key === "Enter") {
-      if (children > 0 && !isOpen) this.#toggle(placed);
-      else if (children > 0) this.#choose(this.#nodes[at + 1]!);
-      return true;
+  /** Follows the tree view pattern of the ARIA Authoring Practices Guide. */
+  #handleKey(event: KeyboardEvent): void {
+    if (hasModifier(event)) return;
+    const index = this.#selectedIndex;
+    const row = this.#rows[index];
+    const target = this.#list.navigate(event.key, index);
+    const isExpanded = row && this.#actions.state.tree.expanded.has(row.node.id);
+    if (target !== undefined) {
+      this.#select(this.#rows[target]!.node);
+    } else if (row && event.key === "ArrowLeft") {
+      if (isExpanded) void this.#actions.toggleNode(row.node.id);
+      else this.#select(row.parent);
+    } else if (row && (event.key === "ArrowRight" || event.key === "Enter")) {
+      if (isExpanded) this.#select(this.#rows[index + 1]?.node);
+      else if (row.node.hasChildren) void this.#actions.toggleNode(row.node.id);
+    } else {
+      return;
     }
-    if (key !== "ArrowLeft") return false;
-    if (isOpen) this.#toggle(placed);
-    else if (placed.parent >= 0) this.#choose(this.#nodes[placed.parent]!);
-    return true;
+    event.preventDefault();
+  }
+
+  /** Selects a node and its bytes. */
+  #select(node: FieldNode | undefined): void {
+    if (!node) return;
+    const { tree, cursor } = this.#actions.state;
+    this.#actions.store.update({
+      tree: { ...tree, selected: node.id },
+      selectedBytes: node.range,
+      cursor: node.range?.start ?? cursor,
+      status: formatStatus(node),
+    });
+  }
+
+  /** Highlights the bytes of a node. Without one, the status bar returns to the selection. */
+  #hover(node: FieldNode | undefined): void {
+    const described = node ?? this.#rows[this.#selectedIndex]?.node;
+    const status = described ? formatStatus(described) : "";
+    this.#actions.store.update({ hoveredBytes: node?.range ?? null, status });
   }
 }
 
-/** The nodes in sight if all of it were: those in open ones, in order. */
-function flat(roots: readonly NodeView[], { children, open }: TreeState): Placed[] {
-  const nodes: Placed[] = [];
-  const add = (views: readonly NodeView[], level: number, parent: number): void => {
-    views.forEach((view, i) => {
-      const at = nodes.push({ view, level, place: i + 1, siblings: views.length, parent }) - 1;
-      const below = open.has(view.node) ? children.get(view.node) : undefined;
-      if (below) add(below, level + 1, at);
-    });
+/** Returns the nodes whose ancestors are all expanded, in display order. */
+function flattenTree(roots: readonly FieldNode[], { children, expanded }: TreeState): TreeRow[] {
+  const rows: TreeRow[] = [];
+  const addRows = (nodes: readonly FieldNode[], level: number, parent?: FieldNode) => {
+    for (const [siblingIndex, node] of nodes.entries()) {
+      rows.push({ node, level, siblingIndex, siblingCount: nodes.length, parent });
+      if (expanded.has(node.id)) addRows(children.get(node.id) ?? [], level + 1, node);
+    }
   };
-  add(roots, 1, -1);
-  return nodes;
+  addRows(roots, 1);
+  return rows;
 }
 
-function rangeOf({ start, end }: NodeView): { start: number; end: number } | null {
-  return start === undefined || end === undefined ? null : { start, end };
+/** Returns text such as `bytes 59–62 (4) · brokers[0].port · int32 · 9092 · versions 0+ · …`. */
+function formatStatus({ label, path, type, value, range, doc }: FieldNode): string {
+  const isLong = value.length > MAX_STATUS_VALUE_LENGTH;
+  const shortValue = isLong ? `${value.slice(0, MAX_STATUS_VALUE_LENGTH)}…` : value;
+  return [range && formatRange(range), path || label, type, shortValue, doc]
+    .filter(Boolean).join(" · ");
 }
 
-/** "bytes 59–62 (4) · brokers[0].port · int32 · 19102 · versions 0+ · TCP port that goes with Host." */
-function statusOf(view: NodeView): string {
-  const { label, path, type, value, start, end, about } = view;
-  const place = start === undefined || end === undefined
-    ? ""
-    : end - start === 1
-    ? `byte ${start}`
-    : end === start
-    ? `before byte ${start}`
-    : `bytes ${start}–${end - 1} (${end - start})`;
-  const parts = [place, path || label, type, cut(value), about];
-  return parts.filter((part) => part !== "").join(" · ");
+function formatRange({ start, end }: OffsetRange): string {
+  if (end === start) return `before byte ${start}`;
+  return end === start + 1 ? `byte ${start}` : `bytes ${start}–${end - 1} (${end - start})`;
 }
-
-/** So that a long text leaves room for what follows it; the tree has all of it. */
-function cut(value: string): string {
-  return value.length > MOST_OF_VALUE ? `${value.slice(0, MOST_OF_VALUE)}…` : value;
-}
-
-const MOST_OF_VALUE = 80;

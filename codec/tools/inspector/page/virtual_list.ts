@@ -1,152 +1,193 @@
-// A list of any length of which only the rows in sight exist.
-
 /// <reference lib="dom" />
 
-import { make } from "./dom.ts";
+/**
+ * Browsers limit the height of an element to between 16 and 33 million pixels. For a list taller
+ * than this constant, the scroll position is scaled.
+ */
+const MAX_HEIGHT_PX = 8_000_000;
+/** Must match `--row-height` in style.css. */
+const ROW_HEIGHT_REM = 1.625;
+/** The number of extra rows rendered above and below the viewport. */
+const OVERSCAN_ROWS = 4;
 
-// Browsers end elements at 16 to 33 million pixels; beyond this the scroll bar is a scale.
-const TALLEST = 8_000_000;
-const SPARE = 4; // rows above and below
-
-/** How rows are drawn. */
-export interface ListOptions {
-  /** Makes the row of a place. */
-  readonly row: (index: number) => HTMLElement;
-  /** Stands above the rows, and stays. */
-  readonly head?: HTMLElement;
-  /** The role of what holds the rows: a grid wants a group. */
-  readonly bodyRole?: string;
-  /** Rows of `--row`; default 1. */
-  readonly rem?: number;
+/** A column of a grid. */
+export interface GridColumn<Row> {
+  readonly title: string;
+  /** A shorter heading for a narrow column. Screen readers still read the title. */
+  readonly shortTitle?: string;
+  readonly class?: string;
+  readonly format: (row: Row) => string;
 }
 
-/** The rows of a scrolling box. */
+/** A scrolling list that creates elements only for the visible rows. */
 export class VirtualList {
-  readonly #box: HTMLElement;
-  readonly #options: ListOptions;
-  readonly #body: HTMLElement;
-  readonly #layer: HTMLElement;
+  readonly #container: HTMLElement;
+  readonly #renderRow: (index: number) => HTMLElement;
+  readonly #header: HTMLElement | undefined;
+  /** Has the height of the whole list, which sizes the scroll bar. */
+  readonly #spacer: HTMLElement;
+  readonly #rows: HTMLElement;
   #count = 0;
-  #exact: number | undefined; // where the wheel has moved to, between two steps of the scroll bar
+  #activeIndex = -1;
+  /** In a scaled list, the position that `scrollTop` is too coarse to represent. */
+  #preciseTop: number | undefined;
 
-  /** @param box The element that scrolls. */
-  constructor(box: HTMLElement, options: ListOptions) {
-    this.#box = box;
-    this.#options = options;
-    const role = options.bodyRole ?? "presentation";
-    this.#layer = make("div", { class: "layer", attributes: { role } });
-    this.#body = make("div", { class: "body", attributes: { role: "presentation" } }, this.#layer);
-    this.#body.style.position = "relative";
-    box.replaceChildren(...options.head ? [options.head] : [], this.#body);
-    box.addEventListener("scroll", () => this.draw(), { passive: true });
-    box.addEventListener("wheel", (event) => this.#wheel(event), { passive: false });
-    new ResizeObserver(() => this.draw()).observe(box);
+  /** @param header Stays above the rows while they scroll. */
+  constructor(
+    container: HTMLElement,
+    renderRow: (index: number) => HTMLElement,
+    header?: HTMLElement,
+  ) {
+    this.#container = container;
+    this.#renderRow = renderRow;
+    this.#header = header;
+    const role = container.getAttribute("role") === "grid" ? "rowgroup" : "presentation";
+    this.#rows = createElement("div", { class: "visible-rows", role });
+    this.#spacer = createElement("div", { class: "spacer", role: "presentation" }, this.#rows);
+    container.replaceChildren(...header ? [header] : [], this.#spacer);
+    container.addEventListener("scroll", () => this.render(), { passive: true });
+    container.addEventListener("wheel", (event) => this.#handleWheel(event), { passive: false });
+    new ResizeObserver(() => this.render()).observe(container);
   }
 
-  /** How many rows there are. */
-  get count(): number {
-    return this.#count;
+  /** The number of rows that Page Up and Page Down move by. */
+  get pageSize(): number {
+    return Math.max(1, Math.floor(this.#viewportHeight / this.#rowHeight) - 1);
   }
 
-  /** Rows that fit into the box. */
-  get page(): number {
-    return Math.max(1, Math.floor(this.#view / this.#height) - 1);
-  }
-
-  /** Draws `count` rows anew. */
-  show(count: number): void {
+  setCount(count: number): void {
     this.#count = count;
-    const height = Math.min(this.#total, Math.max(TALLEST, this.#view));
-    this.#body.style.height = `${height}px`;
-    this.draw();
+    const height = Math.min(this.#totalHeight, Math.max(MAX_HEIGHT_PX, this.#viewportHeight));
+    this.#spacer.style.height = `${height}px`;
+    this.render();
   }
 
-  /** Scrolls until a row is in sight, as little as possible. */
-  reveal(index: number): void {
-    const top = this.#top;
-    const start = index * this.#height;
-    if (start < top) this.#moveTo(start);
-    else if (start + this.#height > top + this.#view) {
-      this.#moveTo(start + this.#height - this.#view);
-    }
-    this.draw();
+  /** Sets the row that screen readers treat as focused. It takes effect with the next render. */
+  setActive(index: number): void {
+    this.#activeIndex = index;
   }
 
-  /** Draws the rows in sight. */
-  draw(): void {
-    const height = this.#height;
+  /** Scrolls as little as necessary to make a row visible. */
+  scrollTo(index: number): void {
+    const rowTop = index * this.#rowHeight;
+    const minTop = rowTop + this.#rowHeight - this.#viewportHeight;
+    if (rowTop < this.#top) this.#setTop(rowTop);
+    else if (minTop > this.#top) this.#setTop(minTop);
+    this.render();
+  }
+
+  /** Returns the row that a navigation key moves to, or `undefined` for any other key. */
+  navigate(key: string, from: number): number | undefined {
+    const target = {
+      ArrowDown: from + 1,
+      ArrowUp: from - 1,
+      PageDown: from + this.pageSize,
+      PageUp: from - this.pageSize,
+      Home: 0,
+      End: this.#count - 1,
+    }[key];
+    if (target === undefined || this.#count === 0) return undefined;
+    return Math.max(0, Math.min(this.#count - 1, target));
+  }
+
+  /**
+   * Returns the row under a pointer event. Listen for `mousedown` rather than `click`, which does
+   * not fire on a row that is replaced between press and release.
+   */
+  findIndex({ target }: Event): number | undefined {
+    const index = (target as Element).closest<HTMLElement>("[data-index]")?.dataset["index"];
+    return index === undefined ? undefined : Number(index);
+  }
+
+  /** Recreates the visible rows. */
+  render(): void {
+    const container = this.#container;
+    const rowHeight = this.#rowHeight;
     const top = this.#top;
-    const first = Math.max(0, Math.floor(top / height) - SPARE);
-    const last = Math.min(this.#count, Math.ceil((top + this.#view) / height) + SPARE);
+    const first = Math.max(0, Math.floor(top / rowHeight) - OVERSCAN_ROWS);
+    const last = Math.ceil((top + this.#viewportHeight) / rowHeight) + OVERSCAN_ROWS;
     const rows: HTMLElement[] = [];
-    for (let i = first; i < last; i++) rows.push(this.#options.row(i));
-    this.#layer.replaceChildren(...rows);
-    const shift = this.#isScaled ? this.#box.scrollTop - (top - first * height) : first * height;
-    this.#layer.style.transform = `translateY(${Math.round(shift)}px)`;
+    for (let index = first; index < Math.min(this.#count, last); index++) {
+      const row = this.#renderRow(index);
+      setAttributes(row, { id: `${container.id}-${index}`, "data-index": index });
+      rows.push(row);
+    }
+    this.#rows.replaceChildren(...rows);
+    const shift = first * rowHeight + (this.#isScaled ? container.scrollTop - top : 0);
+    this.#rows.style.transform = `translateY(${Math.round(shift)}px)`;
+    const activeRow = rows[this.#activeIndex - first];
+    if (activeRow) container.setAttribute("aria-activedescendant", activeRow.id);
+    else container.removeAttribute("aria-activedescendant");
   }
 
-  get #height(): number {
-    const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
-    return Math.round(rem * 1.625 * (this.#options.rem ?? 1));
+  get #rowHeight(): number {
+    const remPx = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+    return Math.round(remPx * ROW_HEIGHT_REM);
   }
 
-  get #view(): number {
-    return Math.max(0, this.#box.clientHeight - (this.#options.head?.offsetHeight ?? 0));
+  get #viewportHeight(): number {
+    return Math.max(0, this.#container.clientHeight - (this.#header?.offsetHeight ?? 0));
   }
 
-  get #total(): number {
-    return this.#count * this.#height;
+  get #totalHeight(): number {
+    return this.#count * this.#rowHeight;
   }
 
   get #isScaled(): boolean {
-    return this.#total > TALLEST;
+    return this.#totalHeight > MAX_HEIGHT_PX;
   }
 
-  /** Pixels of the whole list for one of the scroll bar. */
+  /** List pixels per pixel of `scrollTop`. */
   get #scale(): number {
-    return this.#isScaled ? (this.#total - this.#view) / (TALLEST - this.#view) : 1;
+    if (!this.#isScaled) return 1;
+    return (this.#totalHeight - this.#viewportHeight) / (MAX_HEIGHT_PX - this.#viewportHeight);
   }
 
+  /** The position of the viewport in the unscaled list. */
   get #top(): number {
-    const { scrollTop } = this.#box;
+    const { scrollTop } = this.#container;
     if (!this.#isScaled) return scrollTop;
-    const exact = this.#exact;
-    const isNear = exact !== undefined && Math.abs(exact / this.#scale - scrollTop) <= 1;
-    return isNear ? exact : scrollTop * this.#scale;
+    const precise = this.#preciseTop;
+    const isCurrent = precise !== undefined && Math.abs(precise / this.#scale - scrollTop) <= 1;
+    return isCurrent ? precise : scrollTop * this.#scale;
   }
 
-  #moveTo(top: number): void {
-    const inside = Math.max(0, Math.min(top, this.#total - this.#view));
-    this.#exact = inside;
-    this.#box.scrollTop = inside / this.#scale;
+  #setTop(top: number): void {
+    this.#preciseTop = Math.max(0, Math.min(top, this.#totalHeight - this.#viewportHeight));
+    this.#container.scrollTop = this.#preciseTop / this.#scale;
   }
 
-  /** One notch moves by as much as in a short list. */
-  #wheel(event: WheelEvent): void {
+  /** Keeps the wheel at its normal speed in a scaled list. */
+  #handleWheel(event: WheelEvent): void {
     if (!this.#isScaled || event.deltaY === 0 || event.ctrlKey) return;
     event.preventDefault();
-    const pixels = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? this.#height : 1;
-    this.#moveTo(this.#top + event.deltaY * pixels);
-    this.draw();
+    const unitPx = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? this.#rowHeight : 1;
+    this.#setTop(this.#top + event.deltaY * unitPx);
+    this.render();
   }
 }
 
-/** Where a key moves to in a list; undefined if it is no key for that. */
-export function movedBy(
-  key: string,
-  at: number,
-  count: number,
-  page: number,
-): number | undefined {
-  const steps: Readonly<Record<string, number>> = {
-    ArrowDown: at + 1,
-    ArrowUp: at - 1,
-    PageDown: at + page,
-    PageUp: at - page,
-    Home: 0,
-    End: count - 1,
-  };
-  const to = steps[key];
-  if (to === undefined || count === 0) return undefined;
-  return Math.max(0, Math.min(count - 1, to));
+/** Creates the column headings of a grid. */
+export function createGridHeader(columns: readonly GridColumn<never>[]): HTMLElement {
+  const cells = columns.map(({ title, shortTitle, class: className }) => {
+    const attributes = { class: className, role: "columnheader", "aria-label": shortTitle && title };
+    return createElement("span", attributes, shortTitle ?? title);
+  });
+  const row = createElement("div", { class: "line", role: "row", "aria-rowindex": 1 }, ...cells);
+  return createElement("div", { class: "grid-header", role: "rowgroup" }, row);
+}
+
+/** Creates a row of a grid. Its cells are empty while `row` is still loading. */
+export function createGridRow<Row>(
+  columns: readonly GridColumn<Row>[],
+  row: Row | undefined,
+  index: number,
+  isSelected: boolean,
+): HTMLElement {
+  const cells = columns.map((column) =>
+    createElement("span", { class: column.class, role: "gridcell" }, row ? column.format(row) : "")
+  );
+  // ARIA counts from 1, and the header is the first row.
+  const aria = { role: "row", "aria-rowindex": index + 2, "aria-selected": isSelected };
+  return createElement("div", { class: "line", ...aria }, ...cells);
 }

@@ -1,51 +1,43 @@
-// Questions to the worker, each with a promise of its answer.
-
 /// <reference lib="dom" />
 
-import type { Answers, Ask, Asked, Progress, Told } from "../protocol.ts";
-
-/** The answer to a question of this type. */
-export type AnswerTo<A extends Ask> = Answers[A["type"]];
-
-interface Waiting {
-  readonly resolve: (answer: never) => void;
-  readonly reject: (error: Error) => void;
+interface PendingCall {
+  resolve(result: unknown): void;
+  reject(error: Error): void;
 }
 
-/** The one worker. */
-export class WorkerLink {
+/** Starts the worker and calls its methods. */
+export class WorkerClient {
   readonly #worker: Worker;
-  readonly #waiting = new Map<number, Waiting>();
-  #number = 0;
+  readonly #pendingCalls = new Map<number, PendingCall>();
+  #lastCallId = 0;
 
-  /**
-   * Starts the worker.
-   *
-   * @param source Its program. As a file of its own it could not be loaded from `file://`.
-   */
-  constructor(source: string, onProgress: (progress: Progress) => void, onCrash: () => void) {
-    const url = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
-    this.#worker = new Worker(url);
-    this.#worker.onmessage = ({ data }: { data: Told }) => {
-      if (data.type === "progress") onProgress(data);
-      else this.#settle(data);
-    };
+  /** @param code The worker's script. A page opened from `file://` cannot load it from a URL. */
+  constructor(
+    code: string,
+    onProgress: (sourceId: number, progress: Progress) => void,
+    onCrash: () => void,
+  ) {
+    this.#worker = new Worker(URL.createObjectURL(new Blob([code], { type: "text/javascript" })));
     this.#worker.onerror = onCrash;
+    this.#worker.onmessage = ({ data: message }: { data: WorkerMessage }) => {
+      if (message.type === "progress") return onProgress(message.sourceId, message.progress);
+      const call = this.#pendingCalls.get(message.callId);
+      this.#pendingCalls.delete(message.callId);
+      if (message.type === "result") call?.resolve(message.result);
+      else call?.reject(new Error(message.message));
+    };
   }
 
-  /** Asks. */
-  ask<A extends Ask>(ask: A): Promise<AnswerTo<A>> {
-    const asked: Asked = { number: ++this.#number, ask };
+  /** Calls a method for a source. The promise rejects if the method throws. */
+  call<Method extends keyof WorkerApi>(
+    sourceId: number,
+    method: Method,
+    ...args: Parameters<WorkerApi[Method]>
+  ): Promise<Awaited<ReturnType<WorkerApi[Method]>>> {
+    const request: WorkerRequest = { callId: ++this.#lastCallId, sourceId, method, args };
     return new Promise((resolve, reject) => {
-      this.#waiting.set(asked.number, { resolve: resolve as Waiting["resolve"], reject });
-      this.#worker.postMessage(asked);
+      this.#pendingCalls.set(request.callId, { resolve, reject });
+      this.#worker.postMessage(request);
     });
-  }
-
-  #settle(told: Exclude<Told, { type: "progress" }>): void {
-    const waiting = this.#waiting.get(told.number);
-    this.#waiting.delete(told.number);
-    if (told.type === "answer") waiting?.resolve(told.answer as never);
-    else waiting?.reject(new Error(told.text));
   }
 }

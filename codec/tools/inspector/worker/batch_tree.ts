@@ -1,205 +1,162 @@
-// Batches of records as a tree: their headers byte by byte, their records as data.
+// Builds the field tree of record batches. Header fields have byte ranges. Records do not, because
+// they may be compressed.
 
-import type { LogBatchEvent, LogRecordEvent, RecordBatch, RecordSet } from "kafka-wire/capture";
-import { aboutField } from "./fields.ts";
-import { type AboutOf, objectNode } from "./object_tree.ts";
-import type { NodeFacts } from "./tree.ts";
+type AnyBatch = RecordBatch | LogBatchEvent;
+type AnyRecord = Omit<LogRecordEvent, "kind" | "id" | "batch">;
 
-type Batch = RecordBatch | LogBatchEvent;
-type LogRecord = Omit<LogRecordEvent, "kind" | "id" | "batch"> | LogRecordEvent;
+/** The last millisecond of the year 9999. */
+const MAX_DATE_MS = 253_402_300_799_999n;
+const TYPE_SIZES = { int8: 1, int16: 2, int32: 4, uint32: 4, int64: 8 };
 
-/** The batches of a `records` field whose bytes begin at `start`. */
-export function recordSetNode(set: RecordSet, start: number, end: number): NodeFacts {
-  const { batches } = set;
-  return {
-    label: "records",
-    count: batches.length,
-    child: (i) => {
-      const batch = batches[i]!;
-      const next = batches[i + 1]?.fileOffset;
-      const from = start + batch.fileOffset;
-      return batchNode(
-        batch,
-        `[${i}]`,
-        from,
-        next === undefined ? end : start + next,
-        batch.records,
-      );
-    },
-  };
+/** Returns the number of bytes before the records or, for magic 0 and 1, before the key. */
+export function getBatchHeaderSize({ magic }: AnyBatch): number {
+  return magic === 2 ? V2_HEADER_SIZE : getLegacyKeyOffset(magic);
 }
 
-/** A batch and its records. */
-export function batchNode(
-  batch: Batch,
+/** Returns the batches of a `records` field whose data is at `range`. */
+export function createBatchList({ batches }: RecordSet, range: OffsetRange): LazyChildren {
+  const get = (i: number) => {
+    const batch = batches[i]!;
+    const next = batches[i + 1];
+    const end = next ? range.start + next.fileOffset : range.end;
+    const start = range.start + batch.fileOffset;
+    return createBatchNode(`[${i}]`, batch, batch.records, { start, end });
+  };
+  return { count: batches.length, get };
+}
+
+/** Returns the node for a batch. `records` is undefined if they could not be decoded. */
+export function createBatchNode(
   label: string,
-  start: number,
-  end: number,
-  records: readonly LogRecord[] | undefined,
-): NodeFacts {
-  const fields = batch.magic === 2 ? FIELDS_2 : FIELDS_1;
-  const head = fields.map((field) => fieldNode(batch, field, start));
-  const block = blockNode(batch, start + headLength(batch), end, records);
+  batch: AnyBatch,
+  records: readonly AnyRecord[] | undefined,
+  range: OffsetRange,
+): NodeSpec {
+  let offset = range.start;
+  const children = listHeaderFields(batch).map(([label, type, value = ""]): NodeSpec => {
+    const start = offset;
+    offset += TYPE_SIZES[type];
+    return { label, type, value: `${value}`, range: { start, end: offset } };
+  });
+  const codec = batch.codec === "none" ? "" : `, ${batch.codec}`;
+  const issues = batch.issues.map(({ what }) => what).join("; ");
+  const severity = issues ? "error" : "normal";
+  children.push({
+    label: "records",
+    range: { start: range.start + getBatchHeaderSize(batch), end: range.end },
+    ...records
+      ? {
+        type: `records${codec}`,
+        value: formatCount(records.length, "record"),
+        children: { count: records.length, get: (i) => createRecordNode(`[${i}]`, records[i]!) },
+      }
+      : { value: issues || "not decoded", severity },
+  });
+  const count = records?.length ?? batch.count;
+  const contents = typeof count === "number" ? formatCount(count, "record") : "? records";
   return {
     label,
     type: `batch, magic ${batch.magic}`,
-    value: batchText(batch, records),
-    start,
-    end,
-    severity: batch.issues.length > 0 ? "bad" : "plain",
-    count: head.length + 1,
-    child: (i) => head[i] ?? block,
+    value: `offsets ${batch.baseOffset} to ${batch.lastOffset}, ${contents}${codec}`,
+    range,
+    severity,
+    children: { count: children.length, get: (i) => children[i]! },
   };
 }
 
-function batchText({ baseOffset, lastOffset, codec, count }: Batch, records?: readonly unknown[]) {
-  const n = records?.length ?? count ?? "?";
-  const packed = codec === "none" ? "" : `, ${codec}`;
-  return `offsets ${baseOffset} to ${lastOffset}, ${n} record${n === 1 ? "" : "s"}${packed}`;
-}
-
-function blockNode(
-  { codec, issues }: Batch,
-  start: number,
-  end: number,
-  records: readonly LogRecord[] | undefined,
-): NodeFacts {
-  const why = issues.map(({ what }) => what).join("; ");
-  if (!records) {
-    return {
-      label: "records",
-      value: why || "not opened",
-      start,
-      end,
-      severity: why ? "bad" : "plain",
-    };
+/** Returns the header fields in wire order. */
+function listHeaderFields(
+  batch: AnyBatch,
+): [name: string, type: keyof typeof TYPE_SIZES, value?: unknown][] {
+  const crc = `0x${batch.crc.toString(16).padStart(8, "0")} (${batch.crcOk ? "valid" : "invalid"})`;
+  const attributeNames = [
+    batch.codec === "none" ? "uncompressed" : batch.codec,
+    batch.timestampType !== "none" && `${batch.timestampType} time`,
+    batch.isTransactional && "transactional",
+    batch.control && "control",
+  ];
+  const attributes = `${batch.attributes}: ${attributeNames.filter(Boolean).join(", ")}`;
+  if (batch.magic !== 2) {
+    return [
+      ["offset", "int64", batch.baseOffset],
+      ["messageSize", "int32"],
+      ["crc", "uint32", crc],
+      ["magic", "int8", batch.magic],
+      ["attributes", "int8", attributes],
+    ];
   }
-  return {
-    label: "records",
-    type: codec === "none" ? "records" : `records, ${codec}`,
-    value: `${records.length} record${records.length === 1 ? "" : "s"}`,
-    start,
-    end,
-    count: records.length,
-    child: (i) => recordNode(records[i]!, `[${i}]`),
-  };
+  return [
+    ["baseOffset", "int64", batch.baseOffset],
+    ["batchLength", "int32"],
+    ["partitionLeaderEpoch", "int32", batch.partitionLeaderEpoch],
+    ["magic", "int8", batch.magic],
+    ["crc", "uint32", crc],
+    ["attributes", "int16", attributes],
+    ["lastOffsetDelta", "int32", batch.lastOffset - batch.baseOffset],
+    ["baseTimestamp", "int64", formatTimestamp(batch.baseTimestamp)],
+    ["maxTimestamp", "int64", formatTimestamp(batch.maxTimestamp)],
+    ["producerId", "int64", batch.producerId],
+    ["producerEpoch", "int16", batch.producerEpoch],
+    ["baseSequence", "int32", batch.baseSequence],
+    ["recordCount", "int32", batch.count],
+  ];
 }
 
-/** A record: first what Kafka says in it, then the rest. */
-export function recordNode(record: LogRecord, label: string): NodeFacts {
-  const { metadata, control, coordinator, offset, time, sequence, key, value, headers } = record;
-  const told = metadata ?? control ?? coordinator;
-  const parts = {
+/** Returns the node for a record, including its decoded contents if it is one of Kafka's own. */
+export function createRecordNode(label: string, record: AnyRecord): NodeSpec {
+  const { metadata, control, coordinator, offset, sequence, headers, issues } = record;
+  const fields = {
     offset,
-    time: timeText(time),
-    ...(sequence >= 0 && { sequence }),
-    key,
-    value,
-    ...(headers.length > 0 && { headers }),
-    ...(metadata && { metadata }),
-    ...(control && { control }),
-    ...(coordinator && { coordinator }),
-    ...(record.issues.length > 0 && { issues: record.issues.map(({ what }) => what) }),
+    time: formatTimestamp(record.time),
+    sequence: sequence >= 0 ? sequence : undefined,
+    key: record.key,
+    value: record.value,
+    headers: headers.length > 0 ? headers : undefined,
+    metadata,
+    control,
+    coordinator,
+    issues: issues.length > 0 ? issues.map(({ what }) => what) : undefined,
   };
-  const name = told && ("name" in told ? told.name : `type ${told.type}`);
-  const node = objectNode(label, parts, aboutToldIn(record));
+  const typeName = getRecordTypeName(record);
+  const schemaNames: Readonly<Record<string, string | undefined>> = {
+    "metadata.data": typeName,
+    "control.data": control?.message,
+    "coordinator.key": `${typeName}Key`,
+    "coordinator.value": `${typeName}Value`,
+  };
+  const findDoc = (path: Path) => findFieldDoc(schemaNames[path.slice(0, 2).join(".")], path.slice(2));
   return {
-    ...node,
+    ...createValueNode(fields, [], findDoc),
+    label,
     type: "record",
-    value: name === undefined ? `offset ${offset}` : `offset ${offset}, ${name}`,
-    severity: record.issues.length > 0 ? "bad" : "plain",
+    value: typeName === undefined ? `offset ${offset}` : `offset ${offset}, ${typeName}`,
+    severity: issues.length > 0 ? "error" : "normal",
   };
 }
 
-/** What Kafka says in a record are messages with schemas of their own. */
-function aboutToldIn({ metadata, control, coordinator }: LogRecord): AboutOf {
-  const messages: Readonly<Record<string, string>> = {
-    ...(metadata && "name" in metadata && { "metadata.data": metadata.name }),
-    ...(control && { "control.data": control.message }),
-    ...(coordinator && {
-      "coordinator.key": `${coordinator.name}Key`,
-      "coordinator.value": `${coordinator.name}Value`,
-    }),
-  };
-  return ([part, side, ...path]) => aboutField(messages[`${part}.${side}`] ?? "", path);
+/** Returns the node for any decoded value. */
+function createValueNode(value: unknown, path: Path, findDoc: (path: Path) => string): NodeSpec {
+  const name = path.at(-1) ?? "";
+  const node = { label: typeof name === "number" ? `[${name}]` : name, doc: findDoc(path) };
+  if (value instanceof Uint8Array) return { ...node, type: "bytes", value: previewBytes(value) };
+  if (Array.isArray(value)) {
+    const count = value.length;
+    const get = (i: number) => createValueNode(value[i], [...path, i], findDoc);
+    return { ...node, type: "array", value: formatCount(count, "element"), children: { count, get } };
+  }
+  if (isStruct(value)) {
+    const keys = Object.keys(value).filter((key) =>
+      key === "unknownTaggedFields"
+        ? Array.isArray(value[key]) && value[key].length > 0
+        : value[key] !== undefined
+    );
+    const get = (i: number) => createValueNode(value[keys[i]!], [...path, keys[i]!], findDoc);
+    return { ...node, type: "struct", children: { count: keys.length, get } };
+  }
+  const needsQuotes = typeof value === "string" && !/^«\d+ bytes»$/.test(value);
+  return { ...node, value: needsQuotes ? JSON.stringify(value) : formatScalar(node.label, value) };
 }
 
-function timeText(ms: bigint): string {
-  if (ms < 0n || ms > 253_402_300_799_999n) return `${ms}`;
-  return new Date(Number(ms)).toISOString();
-}
-
-interface Field {
-  readonly name: string;
-  readonly type: string;
-  readonly at: number;
-  readonly bytes: number;
-  readonly of?: (batch: Batch) => unknown;
-}
-
-// The layout of a batch of magic 2, as protocol guides have it.
-const FIELDS_2: readonly Field[] = [
-  { name: "baseOffset", type: "int64", at: 0, bytes: 8, of: (b) => b.baseOffset },
-  { name: "batchLength", type: "int32", at: 8, bytes: 4 },
-  {
-    name: "partitionLeaderEpoch",
-    type: "int32",
-    at: 12,
-    bytes: 4,
-    of: (b) => b.partitionLeaderEpoch,
-  },
-  { name: "magic", type: "int8", at: 16, bytes: 1, of: (b) => b.magic },
-  { name: "crc", type: "uint32", at: 17, bytes: 4, of: crcText },
-  { name: "attributes", type: "int16", at: 21, bytes: 2, of: attributesText },
-  {
-    name: "lastOffsetDelta",
-    type: "int32",
-    at: 23,
-    bytes: 4,
-    of: (b) => b.lastOffset - b.baseOffset,
-  },
-  { name: "baseTimestamp", type: "int64", at: 27, bytes: 8, of: (b) => timeText(b.baseTimestamp) },
-  { name: "maxTimestamp", type: "int64", at: 35, bytes: 8, of: (b) => timeText(b.maxTimestamp) },
-  { name: "producerId", type: "int64", at: 43, bytes: 8, of: (b) => b.producerId },
-  { name: "producerEpoch", type: "int16", at: 51, bytes: 2, of: (b) => b.producerEpoch },
-  { name: "baseSequence", type: "int32", at: 53, bytes: 4, of: (b) => b.baseSequence },
-  { name: "recordCount", type: "int32", at: 57, bytes: 4, of: (b) => b.count },
-];
-
-// A message of the formats before 0.11; a timestamp only in magic 1.
-const FIELDS_1: readonly Field[] = [
-  { name: "offset", type: "int64", at: 0, bytes: 8, of: (b) => b.baseOffset },
-  { name: "messageSize", type: "int32", at: 8, bytes: 4 },
-  { name: "crc", type: "uint32", at: 12, bytes: 4, of: crcText },
-  { name: "magic", type: "int8", at: 16, bytes: 1, of: (b) => b.magic },
-  { name: "attributes", type: "int8", at: 17, bytes: 1, of: attributesText },
-];
-
-function headLength({ magic }: Batch): number {
-  return magic === 2 ? 61 : magic === 1 ? 26 : 18;
-}
-
-function crcText({ crc, crcOk }: Batch): string {
-  const hex = crc.toString(16).padStart(8, "0");
-  return `0x${hex}, ${crcOk ? "fits the bytes" : "does not fit the bytes"}`;
-}
-
-function attributesText(batch: Batch): string {
-  const words = [
-    batch.codec === "none" ? "not compressed" : batch.codec,
-    batch.timestampType === "none" ? "" : `${batch.timestampType} time`,
-    batch.isTransactional ? "transactional" : "",
-    batch.control ? "control" : "",
-  ].filter((word) => word !== "");
-  return `${batch.attributes}: ${words.join(", ")}`;
-}
-
-function fieldNode(batch: Batch, { name, type, at, bytes, of }: Field, start: number): NodeFacts {
-  return {
-    label: name,
-    type,
-    value: of ? `${of(batch)}` : "",
-    start: start + at,
-    end: start + at + bytes,
-  };
+function formatTimestamp(ms: bigint): string {
+  return ms < 0n || ms > MAX_DATE_MS ? `${ms}` : new Date(Number(ms)).toISOString();
 }

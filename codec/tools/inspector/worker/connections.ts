@@ -1,102 +1,102 @@
-// What is known of each connection, counted as its events come.
+// The data for the Connections tab.
 
-import type { CaptureEvent, TcpEndpoint } from "kafka-wire/capture";
-import type { ConnectionView } from "../protocol.ts";
-import { endText } from "./rows.ts";
+/** The same as the capture decoder's default limit. */
+const MAX_CONNECTIONS = 100_000;
+/** More bars than this would be narrower than a pixel. */
+const MAX_TIMELINE_REQUESTS = 2_000;
 
-interface Known {
-  readonly number: number;
-  client: TcpEndpoint | undefined;
-  server: TcpEndpoint | undefined;
-  clientId: string | null | undefined;
-  state: string;
-  requests: number;
-  responses: number;
-  bytes: number;
-  problems: number;
-  advice: string;
+class ConnectionTotals {
+  client: Endpoint | undefined;
+  server: Endpoint | undefined;
+  clientId = "";
+  state = "open";
+  requests = 0;
+  responses = 0;
+  bytes = 0;
+  problems = 0;
+  advice = "";
 }
 
-// As many as the capture room follows at a time.
-const MOST = 100_000;
+/** Accumulates the state and totals of every connection, including closed ones. */
+export class ConnectionTracker {
+  readonly #connections = new Map<number, ConnectionTotals>();
 
-/** The connections of a source, by number. */
-export class Connections {
-  readonly #known: Map<number, Known> = new Map();
-
-  /** How many there are. */
-  get size(): number {
-    return this.#known.size;
-  }
-
-  /** Takes what an event says of its connection. */
   add(event: CaptureEvent): void {
     if (!("connection" in event) || event.connection === undefined) return;
-    const known = this.#of(event.connection);
-    if (known === undefined) return;
+    let totals = this.#connections.get(event.connection);
+    if (!totals) {
+      if (this.#connections.size >= MAX_CONNECTIONS) return;
+      totals = new ConnectionTotals();
+      this.#connections.set(event.connection, totals);
+    }
     switch (event.kind) {
-      case "connection": {
-        known.client ??= event.client;
-        known.server ??= event.server;
-        known.state = event.detail ? `${event.state}: ${event.detail}` : event.state;
-        known.advice = event.advice ?? known.advice;
-        return;
-      }
+      case "connection":
+        totals.client ??= event.client;
+        totals.server ??= event.server;
+        totals.state = CONNECTION_STATES[event.state] + (event.detail ? `: ${event.detail}` : "");
+        totals.advice = event.advice ?? totals.advice;
+        break;
       case "message":
       case "undecodable":
-        if (event.kind === "undecodable") known.problems++;
-        if (event.enclosedBy !== undefined) return;
-        if (event.direction === "request") known.requests++;
-        else known.responses++;
-        if (event.header.clientId !== undefined) known.clientId = event.header.clientId;
-        known.bytes += event.range.length;
-        return;
+        if (event.kind === "undecodable") totals.problems++;
+        if (event.enclosedBy !== undefined) break; // Its Envelope has been counted.
+        if (event.direction === "request") totals.requests++;
+        else totals.responses++;
+        if (event.header.clientId !== undefined) totals.clientId = event.header.clientId ?? "";
+        totals.bytes += event.range.length;
+        break;
       case "gap":
-        known.bytes += event.bytes;
-        known.problems++;
-        return;
+        totals.bytes += event.bytes;
+        totals.problems++;
+        break;
       case "warning":
-        known.problems++;
+        totals.problems++;
     }
   }
 
-  /** The ends of a connection. */
-  ends(number: number): { readonly client?: TcpEndpoint; readonly server?: TcpEndpoint } {
-    const { client, server } = this.#known.get(number) ?? {};
-    return { ...(client && { client }), ...(server && { server }) };
+  getEndpoints(connection: number): ExportConnectionOptions {
+    const { client, server } = this.#connections.get(connection) ?? {};
+    return { ...client && { client }, ...server && { server } };
   }
 
-  /** Some of them, by number. */
-  views(from: number, count: number): ConnectionView[] {
-    const sorted = [...this.#known.values()].sort((a, b) => a.number - b.number);
-    return sorted.slice(from, from + count).map(viewOf);
-  }
-
-  #of(number: number): Known | undefined {
-    const found = this.#known.get(number);
-    if (found || this.#known.size >= MOST) return found;
-    const made: Known = {
-      number,
-      client: undefined,
-      server: undefined,
-      clientId: undefined,
-      state: "",
-      requests: 0,
-      responses: 0,
-      bytes: 0,
-      problems: 0,
-      advice: "",
-    };
-    this.#known.set(number, made);
-    return made;
+  /** Returns all connections, ordered by number. */
+  list(): ConnectionRow[] {
+    return [...this.#connections].sort(([a], [b]) => a - b).map(([id, totals]) => ({
+      ...totals,
+      id,
+      client: totals.client ? formatEndpoint(totals.client) : "",
+      server: totals.server ? formatEndpoint(totals.server) : "",
+    }));
   }
 }
 
-function viewOf({ client, server, clientId, ...rest }: Known): ConnectionView {
-  return {
-    ...rest,
-    client: client ? endText(client) : "",
-    server: server ? endText(server) : "",
-    clientId: clientId ?? "",
-  };
+/** Returns the timeline of a connection. It is empty if the source has no timestamps. */
+export function buildTimeline(index: EventIndex, connection: number): Timeline {
+  const { columns } = index;
+  const requests: TimelineRequest[] = [];
+  const trackEndsMs: number[] = [];
+  let origin: CaptureTime | undefined;
+  let omitted = 0;
+  for (let row = 0; row < index.length; row++) {
+    if (columns.connection.get(row) !== connection) continue;
+    const time = index.getTime(row);
+    const isRequest = index.isFrame(row) && index.getDirection(row) === "request";
+    if (!time || !isRequest || index.isNested(row)) continue;
+    if (requests.length === MAX_TIMELINE_REQUESTS) {
+      omitted++;
+      continue;
+    }
+    origin ??= time;
+    const responseRow = columns.pairedRow.get(row);
+    const responseTime = responseRow === ABSENT ? undefined : index.getTime(responseRow);
+    const startMs = elapsedMs(origin, time);
+    const endMs = responseTime ? elapsedMs(origin, responseTime) : null;
+    const freeTrack = trackEndsMs.findIndex((trackEndMs) => trackEndMs <= startMs);
+    const track = freeTrack < 0 ? trackEndsMs.length : freeTrack;
+    trackEndsMs[track] = endMs ?? startMs;
+    const title = formatFrameTitle(index, row);
+    requests.push({ id: columns.id.get(row), title, startMs, endMs, track });
+  }
+  const durationMs = Math.max(0, ...requests.map(({ startMs, endMs }) => endMs ?? startMs));
+  return { durationMs, requests, omitted };
 }

@@ -1,17 +1,7 @@
-// Events become rows of the index; what is rare and small is kept as it is.
+// The index of a source. It has one row per event, with enough data to list and filter the events
+// and to find their bytes in the file again.
 
-import {
-  type ByteRange,
-  type CaptureEvent,
-  type LogRecordEvent,
-  type MessageEvent,
-  type UndecodableEvent,
-} from "kafka-wire/capture";
-import { countErrorCodes } from "../../../analysis/event_fields.ts";
-import { Columns, Names, NumberColumn } from "./columns.ts";
-
-/** Kinds of events, by number. */
-export const KINDS = [
+const KINDS = [
   "message",
   "undecodable",
   "sasl",
@@ -21,9 +11,8 @@ export const KINDS = [
   "record",
   "warning",
 ] as const;
-
-/** Flags of frames, by bit. */
-export const FLAGS = [
+const DIRECTIONS = ["request", "response"] as const;
+const FRAME_FLAGS: readonly FrameFlag[] = [
   "truncated",
   "fallback",
   "inferred",
@@ -31,21 +20,8 @@ export const FLAGS = [
   "late-pair",
   "deprecated-version",
   "retransmitted",
-] as const;
-
-/** Bits behind those of {@linkcode FLAGS}. */
-export const BIT = {
-  issues: 1 << 8,
-  topicNames: 1 << 9,
-  control: 1 << 10,
-  noOp: 1 << 11,
-  /** Of a batch: it has a record that is no NoOp. */
-  hasOther: 1 << 12,
-  guessed: 1 << 13,
-} as const;
-
-/** Why a frame cannot be decoded, by number minus 1. */
-export const REASONS = [
+];
+const REASONS = [
   "unsupported-version",
   "unknown-api",
   "malformed",
@@ -53,223 +29,267 @@ export const REASONS = [
   "short-header",
 ] as const;
 
-/** Events that are kept whole. */
-export type SmallEvent = Extract<
-  CaptureEvent,
-  { kind: "connection" | "gap" | "warning" | "sasl" }
->;
+/** Bits of the `flags` column. The low eight bits are reserved for the frame flags. */
+export const RowFlag = {
+  HAS_ISSUES: 1 << 8,
+  HAS_TOPIC_NAMES: 1 << 9,
+  HEADER_GUESSED: 1 << 10,
+  CONTROL_BATCH: 1 << 11,
+  /** A valid NoOpRecord, or a valid batch that contains nothing else. */
+  NO_OP: 1 << 12,
+} as const;
 
-type FrameEvent = MessageEvent | UndecodableEvent;
-type LogBatch = Extract<CaptureEvent, { kind: "batch" }>;
+/** The events that are rare and small enough to be stored as objects. */
+export type StoredEvent = Extract<CaptureEvent, { kind: "connection" | "gap" | "warning" | "sasl" }>;
 
-/** All that is kept of a source. */
+/** The columns of the index. */
+class Columns {
+  readonly id = new Int32Column();
+  readonly kind = new Int8Column();
+  readonly direction = new Int8Column(ABSENT);
+  readonly flags = new Int32Column();
+  /** Why a frame is undecodable. */
+  readonly reason = new Int8Column(ABSENT);
+  readonly connection = new Int32Column(ABSENT);
+  readonly seconds = new Float64Column();
+  readonly nanoseconds = new Int32Column(ABSENT);
+  readonly apiKey = new Int32Column(ABSENT);
+  readonly version = new Int32Column(ABSENT);
+  readonly requestedVersion = new Int32Column(ABSENT);
+  readonly correlationId = new Int32Column();
+  /** An index into the string table. */
+  readonly name = new Int32Column();
+  readonly size = new Float64Column();
+  readonly missingBytes = new Float64Column();
+  /** The byte position of a frame in its TCP stream, or of a batch in its log segment. */
+  readonly position = new Float64Column();
+  /** The offset of a record, or the base offset of a batch. */
+  readonly logOffset = new Float64Column();
+  /** A frame can span several packets, so its bytes are a list of file ranges (extents). */
+  readonly firstExtent = new Int32Column();
+  readonly extentCount = new Int32Column();
+  readonly latencyMs = new Float64Column(ABSENT);
+  /** The row of the matching request or response. */
+  readonly pairedRow = new Int32Column(ABSENT);
+  /** The row of the enclosing Envelope or batch. */
+  readonly parentRow = new Int32Column(ABSENT);
+  readonly firstErrorCode = new Int32Column();
+  /** The number of distinct non-zero error codes. */
+  readonly errorCodeCount = new Int32Column();
+  readonly recordCount = new Int32Column();
+}
+
+/** The events of one source, in order. */
 export class EventIndex {
-  /** How many events there are. */
+  readonly columns = new Columns();
+  /** By row. */
+  readonly storedEvents = new Map<number, StoredEvent>();
+  /** The bytes of each frame by row, if the source is text and so has no file offsets. */
+  readonly storedFrames = new Map<number, Uint8Array>();
+  /** For each row with an incomplete frame, the number of bytes before the first missing one. */
+  readonly prefixLengths = new Map<number, number>();
+  /** Topic names by topic ID. */
+  readonly topicNames = new Map<string, string>();
   length = 0;
-  readonly columns: Columns = new Columns();
-  readonly names: Names = new Names();
-  readonly small: Map<number, SmallEvent> = new Map();
-  /** Names of topic ids that messages had beside them. */
-  readonly topicNames: Map<string, string> = new Map();
-  /** Of a source whose bytes lie nowhere in the file: the frames. */
-  readonly frames: Map<number, Uint8Array> = new Map();
-  /** Of frames with a hole: how many bytes stand before it. */
-  readonly prefixes: Map<number, number> = new Map();
-  /** Time of the first event. */
-  start: { readonly seconds: number; readonly nanoseconds: number } | undefined;
-  readonly #pieceStart = new NumberColumn();
-  readonly #pieceLength = new NumberColumn();
-  readonly #keepsFrames: boolean;
-  #pieces = 0;
-  #batchRow = -1;
+  /** The time of the first event. */
+  startTime: CaptureTime | undefined;
+  readonly #storesFrames: boolean;
+  readonly #extentOffsets = new Float64Column();
+  readonly #extentLengths = new Float64Column();
+  readonly #names: (string | null | undefined)[] = [undefined];
+  readonly #nameIndexes = new Map<string | null, number>();
+  #extentCount = 0;
+  #lastBatchRow = ABSENT;
 
-  /** @param keepsFrames The source has no offsets: keep the frames themselves. */
-  constructor(keepsFrames: boolean) {
-    this.#keepsFrames = keepsFrames;
+  constructor(storesFrames: boolean) {
+    this.#storesFrames = storesFrames;
   }
 
-  /** Adds an event, as the next row. */
+  /** The number of rows that are final. The flags of the last batch depend on later records. */
+  get stableLength(): number {
+    return this.#lastBatchRow === ABSENT ? this.length : this.#lastBatchRow;
+  }
+
+  /** Appends a row for an event. */
   add(event: CaptureEvent): void {
     const row = this.length++;
     const { columns } = this;
     columns.id.set(row, event.id);
     columns.kind.set(row, KINDS.indexOf(event.kind));
-    this.#place(row, event);
-    switch (event.kind) {
-      case "message":
-      case "undecodable":
-        return this.#frame(row, event);
-      case "batch":
-        return this.#batch(row, event);
-      case "record":
-        return this.#record(row, event);
-      default:
-        this.#small(row, event);
+    if (event.kind === "batch") return this.#addBatch(row, event);
+    if (event.kind === "record") return this.#addRecord(row, event);
+
+    if ("connection" in event) columns.connection.set(row, event.connection);
+    if ("direction" in event && event.direction) {
+      columns.direction.set(row, DIRECTIONS.indexOf(event.direction));
     }
+    if ("time" in event && event.time) {
+      this.startTime ??= event.time;
+      columns.seconds.set(row, event.time.seconds);
+      columns.nanoseconds.set(row, event.time.nanoseconds);
+    }
+    if ("range" in event && event.range) this.#addRange(row, event.range);
+    if (event.kind === "message" || event.kind === "undecodable") this.#addFrame(row, event);
+    else this.storedEvents.set(row, event);
   }
 
-  /** Row of an event, −1 if it is not shown: numbers ascend, but what was folded has left gaps. */
-  rowOf(id: number): number {
+  /** Returns the row of an event, or -1. IDs ascend, but suppressed events leave gaps. */
+  findRow(id: number): number {
     let low = 0;
     let high = Math.min(id, this.length) - 1;
     while (low <= high) {
       const middle = (low + high) >>> 1;
-      const found = this.columns.id.get(middle);
-      if (found === id) return middle;
-      if (found < id) low = middle + 1;
+      const middleId = this.columns.id.get(middle);
+      if (middleId === id) return middle;
+      if (middleId < id) low = middle + 1;
       else high = middle - 1;
     }
-    return -1;
+    return ABSENT;
   }
 
-  /** Rows that nothing will change any more: a batch is known when the next one has come. */
-  get settled(): number {
-    return this.#batchRow < 0 ? this.length : this.#batchRow;
+  getKind(row: number): CaptureEvent["kind"] {
+    return KINDS[this.columns.kind.get(row)]!;
   }
 
-  /** Where the bytes of a row lie in the file. */
-  piecesOf(row: number): (readonly [offset: number, length: number])[] {
-    const first = this.columns.piece.get(row);
-    const count = this.columns.pieces.get(row);
-    return Array.from({ length: count }, (_, i) => [
-      this.#pieceStart.get(first + i),
-      this.#pieceLength.get(first + i),
-    ]);
+  /** Returns whether a row is a request or response, decodable or not. */
+  isFrame(row: number): boolean {
+    const kind = this.getKind(row);
+    return kind === "message" || kind === "undecodable";
   }
 
-  #place(row: number, event: CaptureEvent): void {
-    const { columns } = this;
-    const connection = "connection" in event ? event.connection : undefined;
-    columns.connection.set(row, connection === undefined ? 0 : connection + 1);
-    const time = event.kind === "record" || !("time" in event) ? undefined : event.time;
-    if (time) this.start ??= time;
-    columns.seconds.set(row, time?.seconds ?? 0);
-    columns.nanoseconds.set(row, time ? time.nanoseconds + 1 : 0);
-    const direction = "direction" in event ? event.direction : undefined;
-    columns.direction.set(row, direction === undefined ? 0 : direction === "request" ? 1 : 2);
+  /** Returns whether a row is a record in a batch or a frame in an Envelope. */
+  isNested(row: number): boolean {
+    return this.columns.parentRow.get(row) !== ABSENT;
   }
 
-  #frame(row: number, event: FrameEvent): void {
-    const { columns, names } = this;
-    const { header, range, flags, pairedWith, enclosedBy } = event;
-    columns.apiKey.set(row, (event.apiKey ?? header.apiKey ?? -1) + 1);
-    columns.version.set(row, (event.version ?? header.apiVersion ?? -1) + 1);
-    columns.requestedVersion.set(row, (event.requestedVersion ?? -1) + 1);
-    columns.correlation.set(row, header.correlationId ?? 0);
-    columns.header.set(row, header.headerVersion ?? 0);
-    columns.bodyStart.set(row, event.bodyStart);
-    columns.name.set(row, names.number(header.clientId));
-    columns.latency.set(row, (event.latencyMs ?? -1) + 1);
-    columns.flags.set(row, bitsOf(event, flags, header.guessed));
-    this.#range(row, range);
-    if (pairedWith !== undefined) this.#pair(row, this.rowOf(pairedWith));
-    if (enclosedBy !== undefined) columns.outer.set(row, this.rowOf(enclosedBy) + 1);
-    if (event.kind === "undecodable") columns.reason.set(row, REASONS.indexOf(event.reason) + 1);
-    else this.#message(row, event);
-    this.#errors(row, event);
-    this.#bytes(row, event);
+  getDirection(row: number): Direction | undefined {
+    return DIRECTIONS[this.columns.direction.get(row)];
   }
 
-  #message(row: number, { records, topicNames }: MessageEvent): void {
-    if (topicNames) {
-      for (const [id, name] of Object.entries(topicNames)) this.topicNames.set(id, name);
-    }
-    if (!records) return;
-    let count = 0;
-    for (const { batches } of records) {
-      for (const batch of batches) count += batch.records?.length ?? batch.count ?? 0;
-    }
-    this.columns.records.set(row, count);
+  getTime(row: number): CaptureTime | undefined {
+    const nanoseconds = this.columns.nanoseconds.get(row);
+    if (nanoseconds === ABSENT) return undefined;
+    return { seconds: this.columns.seconds.get(row), nanoseconds };
   }
 
-  #errors(row: number, event: FrameEvent): void {
-    if (event.direction === "request") return;
-    const codes = countErrorCodes(event);
-    const first = codes?.keys().next().value;
-    if (codes === undefined || first === undefined) return;
-    this.columns.error.set(row, first);
-    this.columns.errors.set(row, codes.size);
+  /** Returns the client ID of a frame, the codec of a batch, or the type name of a record. */
+  getName(row: number): string | null | undefined {
+    return this.#names[this.columns.name.get(row)];
   }
 
-  #bytes(row: number, event: FrameEvent): void {
-    const { rawBytes, range } = event;
-    if (rawBytes === undefined) return;
-    if (range.missing > 0) this.prefixes.set(row, rawBytes.length);
-    if (this.#keepsFrames) this.frames.set(row, rawBytes.slice());
+  getReason(row: number): UndecodableEvent["reason"] | undefined {
+    return REASONS[this.columns.reason.get(row)];
   }
 
-  #pair(row: number, other: number): void {
-    this.columns.pair.set(row, other + 1);
-    if (other >= 0 && other < row) this.columns.pair.set(other, row + 1);
+  getFrameFlags(row: number): FrameFlag[] {
+    const bits = this.columns.flags.get(row);
+    return FRAME_FLAGS.filter((_, i) => bits & 1 << i);
   }
 
-  #range(row: number, { stream, length, missing, file }: ByteRange): void {
+  /** Returns whether a {@linkcode RowFlag} is set. */
+  hasFlag(row: number, flag: number): boolean {
+    return (this.columns.flags.get(row) & flag) !== 0;
+  }
+
+  /** Returns the ranges of the file that hold the bytes of a row. */
+  getExtents(row: number): [offset: number, length: number][] {
+    const first = this.columns.firstExtent.get(row);
+    return Array.from(
+      { length: this.columns.extentCount.get(row) },
+      (_, i) => [this.#extentOffsets.get(first + i), this.#extentLengths.get(first + i)],
+    );
+  }
+
+  #addRange(row: number, { stream, length, missing, file }: ByteRange): void {
     const { columns } = this;
     columns.size.set(row, length);
-    columns.place.set(row, stream);
-    columns.missing.set(row, missing);
-    columns.piece.set(row, this.#pieces);
-    columns.pieces.set(row, Math.min(file.length, 65_535));
-    for (const [offset, bytes] of file) {
-      this.#pieceStart.set(this.#pieces, offset);
-      this.#pieceLength.set(this.#pieces++, bytes);
+    columns.position.set(row, stream);
+    columns.missingBytes.set(row, missing);
+    columns.firstExtent.set(row, this.#extentCount);
+    columns.extentCount.set(row, file.length);
+    for (const [offset, length] of file) {
+      this.#extentOffsets.set(this.#extentCount, offset);
+      this.#extentLengths.set(this.#extentCount++, length);
     }
   }
 
-  #batch(row: number, event: LogBatch): void {
+  #addFrame(row: number, event: FrameEvent): void {
     const { columns } = this;
-    this.#batchRow = row;
-    columns.place.set(row, event.fileOffset);
-    columns.records.set(row, event.count ?? 0);
-    const isSound = event.issues.length === 0;
-    columns.flags.set(row, (isSound ? 0 : BIT.issues) | (event.control ? BIT.control : 0));
-    columns.name.set(row, this.names.number(event.codec));
-    columns.seconds.set(row, Number(event.baseOffset));
+    const { header, pairedWith, enclosedBy, rawBytes } = event;
+    columns.apiKey.set(row, event.apiKey ?? header.apiKey);
+    columns.version.set(row, event.version ?? header.apiVersion);
+    columns.requestedVersion.set(row, event.requestedVersion);
+    columns.correlationId.set(row, header.correlationId);
+    columns.latencyMs.set(row, event.latencyMs);
+    this.#setName(row, header.clientId);
+    if (enclosedBy !== undefined) columns.parentRow.set(row, this.findRow(enclosedBy));
+    const pairedRow = pairedWith === undefined ? ABSENT : this.findRow(pairedWith);
+    if (pairedRow !== ABSENT) {
+      columns.pairedRow.set(row, pairedRow);
+      columns.pairedRow.set(pairedRow, row);
+    }
+
+    let flags = header.guessed ? RowFlag.HEADER_GUESSED : 0;
+    for (const flag of event.flags) flags |= 1 << FRAME_FLAGS.indexOf(flag);
+    if (event.kind === "undecodable") columns.reason.set(row, REASONS.indexOf(event.reason));
+    else flags |= this.#addMessage(row, event);
+    columns.flags.set(row, flags);
+
+    const errorCodes = event.direction === "response" ? countErrorCodes(event) : undefined;
+    if (errorCodes?.size) {
+      columns.firstErrorCode.set(row, errorCodes.keys().next().value);
+      columns.errorCodeCount.set(row, errorCodes.size);
+    }
+    if (rawBytes && event.range.missing > 0) this.prefixLengths.set(row, rawBytes.length);
+    if (rawBytes && this.#storesFrames) this.storedFrames.set(row, rawBytes.slice());
   }
 
-  #record(row: number, event: LogRecordEvent): void {
+  /** Stores the topic names and record count of a message, and returns its row flags. */
+  #addMessage(row: number, { records, topicNames, issues }: MessageEvent): number {
+    for (const id in topicNames) this.topicNames.set(id, topicNames[id]!);
+    let recordCount = 0;
+    for (const { batches } of records ?? []) {
+      for (const batch of batches) recordCount += batch.records?.length ?? batch.count ?? 0;
+    }
+    this.columns.recordCount.set(row, recordCount);
+    return (issues.length > 0 ? RowFlag.HAS_ISSUES : 0) | (topicNames ? RowFlag.HAS_TOPIC_NAMES : 0);
+  }
+
+  #addBatch(row: number, event: LogBatchEvent): void {
     const { columns } = this;
-    const label = recordLabel(event);
-    const isNoOp = label === NO_OP;
-    const issues = event.issues.length === 0 ? 0 : BIT.issues;
-    columns.flags.set(row, issues | (isNoOp ? BIT.noOp : 0));
-    columns.outer.set(row, this.rowOf(event.batch) + 1);
-    columns.name.set(row, this.names.number(label));
-    columns.version.set(row, (event.metadata?.version ?? -1) + 1);
-    columns.seconds.set(row, Number(event.offset));
-    columns.size.set(row, lengthOf(event.value));
-    if (isNoOp && issues === 0) return;
-    columns.flags.set(this.#batchRow, columns.flags.get(this.#batchRow) | BIT.hasOther);
+    this.#lastBatchRow = row;
+    columns.position.set(row, event.fileOffset);
+    columns.logOffset.set(row, Number(event.baseOffset));
+    columns.recordCount.set(row, event.count ?? 0);
+    this.#setName(row, event.codec);
+    const flags = (event.issues.length > 0 ? RowFlag.HAS_ISSUES : 0) |
+      (event.control ? RowFlag.CONTROL_BATCH : 0);
+    // The first record of another type clears NO_OP again.
+    columns.flags.set(row, flags === 0 && event.count ? RowFlag.NO_OP : flags);
   }
 
-  #small(row: number, event: SmallEvent): void {
-    this.small.set(row, event);
-    if ("range" in event && event.range) this.#range(row, event.range);
-    else this.columns.size.set(row, 0);
+  #addRecord(row: number, event: LogRecordEvent): void {
+    const { columns } = this;
+    const { value } = event;
+    const name = getRecordTypeName(event);
+    this.#setName(row, name);
+    columns.parentRow.set(row, this.findRow(event.batch));
+    columns.version.set(row, event.metadata?.version);
+    columns.logOffset.set(row, Number(event.offset));
+    // A redacted value is a placeholder such as "«12 bytes»".
+    columns.size.set(row, typeof value === "string" ? Number(/\d+/.exec(value)) : value?.length);
+    if (event.issues.length > 0) columns.flags.set(row, RowFlag.HAS_ISSUES);
+    else if (name === "NoOpRecord") return columns.flags.set(row, RowFlag.NO_OP);
+    columns.flags.set(this.#lastBatchRow, columns.flags.get(this.#lastBatchRow) & ~RowFlag.NO_OP);
   }
-}
 
-/** What a NoOp record is called. */
-export const NO_OP = "NoOpRecord";
-
-/** What a record says, in a word; undefined where it is an application's. */
-function recordLabel({ metadata, control, coordinator }: LogRecordEvent): string | undefined {
-  if (metadata) return "name" in metadata ? metadata.name : `record type ${metadata.type}`;
-  return control?.name ?? coordinator?.name;
-}
-
-/** Bytes of a value, also where it is masked: "«12 bytes»". */
-function lengthOf(value: Uint8Array | string | null): number {
-  if (value === null) return 0;
-  return typeof value === "string" ? Number(/\d+/.exec(value)?.[0] ?? 0) : value.length;
-}
-
-function bitsOf(event: FrameEvent, flags: readonly string[], guessed: boolean | undefined): number {
-  let bits = guessed ? BIT.guessed : 0;
-  for (const flag of flags) bits |= 1 << FLAGS.indexOf(flag as (typeof FLAGS)[number]);
-  if (event.kind === "message") {
-    if (event.issues.length > 0) bits |= BIT.issues;
-    if (event.topicNames) bits |= BIT.topicNames;
+  #setName(row: number, name: string | null | undefined): void {
+    if (name === undefined) return;
+    let index = this.#nameIndexes.get(name);
+    if (index === undefined) {
+      index = this.#names.push(name) - 1;
+      this.#nameIndexes.set(name, index);
+    }
+    this.columns.name.set(row, index);
   }
-  return bits;
 }

@@ -1,40 +1,139 @@
-// A filter applied to a source: by the index where that is enough, else by reading the file once more.
-
-import { type CaptureEvent } from "kafka-wire/capture";
-import { parseFilter } from "kafka-wire/analysis";
-import type { EventIndex } from "./event_index.ts";
-import { lightEvent, type Shortage } from "./light_event.ts";
+// Evaluates filters against the index, and suggests filters for the selection.
 
 /**
- * The filter of a text.
- *
- * @throws {OptionsError} If it is none.
+ * Returns the rows that match a filter. Returns `undefined` if the filter needs data that is not
+ * in the index, such as a message body, so that the caller has to read the file again.
  */
-export function filterOf(text: string): (event: CaptureEvent) => boolean {
-  return parseFilter(text);
-}
-
-/** The rows that fit, or nothing, where the index does not hold what the filter asks for. */
-export function rowsByIndex(index: EventIndex, text: string): number[] | undefined {
-  const filter = filterOf(text);
-  const shortage: Shortage = { isShort: false };
-  const rows: number[] = [];
+export function filterIndex(index: EventIndex, expression: string): number[] | undefined {
+  const filter = parseFilter(expression);
+  let needsFile = false;
+  const onMiss = (): undefined => void (needsFile = true);
+  const matches: number[] = [];
   for (let row = 0; row < index.length; row++) {
-    if (filter(lightEvent(index, row, shortage))) rows.push(row);
-    if (shortage.isShort) return undefined;
+    const event = index.isFrame(row)
+      ? new IndexedFrame(index, row, onMiss)
+      : index.storedEvents.get(row) ?? new IndexedLogEvent(index, row, onMiss);
+    if (filter(event as CaptureEvent)) matches.push(row);
+    if (needsFile) return undefined;
   }
-  return rows;
+  return matches;
 }
 
-/** The rows that fit among the events of a second reading; the same events come in the same order. */
-export async function* rowsByReading(
-  events: AsyncIterable<CaptureEvent>,
-  text: string,
-): AsyncGenerator<number, void, undefined> {
-  const filter = filterOf(text);
-  let row = 0;
-  for await (const event of events) {
-    if (filter(event)) yield row;
-    row++;
+/** A frame event rebuilt from the index. Reading a property that is not indexed calls `onMiss`. */
+class IndexedFrame {
+  readonly kind: string;
+  readonly id: number;
+  readonly connection: number;
+  readonly direction: Direction | undefined;
+  readonly header: object;
+  readonly apiKey: number | undefined;
+  readonly apiName: string | undefined;
+  readonly version: number | undefined;
+  readonly range: object;
+  readonly flags: readonly string[];
+  readonly latencyMs: number | undefined;
+  readonly reason: string | undefined;
+  readonly #onMiss: () => undefined;
+
+  constructor(index: EventIndex, row: number, onMiss: () => undefined) {
+    const { columns } = index;
+    const apiKey = columns.apiKey.get(row);
+    const latencyMs = columns.latencyMs.get(row);
+    this.#onMiss = onMiss;
+    this.kind = index.getKind(row);
+    this.id = columns.id.get(row);
+    this.connection = columns.connection.get(row);
+    this.direction = index.getDirection(row);
+    this.header = { correlationId: columns.correlationId.get(row), clientId: index.getName(row) };
+    this.apiKey = apiKey < 0 ? undefined : apiKey;
+    this.apiName = findApiName(apiKey);
+    this.version = apiKey < 0 ? undefined : columns.version.get(row);
+    this.range = { length: columns.size.get(row) };
+    this.flags = index.getFrameFlags(row);
+    this.latencyMs = latencyMs < 0 ? undefined : latencyMs;
+    this.reason = index.getReason(row);
   }
+
+  get message() {
+    return this.#onMiss();
+  }
+  get partial() {
+    return this.#onMiss();
+  }
+  get failedAt() {
+    return this.#onMiss();
+  }
+  get topicNames() {
+    return this.#onMiss();
+  }
+  get records() {
+    return this.#onMiss();
+  }
+  get packets(): readonly number[] {
+    return this.#onMiss() ?? [];
+  }
+}
+
+/** Like {@linkcode IndexedFrame}, for a batch or record. */
+class IndexedLogEvent {
+  readonly kind: string;
+  readonly id: number;
+  readonly offset: bigint;
+  readonly #onMiss: () => undefined;
+
+  constructor(index: EventIndex, row: number, onMiss: () => undefined) {
+    this.#onMiss = onMiss;
+    this.kind = index.getKind(row);
+    this.id = index.columns.id.get(row);
+    this.offset = BigInt(index.columns.logOffset.get(row));
+  }
+
+  get metadata() {
+    return this.#onMiss();
+  }
+  get control() {
+    return this.#onMiss();
+  }
+  get coordinator() {
+    return this.#onMiss();
+  }
+}
+
+/** Returns filters that match an event and similar ones. */
+export function suggestEventFilters(index: EventIndex, row: number): string[] {
+  const { columns } = index;
+  const kind = index.getKind(row);
+  const name = index.getName(row);
+  const apiKey = columns.apiKey.get(row);
+  const connection = columns.connection.get(row);
+  const errorCode = columns.firstErrorCode.get(row);
+  const filters: string[] = [];
+  if (apiKey >= 0) {
+    const api = `api==${findApiName(apiKey) ?? apiKey}`;
+    filters.push(api, `${api} && version==${columns.version.get(row)}`);
+  }
+  if (connection !== ABSENT) filters.push(`connection==${connection}`);
+  if (index.isFrame(row)) {
+    filters.push(`connection==${connection} && correlation==${columns.correlationId.get(row)}`);
+    if (typeof name === "string") filters.push(`client==${JSON.stringify(name)}`);
+    if (errorCode !== 0) filters.push(`error==${findErrorCode(errorCode)?.name ?? errorCode}`);
+    filters.push(...index.getFrameFlags(row).map((flag) => `flag==${flag}`));
+  }
+  if (kind === "record" && name) filters.push(`record==${JSON.stringify(name)}`);
+  return [...filters, `kind==${kind}`];
+}
+
+/** Returns filters for messages that have the same value in a field, and that have the field. */
+export function suggestFieldFilters(path: Path, { value = "", type = "" }: NodeSpec): string[] {
+  const field = `message.${formatFieldNames(path)}`;
+  const literal = toLiteral(value, type);
+  return literal === undefined ? [field] : [`${field}==${literal}`, field];
+}
+
+/** Converts a displayed value to filter syntax. Structs, bytes and redacted values have none. */
+function toLiteral(value: string, type: string): string | undefined {
+  if (value === "null" || value === "true" || value === "false") return value;
+  if (type.includes("string")) return value.startsWith('"') ? value : undefined;
+  if (type === "uuid") return JSON.stringify(value.split(" ")[0]);
+  return /int|float/.test(type) ? /^-?\d+(?:\.\d+)?/.exec(value)?.[0] : undefined;
 }

@@ -1,18 +1,57 @@
-// What numbers are called.
+// Formats values for the event list and the field tree.
 
-import { findErrorCode } from "kafka-wire/messages";
-import { apis } from "kafka-wire";
+/** The result of `buildFieldDocs`. The build substitutes it for this name. */
+declare const FIELD_DOCS: Readonly<Record<string, string>>;
 
-/** Kafka's name of an error code. */
-export function errorName(code: number): string | undefined {
-  return findErrorCode(code)?.name;
+const PREVIEW_BYTES = 16;
+const API_NAMES = new Map<number, string>(Object.entries(ApiKey).map(([name, key]) => [key, name]));
+
+/** Returns Kafka's name for an API key. */
+export function findApiName(apiKey: number): string | undefined {
+  return API_NAMES.get(apiKey);
 }
 
-const NAMES: ReadonlyMap<number, string> = /* @__PURE__ */ new Map(
-  apis.map(({ key, name }) => [key, name]),
-);
+/** Returns the versions, tag and description of a field, or `""` if the schema lacks it. */
+export function findFieldDoc(messageName: string | undefined, path: Path): string {
+  return path.length === 0 ? "" : FIELD_DOCS[`${messageName}.${formatFieldNames(path)}`] ?? "";
+}
 
-/** Kafka's name of an API. */
-export function apiName(key: number): string | undefined {
-  return NAMES.get(key);
+/** Returns a path without its array indexes, such as `brokers.port`. */
+export function formatFieldNames(path: Path): string {
+  return path.filter((step) => typeof step === "string").join(".");
+}
+
+/** Returns the type of a metadata, control or coordinator record. Other records have none. */
+export function getRecordTypeName(
+  { metadata, control, coordinator }: Pick<LogRecordEvent, "metadata" | "control" | "coordinator">,
+): string | undefined {
+  if (metadata) return "name" in metadata ? metadata.name : `record type ${metadata.type}`;
+  return control?.name ?? coordinator?.name;
+}
+
+/** Formats a number, boolean or null. An error code is followed by its name. */
+export function formatScalar(fieldName: string, value: unknown): string {
+  if (typeof value !== "number" || !isErrorCodeField(fieldName)) return `${value}`;
+  return `${value} ${findErrorCode(value)?.name ?? "(unknown error code)"}`;
+}
+
+/** Returns the length and the first bytes in hex, and also as text if they are printable. */
+export function previewBytes(bytes: Uint8Array): string {
+  if (bytes.length === 0) return "0 bytes";
+  const shown = bytes.subarray(0, PREVIEW_BYTES);
+  const hex = toHexPairs(shown).join(" ") + (bytes.length > shown.length ? " …" : "");
+  const isPrintable = shown.every((byte) => byte >= 32 && byte < 127);
+  const text = isPrintable ? ` ${JSON.stringify(toAscii(shown))}` : "";
+  return `${formatCount(bytes.length, "byte")}: ${hex}${text}`;
+}
+
+/** Returns the message to show for an error. */
+export function describeError(error: unknown): string {
+  if (!(error instanceof Error)) return `${error}`;
+  // The browser's own messages for these two do not suggest a cause.
+  if (error.name === "NotReadableError" || error.name === "NotFoundError") {
+    return "Cannot read the file. Check that it is not a folder, that you have permission to " +
+      "read it, and that it has not been moved or changed.";
+  }
+  return error.message;
 }

@@ -1,56 +1,39 @@
-// The worker: it reads sources and answers questions about them. The page only shows.
+// The worker's entry point. All decoding happens in the worker, so that the page stays responsive.
 
-import { filterFields } from "kafka-wire/analysis";
-import type { Ask, Asked, Progress, Told } from "../protocol.ts";
-import { Session } from "./session.ts";
-
-interface Scope {
-  onmessage: ((event: { readonly data: Asked }) => void) | null;
-  postMessage(told: Told): void;
-}
-
-const scope = globalThis as unknown as Scope;
+const scope = globalThis as unknown as {
+  onmessage: (event: { readonly data: WorkerRequest }) => void;
+  postMessage(message: WorkerMessage): void;
+};
 const sessions = new Map<number, Session>();
 
-scope.onmessage = ({ data: { number, ask } }) => void answer(number, ask);
-
-async function answer(number: number, ask: Ask): Promise<void> {
+scope.onmessage = async ({ data: request }) => {
+  const { callId } = request;
   try {
-    scope.postMessage({ type: "answer", number, answer: await answerOf(ask) });
+    scope.postMessage({ type: "result", callId, result: await dispatch(request) });
   } catch (error) {
-    const text = error instanceof Error ? error.message : "Cannot answer";
-    scope.postMessage({ type: "refused", number, text });
+    scope.postMessage({ type: "error", callId, message: describeError(error) });
   }
+};
+
+function dispatch({ sourceId, method, args }: WorkerRequest): unknown {
+  if (method === "open") return open(sourceId, ...args as Parameters<WorkerApi["open"]>);
+  if (method === "close") return close(sourceId);
+  const session = sessions.get(sourceId);
+  if (!session) throw new Error("The file is no longer open.");
+  return Reflect.apply(session[method], session, args);
 }
 
-function answerOf(ask: Ask): unknown {
-  if (ask.type === "open") return open(ask);
-  if (ask.type === "close") return close(ask.source);
-  if (ask.type === "vocabulary") {
-    return filterFields.map(({ name, description }) => ({ word: name, about: description }));
-  }
-  return sessionOf(ask.source).ask(ask);
-}
-
-function sessionOf(source: number): Session {
-  const session = sessions.get(source);
-  if (!session) throw new Error("Cannot answer: this file has been closed");
-  return session;
-}
-
-function open({ source, data, options }: Extract<Ask, { type: "open" }>): null {
-  close(source);
-  const tell = (progress: Progress) => {
-    if (sessions.get(source) === session) scope.postMessage({ type: "progress", ...progress });
-  };
-  const session = new Session(source, options, tell);
-  sessions.set(source, session);
+function open(sourceId: number, data: Blob | string, options: ReadOptions): void {
+  close(sourceId);
+  const session = new Session(options, (progress) => {
+    const isOpen = sessions.get(sourceId) === session;
+    if (isOpen) scope.postMessage({ type: "progress", sourceId, progress });
+  });
+  sessions.set(sourceId, session);
   void session.read(data);
-  return null;
 }
 
-function close(source: number): null {
-  sessions.get(source)?.close();
-  sessions.delete(source);
-  return null;
+function close(sourceId: number): void {
+  sessions.get(sourceId)?.close();
+  sessions.delete(sourceId);
 }

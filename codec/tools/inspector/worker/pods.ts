@@ -1,75 +1,104 @@
-// The clusters that a source tells of. It is read again for them, once.
+// The data for the Pods tab. It is the same report that `kafka-wire pods` prints.
 
-import { decodeCapture } from "kafka-wire/capture";
-import { registry } from "kafka-wire/messages";
-import { detectSourceKind, SNIFF_BYTES } from "../../../capture/source.ts";
-import {
-  ClusterCollector,
-  describesCluster,
-  type KnownCluster,
-} from "../../cli/pods/cluster_collector.ts";
-import { readClusterFromLog } from "../../cli/pods/metadata_log.ts";
-import type { ReadOptions } from "../protocol.ts";
-import { bytesAt, chunksOf, type Source } from "./source.ts";
-import { zstd } from "./zstd.ts";
-
-/** Clusters, and why there are no more of them. */
-export interface FoundClusters {
+/** The clusters in a source. */
+export interface ClusterScan {
   readonly clusters: readonly KnownCluster[];
-  /** What went wrong, as a sentence; empty: nothing. */
-  readonly remark: string;
+  /** Why the scan ended early. */
+  readonly error?: string;
 }
 
-const decompressors = { zstd };
+/** Limits each table of issues, and the list of partitions that cannot be moved. */
+const MAX_LISTED = 100;
+
+/** The headings for the cells of `formatPodRow`. */
+const POD_COLUMNS = [
+  "Pod",
+  "Brokers",
+  "Fenced",
+  "Racks",
+  "Leaders",
+  "Leaders per broker",
+  "Replicas",
+  "Replicas per broker",
+];
 
 /**
- * The clusters at the end of a source.
- *
- * @param isWanted Told how far it is; ends it by saying false.
+ * Reads a source again and returns the last known state of each cluster. It uses the records of a
+ * metadata log, or the Metadata and DescribeCluster responses of a capture.
  */
-export async function clustersOf(
+export async function scanClusters(
   source: Source,
   options: ReadOptions,
-  isWanted: (read: number) => boolean,
-): Promise<FoundClusters> {
-  const clusters = new ClusterCollector();
+  onRead: ReadListener,
+): Promise<ClusterScan> {
+  const collector = new ClusterCollector();
   try {
-    const { blob } = source;
-    if (blob && detectSourceKind(await bytesAt(blob, 0, SNIFF_BYTES)) === "log") {
-      return await readLog(chunksOf(blob, isWanted));
-    }
-    await readAnswers(source, options, isWanted, clusters);
+    const isLog = typeof source !== "string" &&
+      detectSourceKind(await readBytes(source, 0, SNIFF_BYTES)) === "log";
+    if (isLog) return await scanMetadataLog(readChunks(source, onRead));
+    const scanOptions = { ...options, decode: describesCluster, keepRaw: "never" } as const;
+    for await (const event of decodeSource(source, scanOptions, onRead)) collector.addEvent(event);
+    return { clusters: collector.read() };
   } catch (error) {
-    return { clusters: clusters.read(), remark: (error as Error).message };
+    return { clusters: collector.read(), error: describeError(error) };
   }
-  return { clusters: clusters.read(), remark: "" };
 }
 
-async function readLog(chunks: AsyncIterable<Uint8Array>): Promise<FoundClusters> {
+async function scanMetadataLog(chunks: AsyncIterable<Uint8Array>): Promise<ClusterScan> {
   try {
     const cluster = await readClusterFromLog(chunks, { decompressors });
-    return { clusters: [{ clusterId: null, ...cluster }], remark: "" };
+    return { clusters: [{ clusterId: null, ...cluster }] };
   } catch (error) {
-    const remark = `This cannot be read as a metadata log: ${(error as Error).message}`;
-    return { clusters: [], remark };
+    return { clusters: [], error: `This is not a valid metadata log. ${describeError(error)}` };
   }
 }
 
-async function readAnswers(
-  { blob, text = "" }: Source,
-  { redact, ports, orphans }: ReadOptions,
-  isWanted: (read: number) => boolean,
-  clusters: ClusterCollector,
-): Promise<void> {
-  const data = blob ? chunksOf(blob, isWanted) : text;
-  const reading = decodeCapture(data, registry, {
-    redact,
-    ports,
-    orphans,
-    decode: describesCluster,
-    records: "batches",
-    keepRaw: "never",
-    decompressors,
+/** Lists each cluster's brokers by pod. With `canary`, it also audits the replica placement. */
+export function buildPodsReport(scan: ClusterScan, canary: CanarySettings | null): PodsReport {
+  const found = scan.clusters.filter(({ brokers, topics }) => brokers.length + topics.length > 0);
+  const clusters = found.map((cluster): ClusterReport => {
+    const { pods } = auditPlacement({ ...cluster, rules: new Map() });
+    const rows = pods.map(formatPodRow);
+    return {
+      heading: formatClusterHeading(cluster, pods, found.length > 1),
+      pods: rows.length > 0 ? buildCompactTable("Brokers by pod", POD_COLUMNS, rows) : undefined,
+      audit: canary ? auditCluster(cluster, canary) : undefined,
+    };
   });
-  for await (const event of reading) clusters.addEvent(event);
+  const noBrokers = "No brokers found. Open a metadata log, or a capture that contains a " +
+    "Metadata or DescribeCluster response.";
+  return { clusters, problem: scan.error ?? (clusters.length === 0 ? noBrokers : undefined) };
+}
+
+function auditCluster(cluster: KnownCluster, canary: CanarySettings): AuditReport {
+  const request = { ...cluster, rules: canaryRules(canary) };
+  const { findings: issues } = auditPlacement(request);
+  const heading = formatAuditHeading(canary.interval, canary.pod, issues.length);
+  const tables = groupIssues(issues).map((group) => {
+    const { topic, partition } = group[0]!;
+    const subject = topic === undefined ? "Pod" : partition === undefined ? "Topic" : "Partition";
+    const rows = group.slice(0, MAX_LISTED).map((issue) => formatIssueRow(issue, formatBrokerIds));
+    const omitted = group.length - rows.length;
+    if (omitted > 0) rows.push([`… ${formatNumber(omitted)} more`, ""]);
+    return buildCompactTable(formatIssueHeading(group), [subject, "Brokers"], rows);
+  });
+  try {
+    const { reassignment, impossible } = planReassignment(request);
+    const planNotes = impossible.slice(0, MAX_LISTED).map(formatImpossibleMove);
+    const omitted = impossible.length - planNotes.length;
+    if (omitted > 0) planNotes.push(`Cannot move ${formatCount(omitted, "more partition")}`);
+    if (reassignment.partitions.length > 0) {
+      return { heading, tables, planNotes, plan: JSON.stringify(reassignment) };
+    }
+    return { heading, tables, planNotes: [...planNotes, "There is nothing to reassign"] };
+  } catch (error) {
+    // The cluster is too large to plan for, but the audit is still useful.
+    return { heading, tables, planNotes: [describeError(error)] };
+  }
+}
+
+/** Returns a table without the columns that are empty in every row. */
+function buildCompactTable(caption: string, columns: string[], rows: string[][]): TextTable {
+  const isUsed = (_cell: string, i: number) => rows.some((row) => row[i] !== "");
+  return { caption, columns: columns.filter(isUsed), rows: rows.map((row) => row.filter(isUsed)) };
 }

@@ -1,134 +1,103 @@
-// Which rows are shown: those that the filter lets through, runs of NoOp records as one.
-
-import type { RowView } from "../protocol.ts";
-import { type Column, IntColumn } from "./columns.ts";
-import { BIT, type EventIndex, KINDS } from "./event_index.ts";
-import { foldRow, rowOf } from "./rows.ts";
-
-const BATCH = KINDS.indexOf("batch");
-const RECORD = KINDS.indexOf("record");
-
-/** The rows of a source as they are shown. */
-export class View {
-  /** How many rows there are. */
+/**
+ * Maps positions in the event list to rows of the index.
+ *
+ * The unfiltered list is filled by `update`. It collapses each run of NoOp records into one entry,
+ * because they make up most of an idle cluster's metadata log. A filtered list is filled by `add`.
+ */
+export class RowList {
   length = 0;
   readonly #index: EventIndex;
-  /** Without a filter, and with no log, row n is event n, and nothing is stored. */
-  #rows: Column | undefined;
-  #taken = 0; // rows of the index that have been looked at
-  #run = -1; // where the run of NoOp records begins that is still growing
-  readonly #unfolded = new Set<number>();
+  /** The first row of each run that the user has expanded. */
+  readonly #expandedRuns: ReadonlySet<number>;
+  /**
+   * The row at each position. A collapsed run is stored as `~firstRow`, which is negative. This
+   * stays undefined while every position equals its row, as in an unfiltered capture.
+   */
+  #entries: Int32Column | undefined;
+  #nextRow = 0;
+  /** The first row of the run whose end has not been reached yet. */
+  #runStart: number | undefined;
 
-  /** A view of all rows of an index. */
-  constructor(index: EventIndex, unfolded: Iterable<number> = []) {
+  constructor(index: EventIndex, expandedRuns: ReadonlySet<number> = new Set()) {
     this.#index = index;
-    for (const row of unfolded) this.#unfolded.add(row);
+    this.#expandedRuns = expandedRuns;
   }
 
-  /** Runs that are shown row by row. */
-  get unfolded(): ReadonlySet<number> {
-    return this.#unfolded;
+  /** Appends an entry. */
+  add(entry: number): void {
+    if (!this.#entries && entry !== this.length) {
+      this.#entries = new Int32Column();
+      for (let position = 0; position < this.length; position++) {
+        this.#entries.set(position, position);
+      }
+    }
+    this.#entries?.set(this.length, entry);
+    this.length++;
   }
 
-  /** Takes rows that have come to the index; `isEnd`: no more will. */
-  grow(isEnd: boolean): void {
-    const end = isEnd ? this.#index.length : this.#index.settled;
-    for (; this.#taken < end; this.#taken++) this.#take(this.#taken);
-    if (isEnd) this.#endRun(end);
+  /** Appends the rows that the index has gained. `isComplete` means that no more will follow. */
+  update(isComplete: boolean): void {
+    const end = isComplete ? this.#index.length : this.#index.stableLength;
+    for (; this.#nextRow < end; this.#nextRow++) {
+      if (this.#index.hasFlag(this.#nextRow, RowFlag.NO_OP)) {
+        this.#runStart ??= this.#nextRow;
+      } else {
+        this.#endRun(this.#nextRow);
+        this.add(this.#nextRow);
+      }
+    }
+    if (isComplete) this.#endRun(end);
   }
 
-  /** Adds a row that a filter lets through. */
-  add(row: number): void {
-    this.#rows ??= this.#stored();
-    this.#rows.set(this.length++, row);
+  /** Returns a list in which the run at `position` is expanded. Call `update` to fill it. */
+  withExpandedRun(position: number): RowList {
+    const entry = this.#getEntry(position);
+    return entry < 0 ? new RowList(this.#index, new Set([...this.#expandedRuns, ~entry])) : this;
   }
 
-  /** The rows from one place on. */
-  rows(from: number, count: number): RowView[] {
-    const to = Math.min(from + count, this.length);
-    const rows: RowView[] = [];
-    for (let i = Math.max(0, from); i < to; i++) rows.push(this.#row(i));
+  /** Returns up to `count` formatted rows, starting at `position`. */
+  slice(position: number, count: number): EventRow[] {
+    const rows: EventRow[] = [];
+    for (let i = Math.max(0, position); i < Math.min(position + count, this.length); i++) {
+      const entry = this.#getEntry(i);
+      if (entry >= 0) rows.push(formatRow(this.#index, entry));
+      else rows.push(formatCollapsedRun(this.#index, this.#measureRun(~entry)));
+    }
     return rows;
   }
 
-  /** Place of an event, or of the fold it is in, or of the one before it; −1 if it is empty. */
-  find(row: number): number {
+  /** Returns the last position whose entry starts at or before `row`, or -1. */
+  findPosition(row: number): number {
     let low = 0;
     let high = this.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (Math.abs(this.#at(middle)) - (this.#at(middle) < 0 ? 1 : 0) <= row) low = middle + 1;
+      const entry = this.#getEntry(middle);
+      if ((entry < 0 ? ~entry : entry) <= row) low = middle + 1;
       else high = middle;
     }
     return low - 1;
   }
 
-  /** The first row of the index that stands at this place; of a fold the first in it. */
-  first(i: number): { readonly row: number; readonly isFold: boolean } {
-    const at = this.#at(i);
-    return at < 0 ? { row: -at - 1, isFold: true } : { row: at, isFold: false };
+  #getEntry(position: number): number {
+    return this.#entries ? this.#entries.get(position) : position;
   }
 
-  #at(i: number): number {
-    return this.#rows ? this.#rows.get(i) : i;
+  #endRun(end: number): void {
+    const start = this.#runStart;
+    if (start === undefined) return;
+    this.#runStart = undefined;
+    if (this.#measureRun(start).recordCount > 1 && !this.#expandedRuns.has(start)) this.add(~start);
+    else for (let row = start; row < end; row++) this.add(row);
   }
 
-  #row(index: number): RowView {
-    const { row, isFold } = this.first(index);
-    if (!isFold) return { index, ...rowOf(this.#index, row) };
-    const { to, count } = this.#runFrom(row);
-    return { index, ...foldRow(this.#index, row, to, count) };
-  }
-
-  /** A NoOp record, or a batch with nothing else in it. A batch is known only when the next one has come. */
-  #isNoOp(row: number): boolean {
-    const { columns } = this.#index;
-    const kind = columns.kind.get(row);
-    const bits = columns.flags.get(row);
-    if (kind === RECORD) return (bits & BIT.noOp) !== 0 && (bits & BIT.issues) === 0;
-    return kind === BATCH && (bits & (BIT.hasOther | BIT.issues | BIT.control)) === 0 &&
-      columns.records.get(row) > 0;
-  }
-
-  #take(row: number): void {
-    const kind = this.#index.columns.kind.get(row);
-    if (kind !== BATCH && kind !== RECORD && !this.#rows) {
-      this.length++;
-      return;
+  #measureRun(firstRow: number): NoOpRun {
+    const index = this.#index;
+    let recordCount = 0;
+    let row = firstRow;
+    for (; row < index.length && index.hasFlag(row, RowFlag.NO_OP); row++) {
+      if (index.getKind(row) === "record") recordCount++;
     }
-    this.#rows ??= this.#stored();
-    if (this.#isNoOp(row)) {
-      if (this.#run < 0) this.#run = row;
-      return;
-    }
-    this.#endRun(row);
-    this.#rows.set(this.length++, row);
-  }
-
-  /** Puts the run that ends before `to`: as one row, if it is worth it. */
-  #endRun(to: number): void {
-    const from = this.#run;
-    if (from < 0 || !this.#rows) return;
-    this.#run = -1;
-    const { count } = this.#runFrom(from);
-    if (count > 1 && !this.#unfolded.has(from)) this.#rows.set(this.length++, -from - 1);
-    else for (let row = from; row < to; row++) this.#rows.set(this.length++, row);
-  }
-
-  #runFrom(from: number): { readonly to: number; readonly count: number } {
-    const { columns, length } = this.#index;
-    let count = 0;
-    let to = from;
-    for (let row = from; row < length && this.#isNoOp(row); row++) {
-      if (columns.kind.get(row) === RECORD) count++;
-      to = row;
-    }
-    return { to, count };
-  }
-
-  #stored(): Column {
-    const rows = new IntColumn();
-    for (let i = 0; i < this.length; i++) rows.set(i, i);
-    return rows;
+    return { firstRow, lastRow: row - 1, recordCount };
   }
 }

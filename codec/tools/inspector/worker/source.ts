@@ -1,105 +1,100 @@
-// What was dropped or pasted, as a Blob that can be read anywhere, and as chunks in order.
+// Reads files and pasted text.
 
-/** A source that can be read again, from any place. */
-export interface Source {
-  /** The bytes that offsets count from; undefined for text, which shows bytes without being them. */
-  readonly blob?: Blob;
-  readonly text?: string;
-  /** Bytes to read, for the progress. */
-  readonly size: number;
-  /** What happened on the way here, as sentences. */
-  readonly remarks: readonly string[];
-}
+import { Decompress } from "fzstd";
 
-const FIRST = 65_536; // little, so that there are rows at once
-const PART = 524_288; // 20 ms of work: questions are answered in between
+/** A binary file, which supports random access, or text that contains bytes, such as a hex dump. */
+export type Source = Blob | string;
 
-/** The chunks of a Blob; `seen` is told how far it is, and ends it by saying false. */
-export async function* chunksOf(
-  blob: Blob,
-  seen: (read: number) => boolean,
-): AsyncGenerator<Uint8Array, void, undefined> {
-  for (let at = 0; at < blob.size;) {
-    const end = Math.min(at + (at === 0 ? FIRST : PART), blob.size);
-    yield new Uint8Array(await blob.slice(at, end).arrayBuffer());
-    if (!seen(end)) return;
-    at = end;
-  }
-}
+/** Receives the number of bytes read so far. Returning `false` stops the reading. */
+export type ReadListener = (bytesRead: number) => boolean;
 
-/** Bytes of a Blob. */
-export async function bytesAt(blob: Blob, offset: number, length: number): Promise<Uint8Array> {
-  return new Uint8Array(await blob.slice(offset, offset + length).arrayBuffer());
+/** The inspector bundles zstd, the one compression codec that the library does not include. */
+export const decompressors = { zstd: createZstdDecompressor((ondata) => new Decompress(ondata)) };
+
+/** Small, so that the first rows appear quickly. */
+const FIRST_CHUNK_BYTES = 64 * 1024;
+/** About 20 ms of decoding. The worker handles the page's calls between chunks. */
+const CHUNK_BYTES = 512 * 1024;
+const BLOB_PART_BYTES = 4 * 1024 * 1024;
+const TEXT_PROBE_BYTES = 4_096;
+
+/** Returns the size of a file in bytes, or of a text in characters. */
+export function getSourceSize(source: Source): number {
+  return typeof source === "string" ? source.length : source.size;
 }
 
 /**
- * The source, unpacked if it was packed: offsets count in what is inside.
- *
- * @param seen As for {@linkcode chunksOf}, while it unpacks.
+ * Prepares a source for random access. A text file becomes a string. A gzip file is decompressed,
+ * so file offsets refer to the decompressed data.
  */
-export async function sourceOf(
-  data: Blob | string,
-  seen: (read: number) => boolean,
-): Promise<Source> {
-  if (typeof data === "string") return { text: data, size: data.length, remarks: [] };
-  const first = await bytesAt(data, 0, 4_096);
-  if (first[0] === 0x1f && first[1] === 0x8b) return await unpacked(data, seen);
-  if (isText(first)) return { text: await data.text(), size: data.size, remarks: [] };
-  return { blob: data, size: data.size, remarks: [] };
+export async function loadSource(source: Source, onRead: ReadListener): Promise<Source> {
+  if (typeof source === "string") return source;
+  const start = await readBytes(source, 0, TEXT_PROBE_BYTES);
+  if (start[0] === 0x1f && start[1] === 0x8b) return await decompressGzip(source, onRead);
+  return isText(start) ? await source.text() : source;
 }
 
-/** Text has no zeros, and captures, logs and frames are full of them. */
-function isText(first: Uint8Array): boolean {
-  if (first.length === 0 || first.some((byte) => byte < 9 || byte > 13 && byte < 32)) return false;
+/** Decodes a source from its beginning. Record batches are listed but not decompressed. */
+export function decodeSource(
+  source: Source,
+  options: CaptureOptions,
+  onRead: ReadListener,
+): CaptureReading {
+  const input = typeof source === "string" ? source : readChunks(source, onRead);
+  return decodeCapture(input, registry, { ...options, records: "batches", decompressors });
+}
+
+/** Yields the contents of a file in order. */
+export async function* readChunks(file: Blob, onRead: ReadListener): AsyncGenerator<Uint8Array> {
+  for (let offset = 0; offset < file.size;) {
+    const end = Math.min(offset + (offset === 0 ? FIRST_CHUNK_BYTES : CHUNK_BYTES), file.size);
+    yield await readBytes(file, offset, end - offset);
+    if (!onRead(end)) return;
+    offset = end;
+  }
+}
+
+/** Returns up to `length` bytes of a file. */
+export async function readBytes(file: Blob, offset: number, length: number): Promise<Uint8Array> {
+  return new Uint8Array(await file.slice(offset, offset + length).arrayBuffer());
+}
+
+/** Captures, log segments and frames all contain control characters, such as zero bytes. */
+function isText(bytes: Uint8Array): boolean {
+  if (bytes.length === 0 || bytes.some((byte) => byte < 9 || byte > 13 && byte < 32)) return false;
   try {
-    new TextDecoder("utf-8", { fatal: true }).decode(first, { stream: true });
+    new TextDecoder("utf-8", { fatal: true }).decode(bytes, { stream: true });
     return true;
   } catch {
     return false;
   }
 }
 
-const UNPACKED_PART = 4_194_304;
-
-async function unpacked(packed: Blob, seen: (read: number) => boolean): Promise<Source> {
-  const parts: Blob[] = [];
-  const remarks = ["The file is packed with gzip; offsets count in what is inside"];
-  let gathered: Uint8Array<ArrayBuffer>[] = [];
-  let size = 0;
-  const flush = () => {
-    parts.push(new Blob(gathered)); // the browser may keep it on disk
-    gathered = [];
-    size = 0;
-  };
-  try {
-    for await (const chunk of inflated(packed, seen)) {
-      gathered.push(chunk);
-      if ((size += chunk.length) >= UNPACKED_PART) flush();
-    }
-  } catch {
-    remarks.push("The file breaks off or is damaged: only what was unpacked before is shown");
-  }
-  flush();
-  const blob = new Blob(parts);
-  return { blob, size: blob.size, remarks };
-}
-
-async function* inflated(
-  packed: Blob,
-  seen: (read: number) => boolean,
-): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
-  let read = 0;
-  const counted = new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>({
+async function decompressGzip(file: Blob, onRead: ReadListener): Promise<Blob> {
+  let bytesRead = 0;
+  const counter = new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>({
     transform(chunk, controller) {
-      if (seen(read += chunk.length)) controller.enqueue(chunk);
+      if (onRead(bytesRead += chunk.length)) controller.enqueue(chunk);
       else controller.terminate();
     },
   });
-  const reader = packed.stream().pipeThrough(counted)
-    .pipeThrough(new DecompressionStream("gzip")).getReader();
-  for (;;) {
-    const { done, value } = await reader.read();
-    if (done) return;
-    yield value;
+  // The output is collected in blobs, because the browser can move those to disk.
+  const parts: Blob[] = [];
+  let pending: Uint8Array<ArrayBuffer>[] = [];
+  let pendingBytes = 0;
+  try {
+    const reader = file.stream().pipeThrough(counter)
+      .pipeThrough(new DecompressionStream("gzip")).getReader();
+    for (let next = await reader.read(); !next.done; next = await reader.read()) {
+      pending.push(next.value);
+      pendingBytes += next.value.length;
+      if (pendingBytes < BLOB_PART_BYTES) continue;
+      parts.push(new Blob(pending));
+      pending = [];
+      pendingBytes = 0;
+    }
+  } catch {
+    // The file is truncated or corrupt. The data before that point is still worth showing.
   }
+  return new Blob([...parts, ...pending]);
 }

@@ -1,125 +1,100 @@
-// The tree of fields: nodes are made when they are asked for, and no node has more than 100 below it.
+// The field tree. Nodes are created on demand, because a message can have millions of fields.
 
-import { formatPath, type Path } from "kafka-wire";
-import type { NodeView, Severity } from "../protocol.ts";
-
-/** What a node shows. */
-export interface NodeFacts {
+/** Describes a node, and how to create its children. */
+export interface NodeSpec {
   readonly label: string;
   readonly type?: string;
   readonly value?: string;
-  readonly start?: number;
-  readonly end?: number;
-  readonly path?: Path;
-  /** What the schema says of it. */
-  readonly about?: string;
+  readonly range?: OffsetRange | undefined;
+  /** Set only for fields of a message body. */
+  readonly path?: Path | undefined;
+  readonly doc?: string;
   readonly severity?: Severity;
   readonly isEmpty?: boolean;
-  /** How many are below, and how to make one. */
-  readonly count?: number;
-  readonly child?: (i: number) => NodeFacts;
+  readonly children?: LazyChildren;
 }
 
-interface Node {
-  readonly facts: NodeFacts;
-  children?: readonly number[];
+/** The children of a node. */
+export interface LazyChildren {
+  readonly count: number;
+  readonly get: (i: number) => NodeSpec;
 }
 
-/** Most nodes below one. */
-export const CHUNK = 100;
+/** Larger lists are split into groups, such as `[0 … 99]`. */
+const MAX_CHILDREN = 100;
 
-/** Nodes by number. */
-export class Tree {
-  readonly #nodes: Node[] = [];
-  /** The nodes at the top. */
-  readonly roots: readonly number[];
+/** Assigns IDs to nodes as the page expands them. */
+export class LazyTree {
+  readonly roots: readonly FieldNode[];
+  /** By node ID. */
+  readonly #specs: NodeSpec[] = [];
+  readonly #children = new Map<number, readonly FieldNode[]>();
 
-  /** A tree with these at the top. */
-  constructor(roots: readonly NodeFacts[]) {
-    this.roots = roots.map((facts) => this.#add(facts));
+  constructor(roots: readonly NodeSpec[]) {
+    this.roots = roots.map((spec) => this.#add(spec));
   }
 
-  /** What a node says. */
-  facts(node: number): NodeFacts {
-    return this.#nodes[node]!.facts;
+  getSpec(id: number): NodeSpec | undefined {
+    return this.#specs[id];
   }
 
-  /** The nodes below one, of a node that is there. */
-  children(node: number): readonly number[] {
-    const found = this.#nodes[node];
-    if (!found) return [];
-    const { facts: { count = 0, child } } = found;
-    if (!child || count === 0) return [];
-    return found.children ??= chunked(count, child).map((facts) => this.#add(facts));
+  getChildren(id: number): readonly FieldNode[] {
+    const children = this.#specs[id]?.children;
+    if (!children) return [];
+    if (!this.#children.has(id)) {
+      const { count, get } = groupChildren(children, 0, children.count);
+      this.#children.set(id, Array.from({ length: count }, (_, i) => this.#add(get(i))));
+    }
+    return this.#children.get(id)!;
   }
 
-  /** The way from the top to the smallest node with this byte in it. */
-  wayTo(offset: number): number[] {
-    const way: number[] = [];
-    for (let nodes = this.roots;;) {
-      const node = nodes.find((node) => holds(this.#nodes[node]!.facts, offset));
-      if (node === undefined) return way;
-      way.push(node);
-      nodes = this.children(node);
+  /** Finds the innermost node that contains a byte. */
+  findField(offset: number): Omit<FieldMatch, "description"> {
+    const contains = ({ range }: FieldNode) => range && range.start <= offset && offset < range.end;
+    const ancestors = new Map<number, readonly FieldNode[]>();
+    let node = this.roots.find(contains);
+    if (!node) return { nodeId: null, ancestors, range: { start: offset, end: offset + 1 } };
+    for (;;) {
+      const children = this.getChildren(node.id);
+      const child = children.find(contains);
+      if (!child) return { nodeId: node.id, ancestors, range: node.range! };
+      ancestors.set(node.id, children);
+      node = child;
     }
   }
 
-  /** How nodes are shown. */
-  views(nodes: readonly number[]): NodeView[] {
-    return nodes.map((node) => this.#view(node));
-  }
-
-  #view(node: number): NodeView {
-    const { facts } = this.#nodes[node]!;
-    const { label, type = "", value = "", start, end, path, severity = "plain" } = facts;
-    const { isEmpty, count = 0, about = "" } = facts;
+  #add(spec: NodeSpec): FieldNode {
+    const { label, type = "", value = "", doc = "", severity = "normal", isEmpty = false } = spec;
     return {
-      node,
+      id: this.#specs.push(spec) - 1,
       label,
       type,
       value,
-      children: Math.min(count, CHUNK),
-      ...(start !== undefined && end !== undefined && { start, end }),
-      path: path ? formatPath(path) : "",
-      about,
+      hasChildren: (spec.children?.count ?? 0) > 0,
+      range: spec.range ?? null,
+      path: spec.path ? formatPath(spec.path) : "",
+      doc,
       severity,
-      ...(isEmpty && { isEmpty }),
+      isEmpty,
     };
   }
-
-  #add(facts: NodeFacts): number {
-    return this.#nodes.push({ facts }) - 1;
-  }
 }
 
-function holds({ start, end }: NodeFacts, offset: number): boolean {
-  return start !== undefined && end !== undefined && start <= offset && offset < end;
-}
-
-/** The children, or, if they are too many, nodes that have 100 of them each, or 100 such nodes. */
-function chunked(count: number, child: (i: number) => NodeFacts): NodeFacts[] {
-  return slice(0, count, child);
-}
-
-function slice(from: number, to: number, child: (i: number) => NodeFacts): NodeFacts[] {
-  const count = to - from;
-  if (count <= CHUNK) return Array.from({ length: count }, (_, i) => child(from + i));
-  let size = CHUNK;
-  while (size * CHUNK < count) size *= CHUNK;
-  const chunks: NodeFacts[] = [];
-  for (let at = from; at < to; at += size) chunks.push(chunk(at, Math.min(at + size, to), child));
-  return chunks;
-}
-
-function chunk(from: number, to: number, child: (i: number) => NodeFacts): NodeFacts {
-  const { start } = child(from);
-  const { end } = child(to - 1);
-  const count = to - from;
-  return {
-    label: `[${from} … ${to - 1}]`,
-    type: `${count} elements`,
-    count: Math.min(count, CHUNK),
-    child: (i) => slice(from, to, child)[i]!,
-    ...(start !== undefined && end !== undefined && { start, end }),
+/** Returns the children from `from` to `to`, in nested groups if there are too many. */
+function groupChildren(all: LazyChildren, from: number, to: number): LazyChildren {
+  if (to - from <= MAX_CHILDREN) return { count: to - from, get: (i) => all.get(from + i) };
+  let groupSize = MAX_CHILDREN;
+  while (groupSize * MAX_CHILDREN < to - from) groupSize *= MAX_CHILDREN;
+  const getGroup = (i: number): NodeSpec => {
+    const first = from + i * groupSize;
+    const last = Math.min(first + groupSize, to) - 1;
+    const [firstRange, lastRange] = [all.get(first).range, all.get(last).range];
+    return {
+      label: `[${first} … ${last}]`,
+      type: formatCount(last - first + 1, "element"),
+      range: firstRange && lastRange && { start: firstRange.start, end: lastRange.end },
+      children: groupChildren(all, first, last + 1),
+    };
   };
+  return { count: Math.ceil((to - from) / groupSize), get: getGroup };
 }

@@ -1,0 +1,139 @@
+// Maps the bytes of a frame to its fields.
+
+/** Bounds memory. A message of about 12 MB has this many spans. */
+const MAX_SPANS = 300_000;
+/** The position of the API version in a request frame. */
+const API_VERSION_OFFSET = 6;
+
+/** The fields at the start of every header version. */
+const HEADER_FIELDS = {
+  request: [["requestApiKey", 4, 2], ["requestApiVersion", 6, 2], ["correlationId", 8, 4]],
+  response: [["correlationId", 4, 4]],
+} as const;
+
+/** Returns the codec for the body of a frame, or `undefined` if its API is unknown. */
+export function findBodyCodec({ apiKey, direction }: FrameEvent): MessageCodec | undefined {
+  return apiKey === undefined ? undefined : registry.api(apiKey)?.[direction];
+}
+
+/**
+ * Traces a frame, and returns its spans with any notices about the trace.
+ *
+ * @param otherVersion Decodes the frame as this version instead of the one on the wire.
+ */
+export function buildSpanTree(
+  { event, bytes }: DecodedFrame,
+  topicNames: ReadonlyMap<string, string>,
+  otherVersion: number | undefined,
+): { spanTree: SpanTree; notices: Notice[] } {
+  const codec = findBodyCodec(event);
+  const trace = codec && traceWithCodec(codec, event, bytes, otherVersion);
+  const spans = trace?.spans ?? traceUnknownFrame(event, bytes);
+  const notices: Notice[] = [];
+  if (trace?.omitted) {
+    const text = `The tree is too large and omits ${formatCount(trace.omitted, "field")}.`;
+    notices.push({ severity: "warning", text });
+  }
+  if (trace && otherVersion !== undefined) {
+    const { error } = trace;
+    notices.push(
+      error
+        ? { severity: "error", text: error.message, offset: error.offset }
+        : checkTrailingBytes(spans, bytes.length, otherVersion),
+    );
+  }
+  // Redaction masks the whole body of an undecodable frame, since a secret could be anywhere in it.
+  const body = bytes.subarray(event.bodyStart);
+  const isBodyRedacted = event.kind === "undecodable" && body.length > 0 &&
+    body.every((byte) => byte === ASTERISK);
+  const spanTree = new SpanTree({
+    spans,
+    bytes,
+    topicNames,
+    schemaNames: {
+      header: event.direction === "request" ? "RequestHeader" : "ResponseHeader",
+      body: codec?.name,
+    },
+    secretPaths: [...secrets, ...recordFields]
+      .filter(({ message }) => message === codec?.name).map(({ path }) => path),
+    redactedFrom: isBodyRedacted ? event.bodyStart : Infinity,
+    batches: otherVersion === undefined ? findBatches(event, spans) : new Map(),
+  });
+  return { spanTree, notices };
+}
+
+function traceWithCodec(
+  codec: MessageCodec,
+  event: FrameEvent,
+  bytes: Uint8Array,
+  otherVersion: number | undefined,
+) {
+  const { minVersion, maxVersion, flexibleFrom, decode, encode } = codec;
+  const name = codec.name.replace(/(?:Request|Response)$/, "");
+  const api = { name, key: codec.apiKey!, minVersion, maxVersion, flexibleFrom };
+  const options = { maxSpans: MAX_SPANS, allowTrailingBytes: true };
+  if (event.direction === "response") {
+    const version = otherVersion ?? event.requestedVersion ?? event.version ?? 0;
+    const clientApi = { ...api, encodeRequest: encode, decodeResponse: decode };
+    return traceResponseFrame(clientApi, bytes, version, options);
+  }
+  // The version of a request is read from its header, so overriding it means patching a copy.
+  let frame = bytes;
+  if (otherVersion !== undefined && bytes.length >= API_VERSION_OFFSET + 2) {
+    frame = bytes.slice();
+    toDataView(frame).setInt16(API_VERSION_OFFSET, otherVersion);
+  }
+  const serverApi = { ...api, decodeRequest: decode, encodeResponse: encode };
+  return traceRequestFrame(serverApi, frame, options);
+}
+
+/** Returns spans for a frame of an unknown API: its length, header and opaque body. */
+function traceUnknownFrame({ direction, bodyStart }: FrameEvent, bytes: Uint8Array): Span[] {
+  const { length } = bytes;
+  const spans: Span[] = [];
+  const defaults = { start: 0, end: length, path: [], role: "field", parent: 0 } as const;
+  const add = (part: Span["part"], type: Span["type"], rest: Partial<Span>) =>
+    spans.push({ ...defaults, part, type, ...rest }) - 1;
+  add("frame", "frame", { parent: -1 });
+  if (length < 8) return spans;
+
+  const view = toDataView(bytes);
+  add("frame", "int32", { end: 4, role: "length", value: view.getInt32(0) });
+  const headerEnd = Math.min(Math.max(bodyStart, 8), length);
+  const header = add("header", "struct", { start: 4, end: headerEnd });
+  for (const [name, start, size] of HEADER_FIELDS[direction]) {
+    if (start + size > length) break;
+    const value = size === 2 ? view.getInt16(start) : view.getInt32(start);
+    const field = { start, end: start + size, path: [name], parent: header, value };
+    add("header", size === 2 ? "int16" : "int32", field);
+  }
+  if (headerEnd < length) {
+    const body = add("body", "bytes", { start: headerEnd });
+    add("body", "bytes", { start: headerEnd, role: "data", parent: body });
+  }
+  return spans;
+}
+
+/** Reports whether decoding as another version consumed the whole frame. */
+function checkTrailingBytes(spans: readonly Span[], length: number, version: number): Notice {
+  const end = spans.findLast(({ part, parent }) => part === "body" && parent === 0)?.end ?? length;
+  if (end === length) {
+    return { severity: "warning", text: `The frame is also valid as version ${version}.` };
+  }
+  const text = `Decoding as version ${version} leaves ${formatCount(length - end, "byte")} unread.`;
+  return { severity: "error", text, offset: end };
+}
+
+/** Returns the batches of each `records` field, by formatted path. */
+function findBatches(event: FrameEvent, spans: readonly Span[]): Map<string, LazyChildren> {
+  const batches = new Map<string, LazyChildren>();
+  if (event.kind !== "message" || !event.records?.length) return batches;
+  const recordSets = new Map(event.records.map((set) => [formatPath(set.path), set]));
+  for (const { part, role, type, path, start, end } of spans) {
+    if (part !== "body" || role !== "data" || !/records|bytes/.test(type)) continue;
+    const key = formatPath(path);
+    const recordSet = recordSets.get(key);
+    if (recordSet?.batches.length) batches.set(key, createBatchList(recordSet, { start, end }));
+  }
+  return batches;
+}
