@@ -110,7 +110,12 @@ function listMessageNotes({ trailingBytes, issues, records }: MessageEvent): str
 }
 
 /** Returns why a frame could not be decoded. */
-export function describeReason({ reason, version, apiKey, failedAt }: Pick<UndecodableEvent, "reason" | "version" | "apiKey" | "failedAt">): string {
+export function describeReason(
+  { reason, version, apiKey, failedAt }: Pick<
+    UndecodableEvent,
+    "reason" | "version" | "apiKey" | "failedAt"
+  >,
+): string {
   switch (reason) {
     case "unsupported-version":
       return `unsupported version ${version}`;

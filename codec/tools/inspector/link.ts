@@ -1,6 +1,10 @@
 // Links to a request and its response. The frames are in the URL fragment, which browsers do not
 // send to the server: `#request=…&response=…`, both in unpadded base64url.
 
+import { toHexPairs } from "../../analysis/text/bytes.ts";
+import type { Direction } from "../../capture/event.ts";
+import { formatBase64, parseBase64 } from "../../protocol/wire/base64.ts";
+
 /** Returns the fragment for a link, including the `#`. */
 export function formatLinkFragment(frames: ReadonlyMap<Direction, Uint8Array>): string {
   const parameters = [...frames].map(([direction, bytes]) => {

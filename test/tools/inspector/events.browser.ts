@@ -1,175 +1,155 @@
 /// <reference lib="dom" />
 
 import { readFileSync } from "node:fs";
-import { expect, it } from "vitest";
+import { expect } from "vitest";
 import {
-  encodeMetadataRequest,
-  encodeMetadataResponse,
-} from "../../../codec/protocol/messages/metadata.ts";
-import {
-  ALL_TOPICS,
-  METADATA_VERSION,
-  topicNamesBody,
-} from "../../../codec/tools/inspector/worker/metadata_bytes.ts";
-import { CAPTURES, type Inspector, inspector } from "./inspector_page.ts";
+  browserTest,
+  CAPTURES,
+  type InspectorPage,
+  LOGS,
+  openInspector,
+  REGISTRATION_CAPTURE,
+} from "./inspector_page.ts";
 
-const REGISTRATION = `${CAPTURES}/pod-registration.pcap`;
-const METADATA_LOG =
-  "test/fixtures/captures/logs/single/__cluster_metadata-0/00000000000000000000.log";
+const METADATA_LOG = `${LOGS}/single/__cluster_metadata-0/00000000000000000000.log`;
 
-it("names of topics are told to a replay in the bytes that the codec writes", () => {
-  const names = new Map([
-    ["-_8AAAAAAAAAAAAAAAAAAg", "orders"],
-    ["AAAAAAAAAAAAAAAAAAAAAg", "é".repeat(100)],
-  ]);
-  const topics = [...names].map(([topicId, name]) => ({
-    errorCode: 0,
-    name,
-    topicId,
-    partitions: [],
-  }));
-  const body = encodeMetadataResponse({ brokers: [], topics }, METADATA_VERSION);
-  expect(topicNamesBody(names)).toEqual(body);
-  expect(ALL_TOPICS).toEqual(encodeMetadataRequest({ topics: null }, METADATA_VERSION));
-});
-
-async function registration(): Promise<Inspector> {
-  const it = await inspector();
-  await it.open(REGISTRATION);
-  await it.choose("BrokerRegistration v4");
-  return it;
+async function openRegistration(): Promise<InspectorPage> {
+  const inspector = await openInspector();
+  await inspector.open(REGISTRATION_CAPTURE);
+  await inspector.selectRow("BrokerRegistration v4");
+  return inspector;
 }
 
-it("U-31: a click on a field marks its bytes, a click on a byte its field", async () => {
-  const it = await registration();
-  await it.field("clusterId").click();
-  expect(await it.chosenBytes()).toEqual(Array.from({ length: 23 }, (_, i) => 28 + i));
-  expect(await it.text("#status")).toMatch(/^bytes 28–50 \(23\) · clusterId · compact string/);
-  await it.page.locator('#hex .pairs [data-offset="24"]').click();
-  await it.page.locator("#tree [aria-selected=true]", { hasText: "brokerId" }).waitFor();
-  expect(await it.chosenBytes()).toEqual([24, 25, 26, 27]);
-  expect(await it.text("#status")).toMatch(/^byte 24 \(0x18\) · body brokerId · int32/);
-  await it.end();
+browserTest(
+  "Clicking a field highlights its bytes, and clicking a byte selects its field",
+  async () => {
+    const inspector = await openRegistration();
+    await inspector.field("clusterId").click();
+    expect(await inspector.getSelectedBytes()).toEqual(
+      Array.from({ length: 23 }, (_, i) => 28 + i),
+    );
+    expect(await inspector.getText("#status")).toMatch(
+      /^bytes 28–50 \(23\) · clusterId · compact string/,
+    );
+    await inspector.page.locator('#hex .pairs [data-offset="24"]').click();
+    await inspector.waitForText("#tree [aria-selected=true]", "brokerId");
+    expect(await inspector.getSelectedBytes()).toEqual([24, 25, 26, 27]);
+    expect(await inspector.getText("#status")).toMatch(/^byte 24 \(0x18\) · body brokerId · int32/);
+  },
+);
+
+browserTest("Going to a byte expands the ancestors of its field", async () => {
+  const inspector = await openRegistration();
+  expect(await inspector.field("maxSupportedVersion").count()).toBe(0);
+  await inspector.submit("#goto", "0x71");
+  const selected = inspector.page.locator("#tree [aria-selected=true]");
+  await selected.filter({ hasText: "maxSupportedVersion" }).waitFor();
+  expect(await selected.getAttribute("aria-level")).toBe("4");
+  expect(await inspector.getText("#status")).toContain("features[0].maxSupportedVersion · int16");
 });
 
-it("U-31: a byte deep in closed lists opens the way to its field", async () => {
-  const it = await registration();
-  expect(await it.field("maxSupportedVersion").count()).toBe(0);
-  await it.page.fill("#goto", "0x71");
-  await it.page.press("#goto", "Enter");
-  const chosen = it.page.locator("#tree [aria-selected=true]");
-  await chosen.filter({ hasText: "maxSupportedVersion" }).waitFor();
-  expect(await chosen.getAttribute("aria-level")).toBe("4");
-  expect(await it.text("#status")).toContain("features[0].maxSupportedVersion · int16");
-  await it.end();
-});
+browserTest(
+  "Hovering over a field describes it, and length bytes are marked differently from values",
+  async () => {
+    const inspector = await openRegistration();
+    await inspector.field("rack").hover();
+    expect(await inspector.getText("#status")).toContain("rack · compact string");
+    const roles = await inspector.page.locator("#hex .pairs").first().evaluate((row) =>
+      [...row.children].map((byte) => byte.className.replace("byte", "").trim())
+    );
+    expect(roles.slice(0, 8)).toEqual([
+      ...Array.from({ length: 4 }, () => "length"),
+      ...Array.from({ length: 4 }, () => "value"),
+    ]);
+  },
+);
 
-it("U-31: hovering says what is there, tags and lengths look different", async () => {
-  const it = await registration();
-  await it.field("rack").hover();
-  expect(await it.text("#status")).toContain("rack · compact string");
-  const roles = await it.page.locator("#hex .pairs").first().evaluate((row) =>
-    [...row.children].map((byte) => byte.className.replace("byte", "").trim())
+browserTest("The status bar shows the versions and description of a field", async () => {
+  const inspector = await openInspector();
+  await inspector.open(`${CAPTURES}/describe.pcap`);
+  await inspector.applyFilter("api==DescribeCluster && response");
+  await inspector.selectRow("DescribeCluster v2");
+  await inspector.field("header").dblclick();
+  await inspector.field("correlationId").click();
+  expect(await inspector.getText("#status")).toMatch(
+    / · correlationId · int32 · \d+ · versions 0\+ · \w/,
   );
-  expect(roles.slice(0, 8)).toEqual([
-    ...Array.from({ length: 4 }, () => "length"),
-    ...Array.from({ length: 4 }, () => "value"),
-  ]);
-  await it.end();
-});
-
-it("U-31: says in which versions a field is, and what the schemas say of it", async () => {
-  const it = await inspector();
-  await it.open(`${CAPTURES}/describe.pcap`);
-  await it.filter("api==DescribeCluster && response");
-  await it.choose("DescribeCluster v2");
-  await it.field("header").dblclick();
-  await it.field("correlationId").click();
-  expect(await it.text("#status")).toMatch(/ · correlationId · int32 · \d+ · versions 0\+ · \w/);
-  await it.field("length").click();
-  expect(await it.text("#status")).not.toContain("version");
-  await it.field("header").dblclick();
-  await it.field("brokers").dblclick();
-  await it.field("[0]").dblclick();
-  await it.field("port").click();
+  await inspector.field("length").click();
+  expect(await inspector.getText("#status")).not.toContain("version");
+  await inspector.field("header").dblclick();
+  await inspector.field("brokers").dblclick();
+  await inspector.field("[0]").dblclick();
+  await inspector.field("port").click();
   const port =
     /^bytes (\d+)–\d+ \(4\) · brokers\[0\]\.port · int32 · 19102 · versions 0\+ · TCP port that goes with Host\./;
-  const [, offset] = port.exec(await it.text("#status")) ?? [];
+  const [, offset] = port.exec(await inspector.getText("#status")) ?? [];
   expect(offset).toBeDefined();
-  await it.field("isFenced").click();
-  expect(await it.text("#status")).toContain(
+  await inspector.field("isFenced").click();
+  expect(await inspector.getText("#status")).toContain(
     "· false · versions 2+ · True for a registered broker",
   );
-  await it.page.fill("#goto", `${offset}`);
-  await it.page.press("#goto", "Enter");
-  await it.page.locator("#tree [aria-selected=true]", { hasText: "port" }).waitFor();
-  expect(await it.text("#status")).toContain("port · int32 · versions 0+ · TCP port");
-  await it.end();
+  await inspector.submit("#goto", `${offset}`);
+  await inspector.waitForText("#tree [aria-selected=true]", "port");
+  expect(await inspector.getText("#status")).toContain("port · int32 · versions 0+ · TCP port");
 });
 
-it("filters, and says what is wrong with a filter", async () => {
-  const it = await registration();
-  await it.filter("api==BrokerRegistration && response");
-  const rows = await it.rows();
+browserTest("A filter narrows the event list, and an invalid one shows an error", async () => {
+  const inspector = await openRegistration();
+  await inspector.applyFilter("api==BrokerRegistration && response");
+  const rows = await inspector.getRows();
   expect(rows.length).toBeGreaterThan(5);
   expect(rows.filter((row) => !row.includes("← BrokerRegistration"))).toEqual([]);
-  await it.filter("message.errorCode==104");
-  expect((await it.rows()).join()).toContain("INCONSISTENT_CLUSTER_ID");
-  await it.filter("apo==Metadata");
-  expect(await it.text("#filter-error")).toMatch(/^Invalid filter, column 1: unknown field/);
-  expect(await it.page.getAttribute("#filter", "aria-invalid")).not.toBeNull();
-  await it.page.click("#filter-clear");
-  await it.page.waitForFunction(() =>
-    document.querySelector("#progress-text")!.textContent === "62 events"
+  await inspector.applyFilter("message.errorCode==104");
+  expect((await inspector.getRows()).join()).toContain("INCONSISTENT_CLUSTER_ID");
+  await inspector.applyFilter("apo==Metadata");
+  expect(await inspector.getText("#filter-error")).toMatch(
+    /^Invalid filter, column 1: unknown field/,
   );
-  await it.end();
+  expect(await inspector.page.getAttribute("#filter", "aria-invalid")).not.toBeNull();
+  await inspector.page.click("#filter-clear");
+  await inspector.waitForText("#progress-text", /^62 events$/);
 });
 
-it("applies what is pointed at as a filter", async () => {
-  const it = await registration();
-  await it.field("rack").click({ button: "right" });
-  await it.page.locator("#menu [role=menuitem]").first().click();
-  expect(await it.page.inputValue("#filter")).toBe('message.rack=="r0"');
-  await it.isFiltered();
-  expect(await it.rows()).toHaveLength(2);
-  await it.page.click("#filter-clear");
-  await it.isFiltered();
-  await it.page.locator("#frames [data-index]").nth(3).click({ button: "right" });
-  await it.page.locator("#menu", { hasText: "connection==1" }).waitFor();
-  await it.page.keyboard.press("Escape");
-  expect(await it.page.isVisible("#menu")).toBe(false);
-  await it.end();
+browserTest("The context menu suggests filters for a field or an event", async () => {
+  const inspector = await openRegistration();
+  await inspector.field("rack").click({ button: "right" });
+  await inspector.page.locator("#menu [role=menuitem]").first().click();
+  expect(await inspector.page.inputValue("#filter")).toBe('message.rack=="r0"');
+  await inspector.waitUntilFiltered();
+  expect(await inspector.getRows()).toHaveLength(2);
+  await inspector.page.click("#filter-clear");
+  await inspector.waitUntilFiltered();
+  await inspector.page.locator("#events [data-index]").nth(3).click({ button: "right" });
+  await inspector.waitForText("#menu", "connection==1");
+  await inspector.page.keyboard.press("Escape");
+  expect(await inspector.page.isVisible("#menu")).toBe(false);
 });
 
-it("jumps between request and response", async () => {
-  const it = await registration();
-  await it.page.click("text=Other half");
-  await it.page.waitForFunction(() =>
-    document.querySelector("#detail-title")!.textContent === "BrokerRegistration v4 response"
+browserTest("The button and the j key jump between a request and its response", async () => {
+  const inspector = await openRegistration();
+  await inspector.page.click("text=Go to response");
+  await inspector.waitForText("#details-title", /^BrokerRegistration v4 response$/);
+  expect(await inspector.getText("#events [aria-selected=true]")).toContain("←");
+  await inspector.page.locator("#events").focus();
+  await inspector.page.keyboard.press("j");
+  await inspector.waitForText("#details-title", /^BrokerRegistration v4 request$/);
+});
+
+browserTest("A frame can be decoded as another version", async () => {
+  const inspector = await openRegistration();
+  expect(await inspector.getText("#properties")).toContain("header v2 (flexible from v0)");
+  await inspector.page.selectOption("#version", "0");
+  await inspector.page.locator("#notices .error").waitFor();
+  expect(await inspector.getText("#notices")).toMatch(
+    /^Decoding as version 0 leaves \d+ bytes unread/,
   );
-  expect(await it.text("#frames [aria-selected=true]")).toContain("←");
-  await it.page.locator("#frames").focus();
-  await it.page.keyboard.press("j");
-  await it.page.waitForFunction(() =>
-    document.querySelector("#detail-title")!.textContent === "BrokerRegistration v4 request"
-  );
-  await it.end();
+  await inspector.page.selectOption("#version", "4");
+  await inspector.page.locator("#notices .error").waitFor({ state: "detached" });
 });
 
-it("reads the bytes as another version", async () => {
-  const it = await registration();
-  expect(await it.text("#facts")).toContain("header v2 (flexible from v0)");
-  await it.page.selectOption("#version", "0");
-  await it.page.locator("#notes .bad").waitFor();
-  expect(await it.text("#notes")).toMatch(/^As version 0, \d+ bytes are left over/);
-  await it.page.selectOption("#version", "4");
-  await it.page.locator("#notes .bad").waitFor({ state: "detached" });
-  await it.end();
-});
-
-/** The registration with the length of its cluster id, at byte 28 of the frame, made far too large. */
-function broken(): Uint8Array {
-  const bytes = new Uint8Array(readFileSync(REGISTRATION));
+/** Returns the registration capture with an oversized length for the first cluster ID. */
+function createCorruptCapture(): Uint8Array {
+  const bytes = new Uint8Array(readFileSync(REGISTRATION_CAPTURE));
   const text = new TextEncoder().encode("a2Fma2Etd2lyZS10ZXN0MQ");
   const at = bytes.findIndex((_, i) => text.every((byte, n) => bytes[i + n] === byte));
   bytes[at - 1] = 0xff;
@@ -177,131 +157,133 @@ function broken(): Uint8Array {
   return bytes;
 }
 
-it("shows a broken frame up to where it breaks, and all others", async () => {
-  const it = await inspector();
-  await it.drop({ name: "broken.pcap", bytes: broken() });
-  await it.isRead();
-  expect(await it.text("#progress-text")).toBe("62 events");
-  await it.choose("malformed");
-  expect(await it.text("#notes")).toMatch(
-    /Cannot decode clusterId at byte \d+: expected .+, found/,
-  );
-  expect(await it.field("brokerId").innerText()).toContain("50");
-  expect(await it.text("#notes pre")).toMatch(/✗.*clusterId/);
-  await it.page.locator("#notes button").first().click();
-  await it.page.waitForFunction(() => document.querySelector("#hex .cursor") !== null);
-  await it.page.locator("#frames").focus();
-  await it.page.keyboard.press("j");
-  await it.page.waitForFunction(() =>
-    document.querySelector("#detail-title")!.textContent === "BrokerRegistration v4 response"
-  );
-  await it.end();
-});
+browserTest(
+  "A malformed frame is shown up to the error and does not affect other frames",
+  async () => {
+    const inspector = await openInspector();
+    await inspector.drop({ name: "corrupt.pcap", bytes: createCorruptCapture() });
+    await inspector.waitUntilRead();
+    expect(await inspector.getText("#progress-text")).toBe("62 events");
+    await inspector.selectRow("malformed");
+    expect(await inspector.getText("#notices")).toMatch(
+      /Cannot decode clusterId at byte \d+: expected .+, found/,
+    );
+    expect(await inspector.field("brokerId").innerText()).toContain("50");
+    expect(await inspector.getText("#notices pre")).toMatch(/✗.*clusterId/);
+    await inspector.page.locator("#notices button").first().click();
+    await inspector.page.waitForFunction(() => document.querySelector("#hex .cursor") !== null);
+    await inspector.page.locator("#events").focus();
+    await inspector.page.keyboard.press("j");
+    await inspector.waitForText("#details-title", /^BrokerRegistration v4 response$/);
+  },
+);
 
-it("shows a log segment: batches, records, runs of NoOp records as one", async () => {
-  const it = await inspector();
-  await it.open(METADATA_LOG);
-  await it.page.locator("#frames").press("PageDown");
-  await it.page.locator("#frames").press("PageDown");
-  await it.choose("RegisterBrokerRecord");
-  expect(await it.text("#tree")).toMatch(/record offset \d+, RegisterBrokerRecord/);
-  await it.page.locator("#tree [role=treeitem]", { hasText: "metadata" }).dblclick();
-  await it.field("data").dblclick();
-  await it.field("brokerId").click();
-  expect(await it.text("#status")).toMatch(
+browserTest("A metadata log shows its records and collapses runs of NoOp records", async () => {
+  const inspector = await openInspector();
+  await inspector.open(METADATA_LOG);
+  await inspector.page.locator("#events").press("PageDown");
+  await inspector.page.locator("#events").press("PageDown");
+  await inspector.selectRow("RegisterBrokerRecord");
+  expect(await inspector.getText("#tree")).toMatch(/record offset \d+, RegisterBrokerRecord/);
+  await inspector.page.locator("#tree [role=treeitem]", { hasText: "metadata" }).dblclick();
+  await inspector.field("data").dblclick();
+  await inspector.field("brokerId").click();
+  expect(await inspector.getText("#status")).toMatch(
     /^brokerId · \d+ · versions 0\+ · Node id of the broker/,
   );
-  await it.page.locator("#frames").press("PageDown");
-  const fold = it.page.locator("#frames .fold").first();
-  expect(await fold.innerText()).toMatch(/48 NoOp records\s+offsets 20 to 67/);
-  const before = Number(await it.page.getAttribute("#frames", "aria-rowcount"));
-  await fold.click();
-  await it.page.locator("#frames").press("Enter");
-  await it.page.waitForFunction(
-    (before) => Number(document.querySelector("#frames")!.getAttribute("aria-rowcount")) > before,
+  await inspector.page.locator("#events").press("PageDown");
+  const run = inspector.page.locator("#events .collapsed").first();
+  expect(await run.innerText()).toMatch(/48 NoOp records\s+offsets 20 to 67/);
+  const before = Number(await inspector.page.getAttribute("#events", "aria-rowcount"));
+  await run.click();
+  await inspector.page.locator("#events").press("Enter");
+  await inspector.page.waitForFunction(
+    (before) => Number(document.querySelector("#events")!.getAttribute("aria-rowcount")) > before,
     before,
   );
-  await it.end();
 });
 
-it("shows records of a Fetch below their field, byte for byte", async () => {
-  const it = await inspector();
-  await it.open(`${CAPTURES}/codecs.pcap`);
-  await it.filter("Produce && request && size>600");
-  await it.choose("Produce v13");
-  await it.page.locator("#tree").focus();
+browserTest("Record batches appear under the records field of a Produce request", async () => {
+  const inspector = await openInspector();
+  await inspector.open(`${CAPTURES}/codecs.pcap`);
+  await inspector.applyFilter("Produce && request && size>600");
+  await inspector.selectRow("Produce v13");
+  await inspector.page.locator("#tree").focus();
   for (const label of ["topicData", "[0]", "partitionData"]) {
-    const field = it.field(label);
+    const field = inspector.field(label);
     if (await field.getAttribute("aria-expanded") === "false") await field.dblclick();
   }
-  await it.page.locator("#tree [role=treeitem]", { hasText: /^▸\[0\]/ }).last().dblclick();
-  await it.field("records").dblclick();
-  await it.page.locator("#tree [role=treeitem]", { hasText: "batch, magic 2" }).first().dblclick();
-  await it.field("crc").click();
-  expect(await it.text("#status")).toContain("fits the bytes");
-  expect((await it.chosenBytes()).length).toBe(4);
-  await it.end();
+  await inspector.page.locator("#tree [role=treeitem]", { hasText: /^▸\[0\]/ }).last().dblclick();
+  await inspector.field("records").dblclick();
+  await inspector.page.locator("#tree [role=treeitem]", { hasText: "batch, magic 2" }).first()
+    .dblclick();
+  await inspector.field("crc").click();
+  expect(await inspector.getText("#status")).toContain("(valid)");
+  expect((await inspector.getSelectedBytes()).length).toBe(4);
 });
 
-it("lists connections, and says why one is not Kafka's", async () => {
-  const it = await inspector();
-  await it.open(`${CAPTURES}/tls.pcap`);
-  await it.page.click("#tab-connections");
-  await it.page.locator("#connections [data-index='0']").click();
-  expect(await it.text("#connection-advice")).toMatch(/not-kafka: tls 1\.3.*tshark/);
-  await it.end();
+browserTest("A topic ID is shown with the name from an earlier Metadata response", async () => {
+  const inspector = await openInspector();
+  await inspector.open(`${CAPTURES}/codecs.pcap`);
+  await inspector.applyFilter("Produce && request && size>600");
+  await inspector.selectRow("Produce v13");
+  await inspector.field("[0]").dblclick();
+  expect(await inspector.field("topicId").innerText()).toMatch(/[\w-]{22} \([\w.-]+\)/);
 });
 
-it("draws the requests of a connection over time, and leads from there to the frames", async () => {
-  const it = await inspector();
-  await it.open(`${CAPTURES}/alter.pcap`);
-  await it.page.click("#tab-connections");
-  const row = it.page.locator("#connections [data-index='7']");
+browserTest("The Connections tab explains why a TLS connection cannot be decoded", async () => {
+  const inspector = await openInspector();
+  await inspector.open(`${CAPTURES}/tls.pcap`);
+  await inspector.page.click("#tab-connections");
+  await inspector.page.locator("#connections [data-index='0']").click();
+  expect(await inspector.getText("#connection-status")).toMatch(/not Kafka: tls 1\.3.*tshark/);
+});
+
+browserTest("The timeline has a bar for each request, which links to its event", async () => {
+  const inspector = await openInspector();
+  await inspector.open(`${CAPTURES}/alter.pcap`);
+  await inspector.page.click("#tab-connections");
+  const row = inspector.page.locator("#connections [data-index='7']");
   await row.click();
   const requests = await row.locator("[role=gridcell]").nth(5).innerText();
-  const caption = it.page.locator("#timeline figcaption");
+  const caption = inspector.page.locator("#timeline figcaption");
   await caption.filter({ hasText: `${requests} requests in` }).waitFor();
-  expect(await it.page.locator("#timeline rect").count()).toBe(Number(requests));
-  await it.page.locator("#timeline rect").first().click({ force: true });
-  await it.page.locator("#frames:focus").waitFor();
-  expect(await it.text("#frames [aria-selected=true]")).toMatch(/^\d+ [\d.]+ 7 →/);
-  await it.end();
+  expect(await inspector.page.locator("#timeline rect").count()).toBe(Number(requests));
+  await inspector.page.locator("#timeline rect").first().click({ force: true });
+  await inspector.page.locator("#events:focus").waitFor();
+  expect(await inspector.getText("#events [aria-selected=true]")).toMatch(/^\d+ [\d.]+ 7 →/);
 });
 
-it("sums up, and leads from there to the frames", async () => {
-  const it = await inspector();
-  await it.open(`${CAPTURES}/errors.pcap`);
-  await it.page.click("#tab-summary");
-  await it.page.locator("caption", { hasText: "APIs and versions" }).waitFor();
-  expect(await it.text("#panel-summary")).toContain("removed");
-  await it.page.locator("#panel-summary td button", { hasText: "Metadata" }).first().click();
-  await it.page.locator("#frames [data-index='0']").waitFor();
-  expect(await it.page.inputValue("#filter")).toMatch(/^key==3 && version==\d+$/);
-  await it.end();
+browserTest("A row of the summary links to its events", async () => {
+  const inspector = await openInspector();
+  await inspector.open(`${CAPTURES}/errors.pcap`);
+  await inspector.page.click("#tab-summary");
+  await inspector.waitForText("caption", "APIs and versions");
+  expect(await inspector.getText("#panel-summary")).toContain("removed");
+  await inspector.page.locator("#panel-summary td button", { hasText: "Metadata" }).first().click();
+  await inspector.page.locator("#events [data-index='0']").waitFor();
+  expect(await inspector.page.inputValue("#filter")).toMatch(/^key==3 && version==\d+$/);
 });
 
 for (
-  const [form, name, sign] of [
+  const [format, name, content] of [
     ["hex", /\.hex\.txt$/, /^00 00 01 1b 00 3e 00 04/],
     ["c", /\.c$/, /unsigned char/],
-    ["ts", /\.ts$/, /new Uint8Array/],
+    ["typescript", /\.ts$/, /new Uint8Array/],
     ["pcapng", /^connection-1\.pcapng$/, /^\n\r\r\n/],
   ] as const
 ) {
-  it(`saves as ${form}`, async () => {
-    const it = await registration();
-    const waiting = it.page.waitForEvent("download");
-    await it.page.selectOption("#export", form);
-    const download = await waiting;
+  browserTest(`The export menu saves a file in the ${format} format`, async () => {
+    const inspector = await openRegistration();
+    const pendingDownload = inspector.page.waitForEvent("download");
+    await inspector.page.selectOption("#export", format);
+    const download = await pendingDownload;
     expect(download.suggestedFilename()).toMatch(name);
     const path = await download.path();
-    expect(readFileSync(path, "latin1")).toMatch(sign);
-    if (form === "pcapng") {
-      await it.drop({ name: "again.pcapng", bytes: readFileSync(path) });
-      await it.page.waitForFunction(() =>
-        /BrokerRegistration/.test(document.querySelector("#frames")!.textContent!)
-      );
+    expect(readFileSync(path, "latin1")).toMatch(content);
+    if (format === "pcapng") {
+      await inspector.drop({ name: "exported.pcapng", bytes: readFileSync(path) });
+      await inspector.waitForText("#events", /BrokerRegistration/);
     }
-    await it.end();
   });
 }

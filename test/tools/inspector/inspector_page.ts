@@ -1,4 +1,4 @@
-// The page in Chromium, and what a person does with it.
+// Drives the built inspector in Chromium.
 
 /// <reference lib="dom" />
 
@@ -6,17 +6,30 @@ import { readFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
-import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright";
-import { expect } from "vitest";
+import {
+  type Browser,
+  type BrowserContextOptions,
+  chromium,
+  type Locator,
+  type Page,
+} from "playwright";
+import { expect, it } from "vitest";
 
-/** The page as a file: not that in dist/, which others may be building. */
+/** The tests build their own copy, so that they do not depend on `npm run build`. */
 export const PAGE_FILE = "build/inspector/index.html";
-const PAGE = pathToFileURL(resolve(PAGE_FILE)).href;
-
-/** Recordings of a 4.4 cluster. */
+/** Captures of a Kafka 4.4 cluster. */
 export const CAPTURES = "test/fixtures/captures/broker-4.4";
+export const REGISTRATION_CAPTURE = `${CAPTURES}/pod-registration.pcap`;
+export const LOGS = "test/fixtures/captures/logs";
+export const SNAPSHOT = `${LOGS}/__cluster_metadata-0/00000000000000000441-0000000001.checkpoint`;
+export const ORDERS_LOG = `${LOGS}/orders-none-0/00000000000000000000.log`;
+/** A file in no known format. */
+export const JUNK_FILE = {
+  name: "junk.bin",
+  bytes: Uint8Array.from({ length: 99 }, (_, i) => 255 - i),
+};
 
-const FLAGS = [
+const CHROMIUM_FLAGS = [
   "--no-sandbox",
   "--disable-gpu",
   "--disable-quic",
@@ -27,29 +40,61 @@ const FLAGS = [
   "--enable-precise-memory-info",
 ];
 
-let started: Promise<Browser> | undefined; // one for all tests of a file; it ends with their process
+/** Shared by the tests of a file. It exits with their process. */
+let browser: Promise<Browser> | undefined;
 
-/** The page in a tab of its own. */
-export async function inspector(options: BrowserContextOptions = {}): Promise<Inspector> {
-  const executablePath = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
-  started ??= chromium.launch({ executablePath, args: FLAGS });
-  const viewport = { width: 1360, height: 850 };
-  const context = await (await started).newContext({ viewport, ...options });
-  return await Inspector.at(await context.newPage());
+/** The pages that the current test has opened. */
+const openPages: InspectorPage[] = [];
+
+/**
+ * Defines a test and closes its pages afterwards. The test fails if a page logs an error or makes a
+ * network request, unless `allowErrors` is set.
+ */
+export function browserTest(
+  name: string,
+  body: () => unknown,
+  { allowErrors = false }: { allowErrors?: boolean } = {},
+): void {
+  it(name, async () => {
+    try {
+      await body();
+      for (const { errors, requestedUrls, page } of allowErrors ? [] : openPages) {
+        expect(errors).toEqual([]);
+        expect([...requestedUrls]).toEqual([page.url().split("#")[0]]);
+      }
+    } finally {
+      await Promise.all(openPages.splice(0).map(({ page }) => page.context().close()));
+    }
+  });
 }
 
-/** The page, opened. */
-export class Inspector {
+/** Opens the inspector in a new browser context. Call it from a {@linkcode browserTest}. */
+export async function openInspector(
+  options: BrowserContextOptions & { url?: string } = {},
+): Promise<InspectorPage> {
+  const { url = pathToFileURL(resolve(PAGE_FILE)).href, ...contextOptions } = options;
+  const executablePath = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
+  browser ??= chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
+  const viewport = { width: 1360, height: 850 };
+  const context = await (await browser).newContext({ viewport, ...contextOptions });
+  const inspector = new InspectorPage(await context.newPage());
+  openPages.push(inspector);
+  await inspector.page.goto(url);
+  return inspector;
+}
+
+/** A page object for the inspector. */
+export class InspectorPage {
   readonly page: Page;
-  /** What the page asked the network for, itself apart. */
-  readonly requests: string[] = [];
-  /** Exceptions, and what the console shows as an error. */
+  readonly requestedUrls = new Set<string>();
+  /** Uncaught exceptions and console errors. */
   readonly errors: string[] = [];
 
-  private constructor(page: Page) {
+  constructor(page: Page) {
     this.page = page;
     page.on("request", (request) => {
-      if (!/^(?:blob|data):/.test(request.url())) this.requests.push(request.url());
+      const url = request.url();
+      if (!/^(?:blob|data):/.test(url)) this.requestedUrls.add(url.split("#")[0]!);
     });
     page.on("pageerror", (error) => this.errors.push(error.message));
     page.on("console", (message) => {
@@ -57,113 +102,111 @@ export class Inspector {
     });
   }
 
-  /** Opens the page in a tab. */
-  static async at(page: Page, address: string = PAGE): Promise<Inspector> {
-    const inspector = new Inspector(page);
-    await page.goto(address);
-    return inspector;
+  /** Opens a file with the file picker and waits until it has been read. */
+  async open(path: string): Promise<void> {
+    await this.page.setInputFiles("#file", path);
+    await this.waitUntilRead();
   }
 
-  /** Nothing went wrong, and nothing left the machine. */
-  async end(address: string = PAGE): Promise<void> {
-    expect(this.errors).toEqual([]);
-    expect(this.requests.map((url) => url.split("#")[0])).toEqual([address]);
-    await this.page.context().close();
-  }
-
-  /** Opens files of the disk. */
-  async open(...paths: string[]): Promise<void> {
-    await this.page.setInputFiles("#file", paths);
-    await this.isRead();
-  }
-
-  /** Drops files on the page; as strings they are paths. */
+  /** Drops files on the page. A string is a path. */
   async drop(...files: (string | { name: string; bytes: Uint8Array })[]): Promise<void> {
-    const given = files.map((file) => {
+    const encoded = files.map((file) => {
       const { name, bytes } = typeof file === "string"
         ? { name: basename(file), bytes: readFileSync(file) }
         : file;
       return { name, base64: Buffer.from(bytes).toString("base64") };
     });
-    await this.page.evaluate((given) => {
-      const data = new DataTransfer();
-      for (const { name, base64 } of given) {
+    await this.page.evaluate((encoded) => {
+      const dataTransfer = new DataTransfer();
+      for (const { name, base64 } of encoded) {
         const bytes = Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));
-        data.items.add(new File([bytes], name));
+        dataTransfer.items.add(new File([bytes], name));
       }
-      const target = document.querySelector("#drop")!;
-      const event = (type: string) =>
-        new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true });
-      for (const type of ["dragenter", "dragover", "drop"]) target.dispatchEvent(event(type));
-    }, given);
+      for (const type of ["dragenter", "dragover", "drop"]) {
+        const event = new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true });
+        document.querySelector("#drop")!.dispatchEvent(event);
+      }
+    }, encoded);
   }
 
-  /** Waits until the source is read. */
-  async isRead(): Promise<void> {
+  /** Pastes text and submits it. */
+  async paste(text: string): Promise<void> {
+    await this.page.fill("#paste", text);
+    await this.page.click("text=Decode text");
+  }
+
+  /** Types into an input and presses Enter. */
+  async submit(selector: string, text: string): Promise<void> {
+    await this.page.fill(selector, text);
+    await this.page.press(selector, "Enter");
+  }
+
+  /** Waits until an element with this text is visible. */
+  async waitForText(selector: string, hasText: string | RegExp): Promise<void> {
+    await this.page.locator(selector, { hasText }).first().waitFor();
+  }
+
+  async waitUntilRead(): Promise<void> {
     await this.page.waitForFunction(() => {
       const text = document.querySelector("#progress-text")!.textContent!;
       return text !== "" && !/^(?:Reading|Filtering)/.test(text);
     });
   }
 
-  /** Selects the first row in sight with this text, and waits for its fields. */
-  async choose(text: string | RegExp): Promise<void> {
-    await this.page.locator("#frames [data-index]").filter({ hasText: text }).first().click();
-    await this.settled();
+  /** Selects the first rendered row with this text, and waits for its details. */
+  async selectRow(hasText: string | RegExp): Promise<void> {
+    await this.page.locator("#events [data-index]", { hasText }).first().click();
+    await this.waitForDetails();
   }
 
-  /** Waits until what is selected in the list is what is shown below it. */
-  async settled(): Promise<void> {
+  /** Waits until the details pane shows the selected row. */
+  async waitForDetails(): Promise<void> {
     await this.page.waitForFunction(() => {
-      const event = document.querySelector("#frames [aria-selected=true]")?.firstElementChild;
-      const shown = document.querySelector<HTMLElement>("#detail-title")!.dataset["event"];
-      return event && shown !== undefined && event.textContent === shown;
+      const idCell = document.querySelector("#events [aria-selected=true]")?.firstElementChild;
+      const shownId = document.querySelector<HTMLElement>("#details-title")!.dataset["event"];
+      return shownId && idCell?.textContent === shownId;
     });
   }
 
-  /** The texts of the rows in sight. */
-  async rows(): Promise<string[]> {
-    const rows = this.page.locator("#frames [data-index]");
-    return (await rows.allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
+  async applyFilter(expression: string): Promise<void> {
+    await this.submit("#filter", expression);
+    await this.waitUntilFiltered();
   }
 
-  /** A node of the tree that is in sight, by its label. */
-  field(label: string) {
-    return this.page.locator("#tree [role=treeitem]").filter({
-      has: this.page.locator(".label", {
-        hasText: new RegExp(`^${label.replace(/[[\]]/g, "\\$&")}$`),
-      }),
-    }).first();
-  }
-
-  /** Filters the frames. */
-  async filter(text: string): Promise<void> {
-    await this.page.fill("#filter", text);
-    await this.page.press("#filter", "Enter");
-    await this.isFiltered();
-  }
-
-  /** Waits until the filter is applied, and the rows in sight are there. */
-  async isFiltered(): Promise<void> {
-    await this.page.locator("#frames[aria-busy=false]").waitFor();
-    await this.isRead();
+  /** Waits until the filter has been evaluated and the visible rows have loaded. */
+  async waitUntilFiltered(): Promise<void> {
+    await this.page.locator("#events[aria-busy=false]").waitFor();
+    await this.waitUntilRead();
     await this.page.waitForFunction(() =>
-      [...document.querySelectorAll("#frames [data-index] .title")].every((title) =>
-        title.textContent !== ""
-      )
+      [...document.querySelectorAll("#events [data-index] .title")]
+        .every((title) => title.textContent !== "")
     );
   }
 
-  /** Offsets of the bytes that are marked as those of the field. */
-  async chosenBytes(): Promise<number[]> {
-    const bytes = this.page.locator("#hex .pairs .chosen");
-    return await bytes.evaluateAll((all) =>
-      all.map((byte) => Number((byte as HTMLElement).dataset["offset"]))
-    );
+  /** Returns the text of each rendered row of the event list, once they have loaded. */
+  async getRows(): Promise<string[]> {
+    await this.waitUntilFiltered();
+    const rows = await this.page.locator("#events [data-index]").allInnerTexts();
+    return rows.map(collapseWhitespace);
   }
 
-  /** The text of an element. */
-  async text(selector: string): Promise<string> {
-    return (await this.page.locator(selector).innerText()).replace(/\s+/g, " ").trim();
+  /** Returns the first rendered tree node with this label. */
+  field(label: string): Locator {
+    const has = this.page.locator(`.label:text-is("${label}")`);
+    return this.page.locator("#tree [role=treeitem]", { has }).first();
   }
+
+  /** Returns the offsets of the highlighted bytes in the hex view. */
+  getSelectedBytes(): Promise<number[]> {
+    return this.page.locator("#hex .pairs .selected")
+      .evaluateAll((bytes) => bytes.map((byte) => Number(byte.getAttribute("data-offset"))));
+  }
+
+  async getText(selector: string): Promise<string> {
+    return collapseWhitespace(await this.page.locator(selector).innerText());
+  }
+}
+
+function collapseWhitespace(text: string): string {
+  return text.replace(/\s+/g, " ").trim();
 }

@@ -1,96 +1,86 @@
 /// <reference lib="dom" />
 
 import { existsSync, mkdirSync } from "node:fs";
-import { expect, it } from "vitest";
-import { writeBigCapture } from "./large_capture.ts";
-import { BIG_FOLDER } from "./build_page.ts";
-import { CAPTURES, type Inspector, inspector } from "./inspector_page.ts";
+import { expect } from "vitest";
+import { writeLargeCapture } from "./large_capture.ts";
+import { LARGE_CAPTURE_FOLDER } from "./build_page.ts";
+import { browserTest, CAPTURES, type InspectorPage, openInspector } from "./inspector_page.ts";
 
-const BIG = `${BIG_FOLDER}/200-MB.pcap`;
+const PATH = `${LARGE_CAPTURE_FOLDER}/200-MB.pcap`;
 const SIZE = 200_000_000;
 
-/** The capture, made once; `build_page.ts` takes it away. */
-function bigFile(): string {
-  if (existsSync(BIG)) return BIG;
-  mkdirSync(BIG_FOLDER, { recursive: true });
-  writeBigCapture(BIG, `${CAPTURES}/tools.pcap`, SIZE);
-  return BIG;
+/** Returns the path of the capture, and generates it on first use. The global teardown deletes it. */
+function getLargeCapture(): string {
+  if (existsSync(PATH)) return PATH;
+  mkdirSync(LARGE_CAPTURE_FOLDER, { recursive: true });
+  writeLargeCapture(PATH, `${CAPTURES}/tools.pcap`, SIZE);
+  return PATH;
 }
 
-// Goals: first rows 0.5 s, index 10 s, heap 300 MB. A machine that is busy may take three times as long.
-const LATE = 3;
+/** The time budgets are 0.5 s for the first rows and 10 s for the index. A busy machine gets more. */
+const TIME_SLACK = 3;
 
-it("U-30: 200 MB: rows at once, an index soon, little memory, all of it within reach", async () => {
-  const it = await inspector();
-  const { page } = it;
-  const file = bigFile();
-  const start = performance.now();
-  await page.setInputFiles("#file", file);
-  await page.waitForFunction(() =>
-    document.querySelector("#frames [data-index='1'] .title")?.textContent !== ""
-  );
-  const first = performance.now() - start;
-  await it.isRead();
-  const indexed = performance.now() - start;
-  const heap = await heapOf(it);
-  console.log(
-    `first rows ${(first / 1e3).toFixed(2)} s, index ${(indexed / 1e3).toFixed(1)} s, ` +
-      `heap ${(heap / 1e6).toFixed(0)} MB, ${await it.text("#progress-text")}`,
-  );
-  expect(first).toBeLessThan(500 * LATE);
-  expect(indexed).toBeLessThan(10_000 * LATE);
-  expect(heap).toBeLessThan(300e6);
+browserTest(
+  "A 200 MB capture shows rows at once and is indexed within the time and memory budgets",
+  async () => {
+    const inspector = await openInspector();
+    const { page } = inspector;
+    const file = getLargeCapture();
+    const start = performance.now();
+    await page.setInputFiles("#file", file);
+    await inspector.waitForText("#events [data-index='1'] .title", /./);
+    const firstRowsMs = performance.now() - start;
+    await inspector.waitUntilRead();
+    const indexMs = performance.now() - start;
+    const heap = await measureHeap(inspector);
+    expect(firstRowsMs).toBeLessThan(500 * TIME_SLACK);
+    expect(indexMs).toBeLessThan(10_000 * TIME_SLACK);
+    expect(heap).toBeLessThan(300e6);
 
-  await page.locator("#frames").press("End");
-  await it.settled();
-  expect(await it.text("#frames [aria-selected=true]")).toContain("connection closed");
-  await page.locator("#frames").press("PageUp");
-  await it.settled();
-  await it.filter("DescribeConfigs && response && connection>15000");
-  expect(await it.text("#progress-text")).toMatch(/^[\d,]+ events, \d+ shown$/);
-  await it.choose("DescribeConfigs");
-  expect(await it.field("results").innerText()).toContain("element");
-  await it.end();
-});
+    await page.locator("#events").press("End");
+    await inspector.waitForDetails();
+    expect(await inspector.getText("#events [aria-selected=true]")).toContain("connection closed");
+    await page.locator("#events").press("PageUp");
+    await inspector.waitForDetails();
+    await inspector.applyFilter("DescribeConfigs && response && connection>15000");
+    expect(await inspector.getText("#progress-text")).toMatch(/^[\d,]+ events, \d+ shown$/);
+    await inspector.selectRow("DescribeConfigs");
+    expect(await inspector.field("results").innerText()).toContain("element");
+  },
+);
 
-it("U-30: reading can be stopped, and what was read stays", async () => {
-  const it = await inspector();
-  const { page } = it;
-  await page.setInputFiles("#file", bigFile());
-  await page.waitForFunction(() =>
-    document.querySelector("#frames [data-index='1'] .title")?.textContent !== ""
-  );
+browserTest("Stopping a large capture keeps the events read so far", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  await page.setInputFiles("#file", getLargeCapture());
+  await inspector.waitForText("#events [data-index='1'] .title", /./);
   await page.click("#cancel");
-  await it.isRead();
-  const text = await it.text("#progress-text");
+  await inspector.waitUntilRead();
+  const text = await inspector.getText("#progress-text");
   const events = Number(/^Stopped: ([\d,]+) events/.exec(text)?.[1]?.replaceAll(",", ""));
-  expect(events).toBeLessThan(400_000); // of 560,446
-  await it.filter("ApiVersions && response");
-  await it.choose("ApiVersions");
-  expect(await it.field("apiKeys").innerText()).toContain("elements");
-  await it.end();
+  expect(events).toBeLessThan(400_000); // The whole file has 560,446.
+  await inspector.applyFilter("ApiVersions && response");
+  await inspector.selectRow("ApiVersions");
+  expect(await inspector.field("apiKeys").innerText()).toContain("elements");
 });
 
-it("U-30: a filter that reads the file again can be stopped, or replaced", async () => {
-  const it = await inspector();
-  const { page } = it;
-  await page.setInputFiles("#file", bigFile());
-  await it.isRead();
+browserTest("A new filter replaces one that is still reading the file", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  await page.setInputFiles("#file", getLargeCapture());
+  await inspector.waitUntilRead();
   await page.fill("#filter", 'message.results.configs.name=="log.dirs"');
   await page.press("#filter", "Enter");
-  await page.waitForFunction(() =>
-    document.querySelector("#progress-text")!.textContent!.startsWith("Filtering")
-  );
-  await it.filter("api==ApiVersions && response && id<100");
-  expect(await it.text("#progress-text")).toMatch(/, \d{1,2} shown$/);
-  await it.end();
+  await inspector.waitForText("#progress-text", /^Filtering/);
+  await inspector.applyFilter("api==ApiVersions && response && id<100");
+  expect(await inspector.getText("#progress-text")).toMatch(/, \d{1,2} shown$/);
 });
 
-/** What the page and its worker hold, objects and arrays, in bytes. */
-async function heapOf({ page }: Inspector): Promise<number> {
+/** Returns the bytes used by the page and its worker, including typed arrays. */
+async function measureHeap({ page }: InspectorPage): Promise<number> {
   const session = await page.context().newCDPSession(page);
-  const own = await session.send("Runtime.getHeapUsage") as Heap;
-  const worker = new Promise<Heap>((resolve) => {
+  const pageHeap = await session.send("Runtime.getHeapUsage") as Heap;
+  const workerHeap = new Promise<Heap>((resolve) => {
     session.on("Target.receivedMessageFromTarget", ({ message }) => {
       const { id, result } = JSON.parse(message);
       if (id === 1) resolve(result);
@@ -102,15 +92,15 @@ async function heapOf({ page }: Inspector): Promise<number> {
   });
   const attach = { autoAttach: true, waitForDebuggerOnStart: false, flatten: false };
   await session.send("Target.setAutoAttach", attach);
-  return sizeOf(own) + sizeOf(await worker);
+  return getTotalSize(pageHeap) + getTotalSize(await workerHeap);
 }
 
 interface Heap {
   readonly usedSize: number;
-  /** Memory of arrays, where the browser says it. */
+  /** The memory of array buffers. Older versions of Chromium omit it. */
   readonly backingStorageSize?: number;
 }
 
-function sizeOf({ usedSize, backingStorageSize = 0 }: Heap): number {
+function getTotalSize({ usedSize, backingStorageSize = 0 }: Heap): number {
   return usedSize + backingStorageSize;
 }

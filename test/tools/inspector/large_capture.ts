@@ -1,37 +1,34 @@
-// A capture of any size out of a small one: its packets again and again, each time with other addresses and later.
-
 import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
 
-const FILE_HEADER = 24;
-const PACKET_HEADER = 16;
-const ADDRESSES = 14 + 12; // behind Ethernet, in IPv4
+const FILE_HEADER_BYTES = 24;
+const PACKET_HEADER_BYTES = 16;
+/** The position of the IPv4 source address in an Ethernet frame. The destination follows it. */
+const ADDRESS_OFFSET = 14 + 12;
 
-/** Writes a pcap of at least `size` bytes; the small one is little-endian, of Ethernet and IPv4. */
-export function writeBigCapture(path: string, small: string, size: number): void {
-  const bytes = readFileSync(small);
-  const round = bytes.subarray(FILE_HEADER);
-  const starts = packetStarts(round);
-  const seconds = round.readUInt32LE(starts.at(-1)!) - round.readUInt32LE(0) + 1;
-  const file = openSync(path, "w");
-  let written = writeSync(file, bytes.subarray(0, FILE_HEADER));
-  for (let n = 0; written < size; n++) {
-    written += writeSync(file, round);
-    for (const start of starts) moveOn(round, start, n + 1, seconds);
-  }
-  closeSync(file);
-}
-
-function packetStarts(round: Buffer): number[] {
+/**
+ * Writes a pcap file of at least `size` bytes by repeating the packets of a small one. Each
+ * repetition has later timestamps and its own IP address, so it consists of new connections.
+ *
+ * @param templatePath A little-endian pcap file with Ethernet and IPv4 packets.
+ */
+export function writeLargeCapture(path: string, templatePath: string, size: number): void {
+  const template = readFileSync(templatePath);
+  const packets = template.subarray(FILE_HEADER_BYTES);
   const starts: number[] = [];
-  for (let at = 0; at < round.length; at += PACKET_HEADER + round.readUInt32LE(at + 8)) {
+  for (let at = 0; at < packets.length; at += PACKET_HEADER_BYTES + packets.readUInt32LE(at + 8)) {
     starts.push(at);
   }
-  return starts;
-}
+  const durationSeconds = packets.readUInt32LE(starts.at(-1)!) - packets.readUInt32LE(0) + 1;
 
-/** Both ends get the address 10.x.y.1 of the round, so its connections are new ones. */
-function moveOn(round: Buffer, start: number, n: number, seconds: number): void {
-  round.writeUInt32LE(round.readUInt32LE(start) + seconds, start);
-  const address = start + PACKET_HEADER + ADDRESSES;
-  for (const at of [address, address + 4]) round.set([10, n >> 8, n & 255, 1], at);
+  const file = openSync(path, "w");
+  let written = writeSync(file, template.subarray(0, FILE_HEADER_BYTES));
+  for (let repetition = 1; written < size; repetition++) {
+    written += writeSync(file, packets);
+    const address = [10, repetition >> 8, repetition & 255, 1];
+    for (const start of starts) {
+      packets.writeUInt32LE(packets.readUInt32LE(start) + durationSeconds, start);
+      packets.set([...address, ...address], start + PACKET_HEADER_BYTES + ADDRESS_OFFSET);
+    }
+  }
+  closeSync(file);
 }

@@ -1,5 +1,12 @@
 /// <reference lib="dom" />
 
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatNumber } from "../../../capture/format.ts";
+import type { FieldNode, Progress, ReadOptions, WorkerApi } from "../protocol.ts";
+import { announce, byId } from "./dom.ts";
+import { getCurrentSource, NO_SELECTION, type OpenSource, type PageState, Store } from "./state.ts";
+import { WorkerClient } from "./worker_client.ts";
+
 /** The user actions that involve the worker. Each calls it and stores the result in the state. */
 export class Actions {
   readonly store = new Store();

@@ -1,5 +1,13 @@
 /// <reference lib="dom" />
 
+import { formatNumber } from "../../../capture/format.ts";
+import type { ConnectionRow } from "../protocol.ts";
+import type { Actions } from "./actions.ts";
+import { byId, hasModifier, setText } from "./dom.ts";
+import { needsRefresh, type PageState } from "./state.ts";
+import { createTimeline } from "./timeline.ts";
+import { createGridHeader, createGridRow, type GridColumn, VirtualList } from "./virtual_list.ts";
+
 /** Columns with the class `optional` are hidden on narrow screens. */
 const COLUMNS: readonly GridColumn<ConnectionRow>[] = [
   { title: "Connection", shortTitle: "Conn", class: "number", format: (row) => `${row.id}` },
@@ -43,7 +51,9 @@ export class ConnectionList {
 
   async #render(state: PageState, previous: PageState): Promise<void> {
     if (!needsRefresh("connections", state, previous)) return;
-    if (state.sourceId !== previous.sourceId || state.tab !== previous.tab) this.#selectedIndex = -1;
+    if (state.sourceId !== previous.sourceId || state.tab !== previous.tab) {
+      this.#selectedIndex = -1;
+    }
     this.#rows = await this.#actions.call("getConnections");
     this.#element.setAttribute("aria-rowcount", `${this.#rows.length + 1}`);
     this.#list.setCount(this.#rows.length);

@@ -2,6 +2,11 @@
 
 /// <reference lib="dom" />
 
+import { formatNumber } from "../../../capture/format.ts";
+import type { EventDetails, ExportFormat } from "../protocol.ts";
+import type { Actions } from "./actions.ts";
+import { byId, copyToClipboard, createButton, createElement, download, setText } from "./dom.ts";
+
 const EXPORT_LABELS: Readonly<Record<ExportFormat, string>> = {
   hex: "Frame as hex",
   c: "Frame as a C array",
@@ -10,14 +15,19 @@ const EXPORT_LABELS: Readonly<Record<ExportFormat, string>> = {
 };
 
 export function setUpDetailsPane(actions: Actions): void {
-  byId("link-close").addEventListener("click", () => byId<HTMLDialogElement>("link-dialog").close());
+  byId("link-close").addEventListener(
+    "click",
+    () => byId<HTMLDialogElement>("link-dialog").close(),
+  );
   byId("link-copy").addEventListener("click", () => {
     void copyToClipboard(byId<HTMLInputElement>("link-url"), byId("link-status"));
   });
   actions.store.subscribe(({ details, status }, previous) => {
     if (details !== previous.details) render(actions, details);
     const location = status && details?.fileOffset !== undefined
-      ? ` · ${details.isFrame ? "frame" : "batch"} at file offset ${formatNumber(details.fileOffset)}`
+      ? ` · ${details.isFrame ? "frame" : "batch"} at file offset ${
+        formatNumber(details.fileOffset)
+      }`
       : "";
     setText(byId("status"), status + location);
   });

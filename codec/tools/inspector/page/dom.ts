@@ -3,6 +3,8 @@
 /// <reference lib="dom" />
 /// <reference lib="dom.iterable" />
 
+import type { ExportedFile, TextTable } from "../protocol.ts";
+
 /** HTML attributes. Undefined values are skipped. */
 export type Attributes = Readonly<Record<string, string | number | boolean | undefined>>;
 

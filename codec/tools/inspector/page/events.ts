@@ -1,12 +1,25 @@
 /// <reference lib="dom" />
 
+import type { EventRow } from "../protocol.ts";
+import type { Actions } from "./actions.ts";
+import { BlockCache } from "./block_cache.ts";
+import { byId, hasModifier, setAttributes, setText } from "./dom.ts";
+import { requestFilterMenu } from "./filter.ts";
+import { getCurrentSource, isBusy, isTabVisible, type PageState } from "./state.ts";
+import { createGridHeader, createGridRow, type GridColumn, VirtualList } from "./virtual_list.ts";
+
 const ROWS_PER_BLOCK = 64;
 const ARROWS = { request: "→", response: "←" } as const;
 
 const COLUMNS: readonly GridColumn<EventRow>[] = [
   { title: "Event", class: "number", format: (row) => `${row.id}` },
   { title: "Time (s)", class: "number time", format: (row) => row.time },
-  { title: "Connection", shortTitle: "Conn", class: "number connection", format: (row) => row.connection },
+  {
+    title: "Connection",
+    shortTitle: "Conn",
+    class: "number connection",
+    format: (row) => row.connection,
+  },
   {
     title: "Direction",
     shortTitle: "⇄",
@@ -14,7 +27,12 @@ const COLUMNS: readonly GridColumn<EventRow>[] = [
     format: (row) => row.direction ? ARROWS[row.direction] : "",
   },
   { title: "Type", class: "title", format: (row) => row.title },
-  { title: "Correlation ID", shortTitle: "Corr ID", class: "number correlation", format: (row) => row.correlationId },
+  {
+    title: "Correlation ID",
+    shortTitle: "Corr ID",
+    class: "number correlation",
+    format: (row) => row.correlationId,
+  },
   { title: "Bytes", class: "number size", format: (row) => row.size },
   { title: "Client ID / latency", class: "client", format: (row) => row.clientOrLatency },
   { title: "Notes", class: "notes", format: (row) => row.notes },

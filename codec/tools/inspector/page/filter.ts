@@ -1,5 +1,10 @@
 /// <reference lib="dom" />
 
+import { filterFields } from "../../../analysis/filter/fields.ts";
+import type { Actions } from "./actions.ts";
+import { byId, createButton, onSubmit, setInputError } from "./dom.ts";
+import { getCurrentSource, type PageState } from "./state.ts";
+
 /** Where to open the filter menu, in viewport coordinates, and for which field. */
 interface MenuRequest {
   readonly x: number;

@@ -1,5 +1,13 @@
 /// <reference lib="dom" />
 
+import { ROW_BYTES, toAscii, toHexPairs } from "../../../analysis/text/bytes.ts";
+import type { AnnotatedByte, OffsetRange } from "../protocol.ts";
+import type { Actions } from "./actions.ts";
+import { BlockCache } from "./block_cache.ts";
+import { byId, createElement, hasModifier, onSubmit, setInputError } from "./dom.ts";
+import type { PageState } from "./state.ts";
+import { VirtualList } from "./virtual_list.ts";
+
 const BYTES_PER_BLOCK = 2_048;
 
 /** The hex dump of the selected event, and its "Go to byte" form. */
@@ -72,7 +80,11 @@ export class HexView {
     const address = start.toString(16).padStart(6, "0");
     const heading = createElement("span", { class: "offset", role: "rowheader" }, address);
     const isCurrent = toRowIndex(cursor) === index;
-    const aria = { role: "row", "aria-rowindex": index + 1, "aria-current": isCurrent || undefined };
+    const aria = {
+      role: "row",
+      "aria-rowindex": index + 1,
+      "aria-current": isCurrent || undefined,
+    };
     return createElement("div", { class: "line", ...aria }, heading, hex, ascii);
   }
 

@@ -2,6 +2,20 @@
 
 /// <reference lib="dom" />
 
+import { Actions } from "./actions.ts";
+import { ConnectionList } from "./connections.ts";
+import { setUpDetailsPane } from "./details.ts";
+import { byId } from "./dom.ts";
+import { EventList } from "./events.ts";
+import { FilterBar } from "./filter.ts";
+import { HexView } from "./hex.ts";
+import { PodsTab } from "./pods.ts";
+import { setUpShortcuts } from "./shortcuts.ts";
+import { setUpStartScreen } from "./start_screen.ts";
+import { setUpSummaryTab } from "./summary.ts";
+import { setUpToolbar } from "./toolbar.ts";
+import { FieldTree } from "./tree.ts";
+
 const actions = new Actions(byId("worker-source").textContent ?? "");
 setUpStartScreen(actions);
 setUpToolbar(actions);

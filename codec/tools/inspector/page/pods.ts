@@ -1,5 +1,21 @@
 /// <reference lib="dom" />
 
+import { formatNumber } from "../../../capture/format.ts";
+import type { CanarySettings, ClusterReport, PodsReport } from "../protocol.ts";
+import type { Actions } from "./actions.ts";
+import {
+  announce,
+  byId,
+  copyToClipboard,
+  createButton,
+  createElement,
+  createTable,
+  download,
+  onSubmit,
+  setInputError,
+} from "./dom.ts";
+import { getCurrentSource, isTabVisible, type PageState } from "./state.ts";
+
 const MAX_INTERVAL = 2 ** 31 - 1;
 
 /** The Pods tab: brokers by pod, a canary audit and a reassignment plan (KIP-1095). */
@@ -96,5 +112,11 @@ function createPlanBox(plan: string, id: string): HTMLElement {
     createButton("Save", () => download(file)),
     status,
   );
-  return createElement("div", { class: "plan" }, createElement("label", { for: id }, label), input, buttons);
+  return createElement(
+    "div",
+    { class: "plan" },
+    createElement("label", { for: id }, label),
+    input,
+    buttons,
+  );
 }

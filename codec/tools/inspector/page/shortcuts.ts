@@ -1,5 +1,10 @@
 /// <reference lib="dom" />
 
+import type { Actions } from "./actions.ts";
+import { byId, hasModifier } from "./dom.ts";
+import type { FilterBar } from "./filter.ts";
+import { getCurrentSource, isBusy } from "./state.ts";
+
 /** Sets up the global keyboard shortcuts and the panel that lists them. */
 export function setUpShortcuts(actions: Actions, filterBar: FilterBar): void {
   const focusInput = (id: string) => {

@@ -2,6 +2,13 @@
 
 /// <reference lib="dom" />
 
+import { parseBase64 } from "../../../protocol/wire/base64.ts";
+import { parseLinkFragment } from "../link.ts";
+import type { ReadOptions } from "../protocol.ts";
+import type { Actions } from "./actions.ts";
+import { byId, onSubmit, setInputError, setText } from "./dom.ts";
+import type { PageState } from "./state.ts";
+
 /** Sets up the start screen. If the page's URL contains frames, it opens them. */
 export function setUpStartScreen(actions: Actions): void {
   const { store } = actions;
@@ -68,7 +75,10 @@ function setUpOptions(actions: Actions): void {
       orphans: orphans.value as ReadOptions["orphans"],
     };
   };
-  byId("options").addEventListener("change", () => actions.store.update({ options: readOptions() }));
+  byId("options").addEventListener(
+    "change",
+    () => actions.store.update({ options: readOptions() }),
+  );
   byId("reload").addEventListener("click", () => actions.reloadSources(readOptions()));
 }
 

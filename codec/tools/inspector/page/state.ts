@@ -1,5 +1,14 @@
 // The state of the page. It is immutable: actions replace it, and views render the differences.
 
+import type {
+  CanarySettings,
+  EventDetails,
+  FieldNode,
+  OffsetRange,
+  Progress,
+  ReadOptions,
+} from "../protocol.ts";
+
 /** A file or text that the user has opened. */
 export interface OpenSource {
   readonly id: number;

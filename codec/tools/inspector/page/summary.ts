@@ -1,5 +1,9 @@
 /// <reference lib="dom" />
 
+import type { Actions } from "./actions.ts";
+import { byId, createElement, createTable } from "./dom.ts";
+import { needsRefresh } from "./state.ts";
+
 /** Renders the Summary tab whenever it is visible and out of date. */
 export function setUpSummaryTab(actions: Actions): void {
   actions.store.subscribe(async (state, previous) => {

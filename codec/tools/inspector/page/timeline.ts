@@ -1,5 +1,11 @@
 /// <reference lib="dom" />
 
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatNumber } from "../../../capture/format.ts";
+import { formatSeconds } from "../../../capture/time.ts";
+import type { Timeline } from "../protocol.ts";
+import { type Attributes, createElement, setAttributes } from "./dom.ts";
+
 // Lengths are in SVG user units.
 const WIDTH = 1_000;
 const TRACK_HEIGHT = 10;

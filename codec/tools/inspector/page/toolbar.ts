@@ -2,6 +2,11 @@
 
 /// <reference lib="dom" />
 
+import type { Progress } from "../protocol.ts";
+import { type Actions, formatProgress } from "./actions.ts";
+import { byId, setAttributes, setText } from "./dom.ts";
+import { getCurrentSource, isBusy, type PageState, type Tab, TABS } from "./state.ts";
+
 export function setUpToolbar(actions: Actions): void {
   const { store } = actions;
   const select = byId<HTMLSelectElement>("source");
@@ -43,6 +48,9 @@ function renderTabs(selected: Tab): void {
   for (const tab of TABS) {
     const isSelected = tab === selected;
     byId(`panel-${tab}`).hidden = !isSelected;
-    setAttributes(byId(`tab-${tab}`), { "aria-selected": isSelected, tabindex: isSelected ? 0 : -1 });
+    setAttributes(byId(`tab-${tab}`), {
+      "aria-selected": isSelected,
+      tabindex: isSelected ? 0 : -1,
+    });
   }
 }

@@ -1,5 +1,12 @@
 /// <reference lib="dom" />
 
+import type { FieldNode, OffsetRange } from "../protocol.ts";
+import type { Actions } from "./actions.ts";
+import { byId, createElement, hasModifier } from "./dom.ts";
+import { requestFilterMenu } from "./filter.ts";
+import type { PageState, TreeState } from "./state.ts";
+import { VirtualList } from "./virtual_list.ts";
+
 const INDENT_REM = 1.1;
 /** Longer values are shortened in the status bar, so that the field's description stays visible. */
 const MAX_STATUS_VALUE_LENGTH = 80;
@@ -31,7 +38,9 @@ export class FieldTree {
     this.#element.addEventListener("focus", () => {
       // Keyboard navigation needs a starting point. A click selects a node by itself.
       const isKeyboardFocus = this.#element.matches(":focus-visible");
-      if (isKeyboardFocus && actions.state.tree.selected === null) this.#select(this.#rows[0]?.node);
+      if (isKeyboardFocus && actions.state.tree.selected === null) {
+        this.#select(this.#rows[0]?.node);
+      }
     });
     actions.store.subscribe((state, previous) => this.#render(state, previous));
   }

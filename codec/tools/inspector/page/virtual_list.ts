@@ -1,5 +1,7 @@
 /// <reference lib="dom" />
 
+import { createElement, setAttributes } from "./dom.ts";
+
 /**
  * Browsers limit the height of an element to between 16 and 33 million pixels. For a list taller
  * than this constant, the scroll position is scaled.
@@ -170,7 +172,11 @@ export class VirtualList {
 /** Creates the column headings of a grid. */
 export function createGridHeader(columns: readonly GridColumn<never>[]): HTMLElement {
   const cells = columns.map(({ title, shortTitle, class: className }) => {
-    const attributes = { class: className, role: "columnheader", "aria-label": shortTitle && title };
+    const attributes = {
+      class: className,
+      role: "columnheader",
+      "aria-label": shortTitle && title,
+    };
     return createElement("span", attributes, shortTitle ?? title);
   });
   const row = createElement("div", { class: "line", role: "row", "aria-rowindex": 1 }, ...cells);

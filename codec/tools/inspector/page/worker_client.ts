@@ -1,5 +1,7 @@
 /// <reference lib="dom" />
 
+import type { Progress, WorkerApi, WorkerMessage, WorkerRequest } from "../protocol.ts";
+
 interface PendingCall {
   resolve(result: unknown): void;
   reject(error: Error): void;

@@ -1,6 +1,20 @@
 // Builds the field tree of record batches. Header fields have byte ranges. Records do not, because
 // they may be compressed.
 
+import { isStruct } from "../../../analysis/event_fields.ts";
+import { formatCount } from "../../../analysis/text/strings.ts";
+import type {
+  LogBatchEvent,
+  LogRecordEvent,
+  RecordBatch,
+  RecordSet,
+} from "../../../capture/event.ts";
+import { getLegacyKeyOffset, V2_HEADER_SIZE } from "../../../protocol/records/layout.ts";
+import type { Path } from "../../../protocol/wire/errors.ts";
+import type { OffsetRange } from "../protocol.ts";
+import { findFieldDoc, formatScalar, getRecordTypeName, previewBytes } from "./format.ts";
+import type { LazyChildren, NodeSpec } from "./tree.ts";
+
 type AnyBatch = RecordBatch | LogBatchEvent;
 type AnyRecord = Omit<LogRecordEvent, "kind" | "id" | "batch">;
 
@@ -124,7 +138,8 @@ export function createRecordNode(label: string, record: AnyRecord): NodeSpec {
     "coordinator.key": `${typeName}Key`,
     "coordinator.value": `${typeName}Value`,
   };
-  const findDoc = (path: Path) => findFieldDoc(schemaNames[path.slice(0, 2).join(".")], path.slice(2));
+  const findDoc = (path: Path) =>
+    findFieldDoc(schemaNames[path.slice(0, 2).join(".")], path.slice(2));
   return {
     ...createValueNode(fields, [], findDoc),
     label,
@@ -142,7 +157,12 @@ function createValueNode(value: unknown, path: Path, findDoc: (path: Path) => st
   if (Array.isArray(value)) {
     const count = value.length;
     const get = (i: number) => createValueNode(value[i], [...path, i], findDoc);
-    return { ...node, type: "array", value: formatCount(count, "element"), children: { count, get } };
+    return {
+      ...node,
+      type: "array",
+      value: formatCount(count, "element"),
+      children: { count, get },
+    };
   }
   if (isStruct(value)) {
     const keys = Object.keys(value).filter((key) =>

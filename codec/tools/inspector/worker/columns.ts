@@ -70,6 +70,7 @@ export class Float64Column {
   set(row: number, value = this.#default): void {
     const i = row >>> CHUNK_BITS;
     if (value === this.#default && !this.#chunks[i]) return;
-    (this.#chunks[i] ??= new Float64Array(CHUNK_SIZE).fill(this.#default))[row & CHUNK_MASK] = value;
+    (this.#chunks[i] ??= new Float64Array(CHUNK_SIZE).fill(this.#default))[row & CHUNK_MASK] =
+      value;
   }
 }

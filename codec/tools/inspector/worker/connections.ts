@@ -1,5 +1,16 @@
 // The data for the Connections tab.
 
+import type { ExportConnectionOptions } from "../../../analysis/export/pcapng.ts";
+import { CONNECTION_STATES } from "../../../analysis/text/event_formatter.ts";
+import type { CaptureEvent } from "../../../capture/event.ts";
+import { formatEndpoint } from "../../../capture/format.ts";
+import type { CaptureTime, Endpoint } from "../../../capture/packet.ts";
+import { elapsedMs } from "../../../capture/time.ts";
+import type { ConnectionRow, Timeline, TimelineRequest } from "../protocol.ts";
+import { ABSENT } from "./columns.ts";
+import type { EventIndex } from "./event_index.ts";
+import { formatFrameTitle } from "./rows.ts";
+
 /** The same as the capture decoder's default limit. */
 const MAX_CONNECTIONS = 100_000;
 /** More bars than this would be narrower than a pixel. */

@@ -1,5 +1,22 @@
 // Builds the details pane, the field tree and the byte annotations for the selected event.
 
+import type { FrameEvent } from "../../../analysis/event_fields.ts";
+import { EventFormatter } from "../../../analysis/text/event_formatter.ts";
+import { formatCount } from "../../../analysis/text/strings.ts";
+import type { FrameFlag, UndecodableEvent } from "../../../capture/event.ts";
+import { ApiKey } from "../../../protocol/catalog/constants.ts";
+import { findApi } from "../../../protocol/frame/headers.ts";
+import { formatPath } from "../../../protocol/wire/errors.ts";
+import type { EventDetails, Notice } from "../protocol.ts";
+import { createBatchNode, createRecordNode, getBatchHeaderSize } from "./batch_tree.ts";
+import { ABSENT } from "./columns.ts";
+import type { EventIndex } from "./event_index.ts";
+import type { DecodedBatch, DecodedFrame, EventReader } from "./event_reader.ts";
+import { buildSpanTree, findBodyCodec } from "./frame_trace.ts";
+import { formatLatency, formatRow } from "./rows.ts";
+import type { ByteAnnotations } from "./span_tree.ts";
+import { LazyTree } from "./tree.ts";
+
 /** The selected event. The worker keeps it until another one is selected. */
 export interface DecodedEvent {
   readonly details: EventDetails;
@@ -135,7 +152,9 @@ function listFrameNotices(index: EventIndex, row: number, event: FrameEvent): No
 }
 
 function listIssues(items: readonly { issues: readonly { what: string }[] }[]): Notice[] {
-  return items.flatMap(({ issues }) => issues.map(({ what }) => ({ severity: "error", text: what })));
+  return items.flatMap(({ issues }) =>
+    issues.map(({ what }) => ({ severity: "error", text: what }))
+  );
 }
 
 function listInitiallyExpanded(tree: LazyTree): number[] {

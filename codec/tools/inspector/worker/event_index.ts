@@ -1,6 +1,21 @@
 // The index of a source. It has one row per event, with enough data to list and filter the events
 // and to find their bytes in the file again.
 
+import { countErrorCodes, type FrameEvent } from "../../../analysis/event_fields.ts";
+import type {
+  ByteRange,
+  CaptureEvent,
+  Direction,
+  FrameFlag,
+  LogBatchEvent,
+  LogRecordEvent,
+  MessageEvent,
+  UndecodableEvent,
+} from "../../../capture/event.ts";
+import type { CaptureTime } from "../../../capture/packet.ts";
+import { ABSENT, Float64Column, Int32Column, Int8Column } from "./columns.ts";
+import { getRecordTypeName } from "./format.ts";
+
 const KINDS = [
   "message",
   "undecodable",
@@ -40,7 +55,10 @@ export const RowFlag = {
 } as const;
 
 /** The events that are rare and small enough to be stored as objects. */
-export type StoredEvent = Extract<CaptureEvent, { kind: "connection" | "gap" | "warning" | "sasl" }>;
+export type StoredEvent = Extract<
+  CaptureEvent,
+  { kind: "connection" | "gap" | "warning" | "sasl" }
+>;
 
 /** The columns of the index. */
 class Columns {
@@ -252,7 +270,8 @@ export class EventIndex {
       for (const batch of batches) recordCount += batch.records?.length ?? batch.count ?? 0;
     }
     this.columns.recordCount.set(row, recordCount);
-    return (issues.length > 0 ? RowFlag.HAS_ISSUES : 0) | (topicNames ? RowFlag.HAS_TOPIC_NAMES : 0);
+    return (issues.length > 0 ? RowFlag.HAS_ISSUES : 0) |
+      (topicNames ? RowFlag.HAS_TOPIC_NAMES : 0);
   }
 
   #addBatch(row: number, event: LogBatchEvent): void {

@@ -1,6 +1,24 @@
 // Decodes a single event again from its bytes in the file. Frames go through a new `KafkaTracker`,
 // so they are redacted by the same code as the output of the CLI.
 
+import type { FrameEvent } from "../../../analysis/event_fields.ts";
+import { decodeCapture } from "../../../capture/decode_capture.ts";
+import type { CaptureEvent, LogBatchEvent, LogRecordEvent } from "../../../capture/event.ts";
+import { KafkaTracker } from "../../../capture/kafka/kafka_tracker.ts";
+import { openBatches } from "../../../capture/kafka/record_sets.ts";
+import { ASTERISK } from "../../../capture/kafka/redaction.ts";
+import type { CaptureOptions } from "../../../capture/options.ts";
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { registry } from "../../../protocol/catalog/registry.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../../protocol/frame/frames.ts";
+import { Metadata, MetadataServer } from "../../../protocol/messages/metadata.ts";
+import { encodeRequestHeader } from "../../../protocol/messages/request-header.ts";
+import { LOG_OVERHEAD, toDataView } from "../../../protocol/records/layout.ts";
+import { getBatchHeaderSize } from "./batch_tree.ts";
+import { ABSENT } from "./columns.ts";
+import { type EventIndex, RowFlag } from "./event_index.ts";
+import { decompressors, readBytes, type Source } from "./source.ts";
+
 /** A decoded frame. Its bytes are redacted unless redaction is off. */
 export interface DecodedFrame {
   readonly event: FrameEvent;

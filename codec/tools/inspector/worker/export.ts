@@ -1,5 +1,20 @@
 // Exports frames and connections as files or links. They are redacted if the reader redacts.
 
+import { exportFrame } from "../../../analysis/export/frame.ts";
+import {
+  type ConnectionChunk,
+  exportConnection,
+  type ExportConnectionOptions,
+} from "../../../analysis/export/pcapng.ts";
+import { formatCount } from "../../../analysis/text/strings.ts";
+import type { Direction } from "../../../capture/event.ts";
+import { formatLinkFragment } from "../link.ts";
+import type { ExportedFile } from "../protocol.ts";
+import { ABSENT } from "./columns.ts";
+import type { EventIndex } from "./event_index.ts";
+import type { EventReader } from "./event_reader.ts";
+import { formatFrameTitle } from "./rows.ts";
+
 const FILE_EXTENSIONS = { hex: "hex.txt", c: "c", typescript: "ts" } as const;
 /** The pcapng file is built in memory. */
 const MAX_CONNECTION_MIB = 64;

@@ -1,5 +1,14 @@
 // Evaluates filters against the index, and suggests filters for the selection.
 
+import { parseFilter } from "../../../analysis/filter/filter.ts";
+import type { CaptureEvent, Direction } from "../../../capture/event.ts";
+import { findErrorCode } from "../../../protocol/catalog/error_codes.ts";
+import type { Path } from "../../../protocol/wire/errors.ts";
+import { ABSENT } from "./columns.ts";
+import type { EventIndex } from "./event_index.ts";
+import { findApiName, formatFieldNames } from "./format.ts";
+import type { NodeSpec } from "./tree.ts";
+
 /**
  * Returns the rows that match a filter. Returns `undefined` if the filter needs data that is not
  * in the index, such as a message body, so that the caller has to read the file again.

@@ -1,5 +1,13 @@
 // Formats values for the event list and the field tree.
 
+import { isErrorCodeField } from "../../../analysis/event_fields.ts";
+import { toAscii, toHexPairs } from "../../../analysis/text/bytes.ts";
+import { formatCount } from "../../../analysis/text/strings.ts";
+import type { LogRecordEvent } from "../../../capture/event.ts";
+import { ApiKey } from "../../../protocol/catalog/constants.ts";
+import { findErrorCode } from "../../../protocol/catalog/error_codes.ts";
+import type { Path } from "../../../protocol/wire/errors.ts";
+
 /** The result of `buildFieldDocs`. The build substitutes it for this name. */
 declare const FIELD_DOCS: Readonly<Record<string, string>>;
 

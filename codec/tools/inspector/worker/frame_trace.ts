@@ -1,5 +1,22 @@
 // Maps the bytes of a frame to its fields.
 
+import type { FrameEvent } from "../../../analysis/event_fields.ts";
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { ASTERISK } from "../../../capture/kafka/redaction.ts";
+import { recordFields } from "../../../protocol/catalog/field_locations.ts";
+import { registry } from "../../../protocol/catalog/registry.ts";
+import { secrets } from "../../../protocol/catalog/secrets.ts";
+import type { Span } from "../../../protocol/inspect/span.ts";
+import { traceRequestFrame, traceResponseFrame } from "../../../protocol/inspect/trace_frame.ts";
+import { toDataView } from "../../../protocol/records/layout.ts";
+import type { MessageCodec } from "../../../protocol/wire/api.ts";
+import { formatPath } from "../../../protocol/wire/errors.ts";
+import type { Notice } from "../protocol.ts";
+import { createBatchList } from "./batch_tree.ts";
+import type { DecodedFrame } from "./event_reader.ts";
+import { SpanTree } from "./span_tree.ts";
+import type { LazyChildren } from "./tree.ts";
+
 /** Bounds memory. A message of about 12 MB has this many spans. */
 const MAX_SPANS = 300_000;
 /** The position of the API version in a request frame. */

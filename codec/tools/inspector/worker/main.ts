@@ -1,5 +1,9 @@
 // The worker's entry point. All decoding happens in the worker, so that the page stays responsive.
 
+import type { ReadOptions, WorkerApi, WorkerMessage, WorkerRequest } from "../protocol.ts";
+import { describeError } from "./format.ts";
+import { Session } from "./session.ts";
+
 const scope = globalThis as unknown as {
   onmessage: (event: { readonly data: WorkerRequest }) => void;
   postMessage(message: WorkerMessage): void;

@@ -1,5 +1,45 @@
 // The data for the Pods tab. It is the same report that `kafka-wire pods` prints.
 
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatNumber } from "../../../capture/format.ts";
+import { detectSourceKind, SNIFF_BYTES } from "../../../capture/source.ts";
+import { auditPlacement } from "../../../proposals/pods/audit.ts";
+import { canaryRules } from "../../../proposals/pods/canary.ts";
+import { planReassignment } from "../../../proposals/pods/plan.ts";
+import {
+  ClusterCollector,
+  describesCluster,
+  type KnownCluster,
+} from "../../cli/pods/cluster_collector.ts";
+import {
+  formatAuditHeading,
+  formatBrokerIds,
+  formatClusterHeading,
+  formatImpossibleMove,
+  formatIssueHeading,
+  formatIssueRow,
+  formatPodRow,
+  groupIssues,
+} from "../../cli/pods/format.ts";
+import { readClusterFromLog } from "../../cli/pods/metadata_log.ts";
+import type {
+  AuditReport,
+  CanarySettings,
+  ClusterReport,
+  PodsReport,
+  ReadOptions,
+  TextTable,
+} from "../protocol.ts";
+import { describeError } from "./format.ts";
+import {
+  decodeSource,
+  decompressors,
+  readBytes,
+  readChunks,
+  type ReadListener,
+  type Source,
+} from "./source.ts";
+
 /** The clusters in a source. */
 export interface ClusterScan {
   readonly clusters: readonly KnownCluster[];

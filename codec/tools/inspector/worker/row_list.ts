@@ -1,3 +1,8 @@
+import type { EventRow } from "../protocol.ts";
+import { Int32Column } from "./columns.ts";
+import { type EventIndex, RowFlag } from "./event_index.ts";
+import { formatCollapsedRun, formatRow, type NoOpRun } from "./rows.ts";
+
 /**
  * Maps positions in the event list to rows of the index.
  *

@@ -1,5 +1,18 @@
 // Formats the rows of the event list. It uses only the index and never reads the file.
 
+import {
+  CONNECTION_STATES,
+  describeGap,
+  describeWarning,
+} from "../../../analysis/text/event_formatter.ts";
+import { describeReason, formatErrorCode } from "../../../analysis/text/frames.ts";
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatEndpoint, formatNumber } from "../../../capture/format.ts";
+import type { EventRow } from "../protocol.ts";
+import { ABSENT } from "./columns.ts";
+import { type EventIndex, RowFlag, type StoredEvent } from "./event_index.ts";
+import { findApiName, previewBytes } from "./format.ts";
+
 /** Consecutive rows that are NoOp records or their batches. */
 export interface NoOpRun {
   readonly firstRow: number;
@@ -140,7 +153,10 @@ function describeStoredEvent(event: StoredEvent): Partial<EventRow> {
     }
     case "sasl": {
       const token = typeof event.bytes === "string" ? event.bytes : previewBytes(event.bytes);
-      return { title: `SASL ${event.mechanism ?? "token"}`, notes: `token ${event.step}: ${token}` };
+      return {
+        title: `SASL ${event.mechanism ?? "token"}`,
+        notes: `token ${event.step}: ${token}`,
+      };
     }
     case "gap":
       return { notes: describeGap(event), severity: "error" };

@@ -1,3 +1,40 @@
+import { parseFilter } from "../../../analysis/filter/filter.ts";
+import { Summary } from "../../../analysis/summary/summary.ts";
+import type {
+  AnnotatedByte,
+  CanarySettings,
+  ConnectionRow,
+  EventDetails,
+  EventRow,
+  ExportedFile,
+  ExportFormat,
+  FieldMatch,
+  FieldNode,
+  PodsReport,
+  Progress,
+  ReadOptions,
+  SessionApi,
+  SummaryReport,
+  Timeline,
+} from "../protocol.ts";
+import { buildTimeline, ConnectionTracker } from "./connections.ts";
+import { type DecodedEvent, decodeEvent } from "./details.ts";
+import { EventIndex } from "./event_index.ts";
+import { EventReader } from "./event_reader.ts";
+import { exportConnectionFile, exportFrameFile, exportLink } from "./export.ts";
+import { filterIndex, suggestEventFilters, suggestFieldFilters } from "./filter.ts";
+import { describeError } from "./format.ts";
+import { buildPodsReport, type ClusterScan, scanClusters } from "./pods.ts";
+import { RowList } from "./row_list.ts";
+import {
+  decodeSource,
+  getSourceSize,
+  loadSource,
+  type ReadListener,
+  type Source,
+} from "./source.ts";
+import { buildSummaryReport } from "./summary.ts";
+
 const PROGRESS_INTERVAL_MS = 120;
 const EVENTS_PER_PROGRESS_CHECK = 4_096;
 
@@ -93,7 +130,12 @@ export class Session implements SessionApi {
   }
 
   async selectEvent(id: number, version?: number): Promise<EventDetails> {
-    this.#selected = await decodeEvent(this.#index, this.#createReader(), this.#getRow(id), version);
+    this.#selected = await decodeEvent(
+      this.#index,
+      this.#createReader(),
+      this.#getRow(id),
+      version,
+    );
     return this.#selected.details;
   }
 

@@ -1,6 +1,10 @@
 // Reads files and pasted text.
 
 import { Decompress } from "fzstd";
+import { type CaptureReading, decodeCapture } from "../../../capture/decode_capture.ts";
+import type { CaptureOptions } from "../../../capture/options.ts";
+import { registry } from "../../../protocol/catalog/registry.ts";
+import { createZstdDecompressor } from "../../../protocol/records/compression/zstd.ts";
 
 /** A binary file, which supports random access, or text that contains bytes, such as a hex dump. */
 export type Source = Blob | string;

@@ -1,5 +1,14 @@
 // Builds the field tree of a frame from the spans of its trace, so every node has a byte range.
 
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { ASTERISK, formatMask } from "../../../capture/kafka/redaction.ts";
+import { findFieldSpans, findSpanAt } from "../../../protocol/inspect/find_spans.ts";
+import type { Span } from "../../../protocol/inspect/span.ts";
+import { formatPath } from "../../../protocol/wire/errors.ts";
+import type { AnnotatedByte } from "../protocol.ts";
+import { findFieldDoc, formatScalar, previewBytes } from "./format.ts";
+import type { LazyChildren, NodeSpec } from "./tree.ts";
+
 /** Explains the bytes of a frame or batch. */
 export interface ByteAnnotations {
   classifyByte(offset: number): Omit<AnnotatedByte, "value">;

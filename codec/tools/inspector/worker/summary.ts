@@ -1,5 +1,15 @@
 // Formats a capture summary for the Summary tab.
 
+import {
+  formatClientName,
+  formatSoftware,
+  formatTotals,
+} from "../../../analysis/summary/format_summary.ts";
+import type { CaptureSummary, ClientApiUsage } from "../../../analysis/summary/types.ts";
+import { formatErrorCode } from "../../../analysis/text/frames.ts";
+import { formatNumber } from "../../../capture/format.ts";
+import type { SummaryReport, TextTable } from "../protocol.ts";
+
 /** Returns the totals and the non-empty tables of a summary. */
 export function buildSummaryReport(summary: CaptureSummary): SummaryReport {
   const totals = formatTotals(summary);
@@ -9,22 +19,27 @@ export function buildSummaryReport(summary: CaptureSummary): SummaryReport {
 
 function buildTables({ apis, clients, unanswered, gaps, warnings }: CaptureSummary): TextTable[] {
   return [
-    buildTable("APIs and versions", apis, (api) => `key==${api.apiKey} && version==${api.version}`, {
-      "API": formatApiName,
-      "Version": (api) => `${api.version}`,
-      "Requests": (api) => formatNonZero(api.requests),
-      "Responses": (api) => formatNonZero(api.responses),
-      "Unanswered": (api) => formatNonZero(api.unanswered),
-      "Undecodable": (api) => formatNonZero(api.undecodable),
-      "Errors": (api) =>
-        api.errors.map(({ code, count }) => `${formatErrorCode(code)} ×${count}`).join(", "),
-      "p50 (ms)": (api) => formatMs(api.latencyMs?.p50),
-      "p95 (ms)": (api) => formatMs(api.latencyMs?.p95),
-      "p99 (ms)": (api) => formatMs(api.latencyMs?.p99),
-      "Max (ms)": (api) => formatMs(api.latencyMs?.max),
-      "Throttled (ms)": (api) => formatNonZero(Math.round(api.throttledMs)),
-      "Kafka 4": (api) => api.removed ? "removed" : "",
-    }),
+    buildTable(
+      "APIs and versions",
+      apis,
+      (api) => `key==${api.apiKey} && version==${api.version}`,
+      {
+        "API": formatApiName,
+        "Version": (api) => `${api.version}`,
+        "Requests": (api) => formatNonZero(api.requests),
+        "Responses": (api) => formatNonZero(api.responses),
+        "Unanswered": (api) => formatNonZero(api.unanswered),
+        "Undecodable": (api) => formatNonZero(api.undecodable),
+        "Errors": (api) =>
+          api.errors.map(({ code, count }) => `${formatErrorCode(code)} ×${count}`).join(", "),
+        "p50 (ms)": (api) => formatMs(api.latencyMs?.p50),
+        "p95 (ms)": (api) => formatMs(api.latencyMs?.p95),
+        "p99 (ms)": (api) => formatMs(api.latencyMs?.p99),
+        "Max (ms)": (api) => formatMs(api.latencyMs?.max),
+        "Throttled (ms)": (api) => formatNonZero(Math.round(api.throttledMs)),
+        "Kafka 4": (api) => api.removed ? "removed" : "",
+      },
+    ),
     buildTable("Clients", clients, (client) => `client==${JSON.stringify(client.clientId)}`, {
       "Client ID": formatClientName,
       "Requests": (client) => formatNonZero(client.requests),

@@ -1,5 +1,9 @@
 // The field tree. Nodes are created on demand, because a message can have millions of fields.
 
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatPath, type Path } from "../../../protocol/wire/errors.ts";
+import type { FieldMatch, FieldNode, OffsetRange, Severity } from "../protocol.ts";
+
 /** Describes a node, and how to create its children. */
 export interface NodeSpec {
   readonly label: string;
