@@ -66,14 +66,14 @@ export class ConnectionList {
     this.#list.setActive(index);
     this.#list.scrollTo(index);
     const hint = "Press Enter or double-click to show its events.";
-    const status = [`Connection ${id}: ${state}.`, advice, hint].filter(Boolean).join(" ");
+    const status = [`Connection ${id} (${state}).`, advice, hint].filter(Boolean).join(" ");
     setText(byId("connection-status"), status);
 
     const timeline = await this.#actions.call("getTimeline", id);
     if (this.#rows[this.#selectedIndex]?.id !== id) return;
     const onSelect = (eventId: number) => this.#actions.showEvent(eventId);
-    const figures = timeline.requests.length > 0 ? [createTimeline(timeline, onSelect)] : [];
-    byId("timeline").replaceChildren(...figures);
+    const content = timeline.requests.length > 0 ? [createTimeline(timeline, onSelect)] : [];
+    byId("timeline").replaceChildren(...content);
   }
 
   #handleKey(event: KeyboardEvent): void {

@@ -128,7 +128,7 @@ export class EventReader {
     return events;
   }
 
-  /** Gives the tracker the topic names that it would have learned from earlier messages. */
+  /** Supplies the tracker with the topic names that it would have learned from earlier messages. */
   #pushTopicNames(tracker: KafkaTracker): void {
     const header = { correlationId: 1 };
     const topics = [...this.#index.topicNames]
