@@ -4,7 +4,7 @@ import type { ExportConnectionOptions } from "../../../analysis/export/pcapng.ts
 import { CONNECTION_STATES } from "../../../analysis/text/event_formatter.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import { formatEndpoint } from "../../../capture/format.ts";
-import type { CaptureTime, Endpoint } from "../../../capture/packet.ts";
+import type { CaptureTime, TcpEndpoint } from "../../../capture/packet.ts";
 import { elapsedMs } from "../../../capture/time.ts";
 import type { ConnectionRow, Timeline, TimelineRequest } from "../protocol.ts";
 import { ABSENT } from "./columns.ts";
@@ -17,8 +17,8 @@ const MAX_CONNECTIONS = 100_000;
 const MAX_TIMELINE_REQUESTS = 2_000;
 
 class ConnectionTotals {
-  client: Endpoint | undefined;
-  server: Endpoint | undefined;
+  client: TcpEndpoint | undefined;
+  server: TcpEndpoint | undefined;
   clientId = "";
   state = "open";
   requests = 0;
