@@ -81,16 +81,16 @@ browserTest("The status bar shows the versions and description of a field", asyn
   await inspector.field("[0]").dblclick();
   await inspector.field("port").click();
   const port =
-    /^bytes (\d+)–\d+ \(4\) · brokers\[0\]\.port · int32 · 19102 · versions 0\+ · TCP port that goes with Host\./;
+    /^bytes (\d+)–\d+ \(4\) · brokers\[0\]\.port · int32 · 19102 · versions 0\+ · The TCP port that the node advertises\./;
   const [, offset] = port.exec(await inspector.getText("#status")) ?? [];
   expect(offset).toBeDefined();
   await inspector.field("isFenced").click();
   expect(await inspector.getText("#status")).toContain(
-    "· false · versions 2+ · True for a registered broker",
+    "· false · versions 2+ · Whether the broker is registered",
   );
   await inspector.submit("#goto", `${offset}`);
   await inspector.waitForText("#tree [aria-selected=true]", "port");
-  expect(await inspector.getText("#status")).toContain("port · int32 · versions 0+ · TCP port");
+  expect(await inspector.getText("#status")).toContain("port · int32 · versions 0+ · The TCP port");
 });
 
 browserTest("A filter narrows the event list, and an invalid one shows an error", async () => {
@@ -189,7 +189,7 @@ browserTest("A metadata log shows its records and collapses runs of NoOp records
   await inspector.field("data").dblclick();
   await inspector.field("brokerId").click();
   expect(await inspector.getText("#status")).toMatch(
-    /^brokerId · \d+ · versions 0\+ · Node id of the broker/,
+    /^brokerId · \d+ · versions 0\+ · The node ID of the broker/,
   );
   await inspector.page.locator("#events").press("PageDown");
   const run = inspector.page.locator("#events .collapsed").first();

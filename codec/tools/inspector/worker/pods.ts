@@ -5,7 +5,7 @@ import { formatNumber } from "../../../capture/format.ts";
 import { detectSourceKind, SNIFF_BYTES } from "../../../capture/source.ts";
 import { auditPlacement } from "../../../proposals/pods/audit.ts";
 import { canaryRules } from "../../../proposals/pods/canary.ts";
-import { planReassignment } from "../../../proposals/pods/plan.ts";
+import { planReassignment } from "../../../proposals/pods/reassignment.ts";
 import {
   ClusterCollector,
   describesCluster,
