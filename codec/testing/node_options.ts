@@ -78,7 +78,14 @@ export const NODE_CHECKS: Checks<FakeNodeOptions> = {
   rack: nullable(aString),
   pod: nullable(aString),
   configs: anObject(),
-  sasl: anObject({ users: anObject(), mechanisms: anObject(), sessionLifetimeMs: aNumber(0) }),
+  sasl: {
+    ...anObject({
+      users: { ...anObject(), secret: true },
+      mechanisms: anObject(),
+      sessionLifetimeMs: aNumber(0),
+    }),
+    secret: true,
+  },
   versions: anObject(Object.fromEntries(apis.map(({ name }) => [name, aVersionRange]))),
   throttleTimeMs: anInteger(0),
   socketRequestMaxBytes: anInteger(0),

@@ -31,7 +31,7 @@ const aTimeout: Check = {
   test: (value) => Number.isFinite(value) && Number(value) > 0,
 };
 
-const aTopicName: Check = {
+export const aTopicName: Check = {
   expected: "a topic name",
   test: (value) =>
     typeof value === "string" && value !== "" && value.length <= MAX_TOPIC_LENGTH &&
@@ -54,7 +54,7 @@ const OBJECT_ROUTES: readonly Fields[] = /* @__PURE__ */ ((): Fields[] => [
   { pod: required(aString), podless: oneOf("exclude", "include") },
 ])();
 
-const aRoute: Check = {
+export const aRoute: Check = {
   expected: '"any", "bootstrap", "controller", "controllerQuorum", { node }, ' +
     "{ leader, partition }, { coordinator, key } or { pod }",
   test: (value) => {

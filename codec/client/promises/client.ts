@@ -58,9 +58,10 @@ export const CLOSED: Failure = { reason: "CLOSED", why: "the client is closed" }
  * signals and the shutdown. Subclasses decide how a call reaches a broker.
  */
 export abstract class BaseClient<Input, Event extends MachineEvent> {
-  protected readonly config: ClientConfig;
   protected readonly driver: Driver<Input | CommonInput, Event>;
   protected readonly deadlines: Deadlines = new Deadlines();
+  /** Contains credentials, so it must be hidden from `console.log` and `JSON.stringify`. */
+  readonly #config: ClientConfig;
   readonly #events = new EventHub<Event>();
   readonly #abortListeners = new AbortListeners((operations, signal) => {
     for (const operation of operations) this.#abort(operation, signal);
@@ -76,7 +77,7 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
     machine: Machine<Input | CommonInput, Event | ConnectionAction>,
     config: ClientConfig,
   ) {
-    this.config = config;
+    this.#config = config;
     this.driver = new Driver<Input | CommonInput, Event>(
       machine,
       config,
@@ -97,6 +98,10 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
   protected abstract handleEvent(event: Event): void;
   /** Does whatever has become possible, and returns when to be called again at the latest. */
   protected abstract advance(): number;
+
+  protected get config(): ClientConfig {
+    return this.#config;
+  }
 
   protected get isClosing(): boolean {
     return this.#closing !== undefined;

@@ -13,6 +13,8 @@ import type { ClusterInput } from "../cluster/inputs.ts";
 import type { ClusterOptions } from "../cluster/options.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
+import { aTopicName } from "../cluster/validate_input.ts";
+import { aRedirector } from "../connection/settings.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { BaseClient, type Client, CLOSED, MAX_PENDING_CALLS } from "./client.ts";
@@ -62,7 +64,8 @@ export interface ClusterClient extends Client<ClusterClientEvent> {
    * Replaces the `redirector` option. Connections whose target changes finish their in-flight
    * requests and are then replaced.
    *
-   * @throws {OptionsError} If the dialer cannot apply the rules, or `decide` is missing.
+   * @throws {OptionsError} If `redirector` is invalid, the dialer cannot apply the rules, or
+   *   `decide` is missing.
    */
   setRedirector(redirector: ClusterOptions["redirector"]): void;
 }
@@ -101,11 +104,7 @@ export async function connectCluster(
   return await new ClusterClientImpl(machine, config, options.topics).connect();
 }
 
-const aTopicList: Check = /* @__PURE__ */ (() =>
-  nullable(anArrayOf({
-    expected: "a topic name",
-    test: (value) => typeof value === "string" && value !== "",
-  })))();
+const aTopicList: Check = /* @__PURE__ */ (() => nullable(anArrayOf(aTopicName)))();
 
 class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
   readonly #machine: Cluster;
@@ -140,6 +139,7 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
   }
 
   setRedirector(redirector: ClusterOptions["redirector"] = null): void {
+    validateOptions({ redirector }, { redirector: aRedirector });
     throwOnErrors(findMissingDecide({ ...this.config, redirector }));
     this.driver.handle({ type: "setRedirector", redirector });
   }
@@ -162,7 +162,9 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
   /** The machine enforces the call's timeout, because it knows what the call was waiting for. */
   protected override startCall(call: Call): void {
     if (this.#failIfFull(call)) return;
-    const { id, api, message, options: { route = "any", idempotent, retries, timeoutMs } } = call;
+    const { id, api, options: { route = "any", idempotent, retries, timeoutMs } } = call;
+    // The machine accepts only objects. `call.api` encodes the original, whatever its type.
+    const message = Object(call.message);
     const command = { type: "call", id, api, message, route, idempotent, retries, timeoutMs };
     this.#calls.set(id, call);
     try {

@@ -15,6 +15,7 @@ import {
   throwOnErrors,
 } from "../../protocol/options/validate.ts";
 import type { Route } from "../cluster/inputs.ts";
+import { aRoute } from "../cluster/validate_input.ts";
 import type { ConnectionOptions } from "../connection/options.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { settingError } from "../machine/settings.ts";
@@ -87,7 +88,7 @@ export const CALL_OPTIONS: Checks<CallOptions> = /* @__PURE__ */ (() => ({
   },
   signal: aSignal,
   version: anInteger(0, 32_767),
-  route: anyValue, // The cluster machine validates it.
+  route: aRoute,
   idempotent: aBoolean,
   retries: anInteger(0, Number.MAX_SAFE_INTEGER),
 }))();

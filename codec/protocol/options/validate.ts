@@ -43,7 +43,10 @@ export function findOptionIssues(
   checks: { readonly [name: string]: Check },
   path?: string,
 ): OptionIssue[] {
-  if (!isRecord(options)) return [invalidOption(path ?? "options", "an object", options)];
+  if (!isRecord(options)) {
+    // A string in place of the options may be a URL with a password, or a private key.
+    return [invalidOption(path ?? "options", "an object", options, typeof options === "string")];
+  }
   const prefix = path === undefined ? "" : `${path}.`;
   const issues: OptionIssue[] = [];
   for (const name of Object.keys(options)) {

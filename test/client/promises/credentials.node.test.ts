@@ -1,0 +1,65 @@
+import { inspect } from "node:util";
+import { describe, expect, it } from "vitest";
+import { connectBroker, connectCluster, scram } from "../../../codec/client/mod.ts";
+import * as node from "../../../codec/node.ts";
+import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
+import { getRejection } from "./kit.ts";
+
+const PASSWORD = "correct-horse";
+
+const CREDENTIALS = {
+  "the sasl option": {
+    sasl: { mechanism: "PLAIN", plain: { username: "alice", password: PASSWORD } },
+  },
+  "a field of the authenticator": {
+    authenticator: {
+      mechanism: "PLAIN",
+      password: PASSWORD,
+      start: () => ({
+        respond: (challenge: Uint8Array | null) =>
+          Promise.resolve({
+            token: new TextEncoder().encode(challenge ? "" : `\0alice\0${PASSWORD}`),
+            done: challenge !== null,
+          }),
+      }),
+    },
+  },
+};
+
+function print(value: unknown): string {
+  return inspect(value, { depth: Infinity, showHidden: true }) + JSON.stringify(value);
+}
+
+describe("a password", () => {
+  for (const [place, credentials] of Object.entries(CREDENTIALS)) {
+    it(`in ${place} appears in neither console.log nor JSON.stringify of a client`, async () => {
+      const dial = memoryDial(new FakeBroker({ sasl: { users: { alice: PASSWORD } } }));
+      const options = { securityProtocol: "SASL_PLAINTEXT", ...credentials } as const;
+      const clients = [
+        await connectBroker(dial, { host: "localhost", port: 9092, ...options }),
+        await connectCluster(dial, { bootstrapServers: "localhost:9092", ...options }),
+      ];
+      const printed = clients.map(print).join();
+      await Promise.all(clients.map((client) => client.close()));
+      expect(printed).not.toContain(PASSWORD);
+    });
+  }
+
+  const text = `alice:${PASSWORD}` as never;
+  const address = { host: "localhost", port: 9092, securityProtocol: "SSL" } as const;
+  const mistakes = {
+    "the options of connectBroker": () => node.connectBroker(text),
+    "the options of connectCluster": () => node.connectCluster(text),
+    "the tls option": () => node.connectBroker({ ...address, tls: text }),
+    "the credentials of scram": () => scram(text),
+    "a fake broker's sasl option": () => new FakeBroker({ sasl: text }),
+    "a fake broker's users": () => new FakeBroker({ sasl: { users: text } }),
+  };
+  for (const [place, run] of Object.entries(mistakes)) {
+    it(`that is passed as ${place} does not appear in the error`, async () => {
+      const error = await getRejection(Promise.resolve().then<unknown>(run));
+      expect(error).toBeInstanceOf(node.OptionsError);
+      expect(print(error)).not.toContain(PASSWORD);
+    });
+  }
+});
