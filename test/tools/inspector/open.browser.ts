@@ -66,13 +66,15 @@ browserTest(
     const junk = Uint8Array.from({ length: 3_000 }, (_, i) => (i * i * 31 + 7 * i + 131) % 256);
     await inspector.drop({ name: "picture.bin", bytes: junk });
     await inspector.waitForText("#alert", /./);
-    expect(await inspector.getText("#alert")).toMatch(/^picture\.bin: Cannot read .+: expected .+/);
+    expect(await inspector.getText("#alert")).toMatch(
+      /^picture\.bin: Cannot decode capture .+: expected .+/,
+    );
     await inspector.drop({ name: "nothing.pcap", bytes: new Uint8Array(0) });
     await inspector.waitForText("#alert", /nothing/);
     expect(await inspector.getText("#alert")).toBe("nothing.pcap: The file is empty.");
     await inspector.paste("what is this?");
     await inspector.waitForText("#alert", /pasted/);
-    expect(await inspector.getText("#alert")).toMatch(/^pasted text: Cannot read/);
+    expect(await inspector.getText("#alert")).toMatch(/^pasted text: Cannot decode text/);
   },
 );
 
@@ -82,7 +84,7 @@ browserTest("A truncated capture is shown with a warning", async () => {
   await inspector.drop({ name: "truncated.pcap", bytes: whole.subarray(0, 6_000) });
   await inspector.waitUntilRead();
   await inspector.applyFilter("warning");
-  expect((await inspector.getRows()).join("\n")).toMatch(/warning .*end/i);
+  expect((await inspector.getRows()).join("\n")).toMatch(/warning The file is truncated/);
 });
 
 browserTest("A gzipped capture is decompressed, even if it is truncated", async () => {
@@ -150,7 +152,7 @@ browserTest("An unreadable file does not affect files that are dropped with it",
   );
   await inspector.waitForText("#alert", /./);
   await inspector.waitUntilRead();
-  expect(await inspector.getText("#alert")).toMatch(/^junk\.bin: Cannot read/);
+  expect(await inspector.getText("#alert")).toMatch(/^junk\.bin: Cannot decode capture/);
   expect(await inspector.getText("#progress-text")).toBe("62 events");
   expect(await inspector.page.locator("#source option").allInnerTexts()).toEqual([
     "pod-registration.pcap",
