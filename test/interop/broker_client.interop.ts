@@ -449,7 +449,8 @@ it("BrokerClient with retry survives a broker crash and fails only the calls in 
   const callers = Array.from({ length: 5 }, async () => {
     while (isRunning) {
       try {
-        await client.call(Metadata, { topics: [] }, { timeoutMs: 20_000 });
+        // The timeout must outlast the restart, or queued calls would fail too.
+        await client.call(Metadata, { topics: [] }, { timeoutMs: 240_000 });
         succeeded++;
       } catch (error) {
         expect(error).toBeInstanceOf(ClientError);

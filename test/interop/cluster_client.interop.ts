@@ -428,7 +428,7 @@ describe("ClusterClient", () => {
   });
 
   it("rebootstraps and completes a pending call after all brokers crash (KIP-899)", async () => {
-    const client = await connect();
+    const client = await connect({ defaultApiTimeoutMs: 240_000 }); // Must outlast the restart.
     const log = new EventLog(client);
     await Promise.all(NODES.map((node) => cluster.kill(node)));
     const pending = client.call(Metadata, { topics: [] }, { idempotent: true });
