@@ -76,7 +76,7 @@ describe("through the example proxy", () => {
       "console",
       ...withoutAcks,
     );
-    expect(sent).toMatch(/^500 records sent/);
+    expect(sent).toMatch(/^500 records sent/m); // Progress lines may precede the total.
     const earliest = ["--alter", "--add-config", "share.auto.offset.reset=earliest"];
     await cluster.tool("configs", ...bootstrap, "--group", "share", ...earliest);
     const some = ["--topic", "console", "--group", "share", "--max-messages", "300"];
