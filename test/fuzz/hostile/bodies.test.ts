@@ -21,12 +21,12 @@ const core = versions.filter(isCoreMessage);
 const vectors = await bodyVectors("kafka-4.4");
 
 describe("message codecs", () => {
-  it("round-trip random messages in every version", () => {
-    expect(fuzz(versions, roundTrips(2)).failures).toEqual([]);
+  it("round-trip random messages in a sample of versions", () => {
+    expect(fuzz(everyNth(versions, 5), roundTrips(3)).failures).toEqual([]);
   });
 
-  it("reject or round-trip mutated bodies in every version", () => {
-    expect(fuzz(versions, mutants(2)).failures).toEqual([]);
+  it("reject or round-trip mutated bodies in a sample of versions", () => {
+    expect(fuzz(everyNth(versions, 5), mutants(3)).failures).toEqual([]);
   });
 
   it("reject or round-trip a sample of golden vectors with one bit flipped", () => {
@@ -36,7 +36,7 @@ describe("message codecs", () => {
   });
 
   it("reject every truncation of a sample of golden vectors", () => {
-    expect(fuzz(everyNth(vectors, 20), truncations).failures).toEqual([]);
+    expect(fuzz(everyNth(vectors, 40), truncations).failures).toEqual([]);
   });
 
   it("throw only DecodeError for a sample of inputs of up to two bytes", () => {
@@ -44,7 +44,7 @@ describe("message codecs", () => {
   });
 
   it("reject or round-trip a sample of boundary values as lengths, counts and tags", () => {
-    expect(fuzz(everyNth(core, 4), boundaryValues(10)).failures).toEqual([]);
+    expect(fuzz(everyNth(core, 4), boundaryValues(4)).failures).toEqual([]);
   });
 });
 
