@@ -62,7 +62,10 @@ export const CONTROLLER_CHECKS: Checks<FakeControllerOptions> = {
   directoryId: aString,
   peer: anObject(),
   clusterId: aString,
-  clock: anObject(),
+  clock: {
+    expected: "a clock with a nowMs() method",
+    test: (value) => typeof Object(value).nowMs === "function",
+  },
   leaderEpoch: anInteger(1),
   log: { expected: "a Uint8Array", test: (value) => value instanceof Uint8Array },
   canaryInterval: anInteger(0),

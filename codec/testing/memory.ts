@@ -1,6 +1,6 @@
 import { ClientError } from "../client/client_error.ts";
 import type { Dial, Duplex } from "../client/dialers/dialer.ts";
-import { validateOptions } from "../protocol/options/validate.ts";
+import { anArrayOf, validateOptions } from "../protocol/options/validate.ts";
 import type { FakeBroker } from "./fake_broker.ts";
 import { serve, SERVE_CHECKS } from "./serve.ts";
 
@@ -20,7 +20,13 @@ export function memoryDial(
   options: Parameters<typeof serve>[2] = {},
 ): Dial {
   validateOptions(options, SERVE_CHECKS);
-  const candidates = "accept" in brokers ? [brokers] : brokers;
+  const candidates = (Array.isArray(brokers) ? brokers : [brokers]) as readonly FakeBroker[];
+  validateOptions({ brokers: candidates }, {
+    brokers: anArrayOf({
+      expected: "a FakeBroker",
+      test: (value) => typeof Object(value).accept === "function",
+    }),
+  });
   return async ({ host, port }, signal) => {
     signal.throwIfAborted();
     const session = candidates.find((it) => it.host === host && it.port === port)?.accept();

@@ -1,4 +1,5 @@
 import type { CaptureEvent } from "../../capture/event.ts";
+import { aString, required, validateOptions } from "../../protocol/options/validate.ts";
 import { ConnectionTable } from "../connection_table.ts";
 import { FilterParser } from "./parser.ts";
 
@@ -47,6 +48,7 @@ import { FilterParser } from "./parser.ts";
  * ```
  */
 export function parseFilter(expression: string): (event: CaptureEvent) => boolean {
+  validateOptions({ expression }, { expression: required(aString) });
   const predicate = new FilterParser(expression).parse();
   const connections = new ConnectionTable();
   return (event) => predicate(event, connections.update(event));

@@ -20,6 +20,7 @@ import {
   setting,
   settingError,
   type SettingsTable,
+  validateProperties,
 } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/decision.ts";
 import { parseBootstrapList } from "./bootstrap.ts";
@@ -139,6 +140,7 @@ function findClusterConflicts(options: Partial<ClusterOptions>): OptionIssue[] {
 export function parseClusterProperties(
   properties: { readonly [name: string]: string },
 ): Partial<ClusterOptions> {
+  validateProperties(properties);
   const lists: { bootstrapServers?: string; bootstrapControllers?: string } = {};
   const issues: OptionIssue[] = [];
   for (const [name, property] of BOOTSTRAP_PROPERTIES) {

@@ -5,6 +5,7 @@ import {
   parseProperties,
   type Properties,
   type Setting,
+  validateProperties,
 } from "../machine/settings.ts";
 import { parseRedirector } from "../redirect/parse.ts";
 import type { ConnectionOptions, SaslOptions } from "./options.ts";
@@ -30,6 +31,7 @@ import { CONNECTION_SETTINGS } from "./settings.ts";
 export function parseConnectionProperties(
   properties: { readonly [name: string]: string },
 ): Partial<ConnectionOptions> {
+  validateProperties(properties);
   return parseClientProperties(CONNECTION_SETTINGS, properties, []);
 }
 

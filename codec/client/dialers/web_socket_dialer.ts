@@ -54,6 +54,11 @@ export function webSocketDialer(
   WebSocket: new (url: string) => WebSocketLike,
   getUrl: (target: DialTarget) => string,
 ): Dialer {
+  if (typeof WebSocket !== "function" || typeof getUrl !== "function") {
+    throw new TypeError(
+      "Cannot create a WebSocket dialer: pass the WebSocket class and a function that returns a URL.",
+    );
+  }
   return {
     capabilities: { tlsNames: false },
     async open(target, signal) {

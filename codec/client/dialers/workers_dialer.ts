@@ -37,6 +37,9 @@ export function workersDialer(
     options: { secureTransport: "starttls"; allowHalfOpen: boolean },
   ) => WorkersSocket,
 ): Dialer {
+  if (typeof connect !== "function") {
+    throw new TypeError('Cannot create a Workers dialer: pass connect from "cloudflare:sockets".');
+  }
   return {
     async open({ host, address, port }, signal) {
       const options = { secureTransport: "starttls", allowHalfOpen: true } as const;

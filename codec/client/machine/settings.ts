@@ -2,7 +2,12 @@
 // settings, and uses it to validate options, to fill in defaults and to parse Kafka properties.
 
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
-import { type Check, invalidOption } from "../../protocol/options/validate.ts";
+import {
+  anObject,
+  type Check,
+  invalidOption,
+  throwOnErrors,
+} from "../../protocol/options/validate.ts";
 
 /** Kafka properties by name, such as `{ "request.timeout.ms": "5000" }`. */
 export type Properties = { readonly [name: string]: string };
@@ -68,6 +73,12 @@ function listInterpretations(text: string): unknown[] {
   if (lowerCase === "true" || lowerCase === "false") values.unshift(lowerCase === "true");
   if (/^-?\d+$/.test(text)) values.unshift(Number(text));
   return values;
+}
+
+/** Throws an `OptionsError` unless `properties` is an object. Text could contain a password. */
+export function validateProperties(properties: Properties): void {
+  if (anObject().test(properties)) return;
+  throwOnErrors([invalidOption("properties", "an object", properties, true)]);
 }
 
 /** Returns the trimmed text of a property. Inherited properties are ignored. */

@@ -1,4 +1,11 @@
-import { anInteger, aString, required, validateOptions } from "../../protocol/options/validate.ts";
+import {
+  anInteger,
+  aString,
+  nullable,
+  oneOf,
+  required,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
 import { resolveDecision, toInvalidReason } from "./candidates.ts";
 import type {
   Endpoint,
@@ -18,7 +25,7 @@ import { renderTarget } from "./target.ts";
  *
  * @param broker The advertised address, and whatever else the rules use. `purpose` defaults to
  * `"broker"`, and the other fields to `null`. A broker from a Metadata response can be passed as is.
- * @throws {OptionsError} If `host` or `port` is missing or has the wrong type.
+ * @throws {OptionsError} If `rules` or a field of `broker` is missing or invalid.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -37,16 +44,29 @@ export function explainRedirect(
     & Endpoint
     & Partial<Pick<RedirectInput, "nodeId" | "rack" | "pod" | "clusterId" | "purpose">>,
 ): RedirectResult {
-  const { host, port } = broker;
-  validateOptions({ host, port }, { host: required(aString), port: required(anInteger(0)) });
+  // Other fields are ignored, so that a broker from a Metadata response can be passed as it is.
+  const { host, port, nodeId, rack, pod, clusterId, purpose } = { ...broker };
+  validateOptions({ rules, host, port, nodeId, rack, pod, clusterId, purpose }, {
+    rules: required({
+      expected: "the result of parseRedirector()",
+      test: (value) => typeof Object(value).evaluate === "function",
+    }),
+    host: required(aString),
+    port: required(anInteger(0)),
+    nodeId: nullable(anInteger(-2_147_483_648)),
+    rack: nullable(aString),
+    pod: nullable(aString),
+    clusterId: nullable(aString),
+    purpose: oneOf("bootstrap", "broker", "coordinator", "controller"),
+  });
   return rules.evaluate({
     ...describeHost(host),
     port,
-    purpose: broker.purpose ?? "broker",
-    nodeId: broker.nodeId ?? null,
-    rack: broker.rack ?? null,
-    pod: broker.pod ?? null,
-    clusterId: broker.clusterId ?? null,
+    purpose: purpose ?? "broker",
+    nodeId: nodeId ?? null,
+    rack: rack ?? null,
+    pod: pod ?? null,
+    clusterId: clusterId ?? null,
     attempt: 1,
     setupFailures: 0,
     generation: 0,

@@ -1,3 +1,4 @@
+import { oneOf, validateOptions } from "../options/validate.ts";
 import { formatBase64 } from "../wire/base64.ts";
 import { describeNumber, EncodeError } from "../wire/errors.ts";
 import { describeKind, isBytes, isStruct } from "../wire/writer.ts";
@@ -26,6 +27,7 @@ import type { FieldShape, Shape, StructShape } from "./shape.ts";
  * @param options `records` selects how record batches appear: `"empty"` (the default) writes `""`,
  *   and `"size"` writes `recordsSizeInBytes`, as Kafka's request log does.
  * @throws {EncodeError} If `version` is not supported, or `message` is invalid for it.
+ * @throws {OptionsError} If an option is unknown or invalid.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -40,9 +42,10 @@ export function formatJson(
   shape: Shape,
   message: object,
   version: number,
-  options: { readonly records?: "empty" | "size" } = {},
+  options?: { readonly records?: "empty" | "size" },
 ): string {
-  const mode = options.records === "size" ? "record-sizes" : "plain";
+  if (options !== undefined) validateOptions(options, { records: oneOf("empty", "size") });
+  const mode = options?.records === "size" ? "record-sizes" : "plain";
   return new Formatter(shape, version, mode).formatStruct(shape, message);
 }
 

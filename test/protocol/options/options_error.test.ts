@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 
-it("OptionsError lists every error with its place, and keeps the lints", () => {
+it("OptionsError lists every error with its place, and keeps the warnings", () => {
   const issues = [
     {
       level: "error",
@@ -29,6 +29,6 @@ it("OptionsError lists every error with its place, and keeps the lints", () => {
   expect(error).toBeInstanceOf(RangeError);
   expect([error.name, error.issues]).toEqual(["OptionsError", issues]);
   expect(error.message).toBe(
-    "Invalid request.timeout.ms: expected 1, found 0; Invalid broker.redirector rule 1, column 7: a port",
+    "Invalid request.timeout.ms: expected 1, found 0\nInvalid broker.redirector rule 1, column 7: a port",
   );
 });

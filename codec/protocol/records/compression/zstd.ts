@@ -1,6 +1,7 @@
 // Validates zstd frames (RFC 8878) and adapts a third-party decompressor. The library does not
 // include a zstd implementation.
 
+import { aFunction, aNumber, required, validateOptions } from "../../options/validate.ts";
 import { DecodeError } from "../../wire/mod.ts";
 import type { Decompress } from "../batch.ts";
 import { OutputBuffer, readUintLE } from "./output.ts";
@@ -62,8 +63,11 @@ export function createZstdDecompressor(
   create: (
     ondata: (chunk: Uint8Array) => void,
   ) => { push(chunk: Uint8Array, final: boolean): unknown },
-  { maxWindow }: { readonly maxWindow?: number } = {},
+  options: { readonly maxWindow?: number } = {},
 ): Decompress {
+  validateOptions({ create }, { create: required(aFunction) });
+  validateOptions(options, { maxWindow: aNumber(0) });
+  const { maxWindow } = options;
   return (block, { maxBytes }) => {
     const out = new OutputBuffer(SUBJECT, maxBytes);
     for (const { start, end, contentSize } of scanFrames(block, out, maxWindow)) {
