@@ -1,7 +1,7 @@
 import type { CaptureEvent } from "../capture/event.ts";
 import type { TcpEndpoint } from "../capture/packet.ts";
 
-/** What the events so far have shown about a connection. */
+/** The endpoints and client ID of a connection, as reported by its events so far. */
 export interface KnownConnection {
   client?: TcpEndpoint;
   server?: TcpEndpoint;
@@ -9,7 +9,7 @@ export interface KnownConnection {
   clientId?: string | null;
 }
 
-/** The same as the capture decoder's default limit. */
+/** Matches the default of the capture decoder's `limits.connections`. */
 const MAX_CONNECTIONS = 100_000;
 
 /**

@@ -49,12 +49,12 @@ function formatStruct(struct: object): string {
 
 function formatField(key: string, value: unknown): string {
   switch (key) {
-    case "time": // No Kafka message has a field with this name.
+    case "time": // No Kafka message has a field named `time`, so this is always a timestamp.
       return value === -1n ? "null" : `"${formatUnixTime(value as CaptureTime | bigint)}"`;
     case "unknownTaggedFields":
       return formatArray(value as readonly unknown[], formatTaggedField);
     case "topicNames": {
-      // DeleteTopics has an array with this name. The event's own map has untrusted keys.
+      // DeleteTopics also has a `topicNames` array. The event's map has untrusted keys.
       if (Array.isArray(value)) return formatValue(value);
       const entries = Object.entries(value as Readonly<Record<string, string>>);
       return `{${entries.map(([id, name]) => `${quote(id)}:${quote(name)}`).join(",")}}`;

@@ -294,7 +294,7 @@ export interface WarningEvent {
   readonly connection?: number;
   /** A machine-readable code, such as `unanswered`, `folded` or `capture-truncated`. */
   readonly code: string;
-  /** A description for people. It never contains payload data. */
+  /** A human-readable description. It never contains payload data. */
   readonly text: string;
   /** The position of the problem, in bytes from the start of the file. */
   readonly fileOffset?: number;

@@ -49,7 +49,7 @@ export interface CaptureLimits {
   readonly packetBytes: number;
   /** How long a response waits for a request that was captured late. Defaults to 2,000 ms. */
   readonly unpairedMs: number;
-  /** The same limit as a number of frames on the response's connection. Defaults to 1,000. */
+  /** Like `unpairedMs`, but counted in frames on the response's connection. Defaults to 1,000. */
   readonly unpairedFrames: number;
   /**
    * How often the same decode error is reported per connection. Further frames with that error are

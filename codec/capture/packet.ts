@@ -77,7 +77,7 @@ export interface Segment {
   readonly flags: number;
   /** A view of the captured payload. */
   readonly payload: Uint8Array;
-  /** The number of bytes after `payload` that the snapshot length cut off. */
+  /** The number of bytes after `payload` that were not captured because of the snapshot length. */
   readonly hole: number;
   readonly t?: CaptureTime;
   /** The packet number. For a fragmented datagram, it is the number of the last fragment. */
@@ -95,7 +95,7 @@ export interface Pdu {
   readonly dissector?: string;
   /** A view of the captured payload. */
   readonly payload: Uint8Array;
-  /** The number of bytes after `payload` that the snapshot length cut off. */
+  /** The number of bytes after `payload` that were not captured because of the snapshot length. */
   readonly hole: number;
   readonly t?: CaptureTime;
   readonly packet: number;

@@ -1,4 +1,4 @@
-// Connects the link, TCP and Kafka layers, so that packets go in and events come out.
+// Connects the link, TCP and Kafka layers to turn packets into events.
 
 import type { CaptureEvent } from "./event.ts";
 import type { KafkaTracker } from "./kafka/kafka_tracker.ts";

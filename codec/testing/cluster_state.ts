@@ -189,7 +189,7 @@ export class StaticClusterState implements ClusterState {
 
   findCoordinator(key: string): FakeNode | undefined {
     const live = this.liveNodes;
-    let hash = 0; // Java's String.hashCode(), which Kafka also uses for this
+    let hash = 0; // Java's String.hashCode(), as in Kafka.
     for (let i = 0; i < key.length; i++) hash = Math.imul(hash, 31) + key.charCodeAt(i) | 0;
     return live[(hash & 0x7fffffff) % live.length];
   }

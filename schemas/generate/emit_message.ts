@@ -32,7 +32,7 @@ export interface ApiKeyRow {
   readonly throttlesFrom?: number;
 }
 
-/** Which bytes the decoder of each type of message expects. */
+/** Describes the bytes that the decoder expects, for each type of message. */
 const BODY_DOCS: { readonly [Type in MessageType]: string } = {
   "request": "The request body, without size prefix or header.",
   "response": "The response body, without size prefix or header.",

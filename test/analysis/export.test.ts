@@ -238,7 +238,7 @@ function expectedStream(chunks: readonly ConnectionChunk[], direction: string): 
   for (const { bytes, missing = 0 } of chunks.filter((chunk) => chunk.direction === direction)) {
     stream.push(...bytes, ...Array<null>(missing).fill(null));
   }
-  while (stream.at(-1) === null) stream.pop(); // A gap at the end leaves no trace.
+  while (stream.at(-1) === null) stream.pop(); // A gap at the end of the stream produces no packet.
   return stream;
 }
 

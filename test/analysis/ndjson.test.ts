@@ -138,7 +138,7 @@ describe("formatEventAsJson", () => {
   });
 });
 
-describe("formatEventAsJson times", () => {
+describe("formatEventAsJson with timestamps", () => {
   const timeJson = (event: object) =>
     /"time":("[^"]*"|null)/.exec(formatEventAsJson({ ...request({}), ...event } as never))?.[1];
   const packet = (seconds: number, nanoseconds: number) =>
@@ -160,7 +160,7 @@ describe("formatEventAsJson times", () => {
     expect(timeJson(record({ time: -1_500n }))).toBe('"-1.500000000"');
     expect(timeJson(record({ time: 2n ** 63n - 1n }))).toBe('"9223372036854775.807000000"');
   });
-  it("can treat the key time specially, because no Kafka message has such a field", () => {
+  it("relies on no Kafka message having a field named time", () => {
     const names = (fields: readonly FieldShape[]): string[] =>
       fields.flatMap(({ name, struct }) => [name, ...names(struct?.fields ?? [])]);
     const all = new Set(shapes.flatMap(({ fields }) => names(fields)));

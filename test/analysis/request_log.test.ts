@@ -40,7 +40,7 @@ const produced = (records: unknown) => ({
   timeoutMs: 3000,
   topicData: [{ name: "", topicId, partitionData: [{ index: 8, records }] }],
 });
-const answer = {
+const responseBody = {
   responses: [{
     name: "",
     topicId,
@@ -62,15 +62,15 @@ const ends = {
 };
 
 describe("formatRequestLog()", () => {
-  it("matches Kafka's request log, except for what only a broker knows", () => {
+  it("matches Kafka's request log, except for fields that are not visible on the wire", () => {
     const request = event("request", 0, 13, produced(new Uint8Array(115)));
-    const response = event("response", 0, 13, answer, { pairedWith: 1, latencyMs: 4.67 });
-    const facts = {
+    const response = event("response", 0, 13, responseBody, { pairedWith: 1, latencyMs: 4.67 });
+    const context = {
       ...ends,
       pairedWith: request,
       software: { name: "apache-kafka-java", version: "4.1.0" },
     };
-    expect(formatRequestLog(response, findShape, facts)).toBe(
+    expect(formatRequestLog(response, findShape, context)).toBe(
       '{"isForwarded":false,"requestHeader":{"requestApiKey":0,"requestApiVersion":13,' +
         '"correlationId":283,"clientId":"etl","requestApiKeyName":"PRODUCE"},' +
         '"request":{"transactionalId":null,"acks":-1,"timeoutMs":3000,"topicData":[' +
@@ -84,7 +84,7 @@ describe("formatRequestLog()", () => {
   });
   it("returns the same line for a request that was captured after its response", () => {
     const request = event("request", 0, 13, produced(null));
-    const response = event("response", 0, 13, answer, { latencyMs: 4.67 });
+    const response = event("response", 0, 13, responseBody, { latencyMs: 4.67 });
     const line = formatRequestLog(response, findShape, { pairedWith: request });
     expect(formatRequestLog(request, findShape, { pairedWith: response })).toBe(line);
     expect(line).toContain('"records":null');
@@ -127,8 +127,8 @@ describe("formatRequestLog()", () => {
   });
   it("formats a response in the version in which it was decoded", () => {
     const header = { ...event("request", 18, 4).header };
-    const refusal = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 3 }] };
-    const line = formatRequestLog(event("response", 18, 0, refusal, { header }), findShape);
+    const errorResponse = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 3 }] };
+    const line = formatRequestLog(event("response", 18, 0, errorResponse, { header }), findShape);
     expect(line).toContain('"requestApiVersion":4');
     expect(line).toContain(
       '"response":{"errorCode":35,"apiKeys":[{"apiKey":18,"minVersion":0,"maxVersion":3}]}',

@@ -157,7 +157,7 @@ describe("Summary", () => {
       notKafka: [{ protocol: "unknown", connections: 1 }],
     });
   });
-  it("finds the earliest and latest time in unordered events", () => {
+  it("finds the earliest and latest time in events that are out of order", () => {
     const recorder = new Recorder();
     for (const time of [timeAt(100, 5), timeAt(99, 7), timeAt(100, 6)]) recorder.add(gap({ time }));
     const { from, to } = recorder.summary.read();

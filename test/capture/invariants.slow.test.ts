@@ -1,4 +1,4 @@
-// Checks the decoder's invariants against damaged captures and arbitrary chunk boundaries.
+// Checks the decoder's invariants against corrupt captures and arbitrary chunk boundaries.
 
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, KafkaTracker } from "../../codec/capture/mod.ts";

@@ -190,7 +190,7 @@ describe("validateMessage() rejects", () => {
     expect(parseError(dataText(tagged("F", 1, "1+"), tagged("G", 0, "3+")))).toBe("valid");
   });
 
-  it("a gap in the tags only if contiguousTags is on", () => {
+  it("a gap in the tags only if contiguousTags is enabled", () => {
     const text = dataText(tagged("F", 0, "1+"), tagged("G", 10000, "1+"));
     expect(parseError(text, { contiguousTags: false })).toBe("valid");
   });

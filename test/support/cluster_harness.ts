@@ -350,7 +350,10 @@ export class ClusterHarness {
     return this;
   }
 
-  /** Changes the leader of the `LEADER` partition. The client learns it with its next refresh. */
+  /**
+   * Changes the leader of the `LEADER` partition. The client discovers the change in its next
+   * refresh.
+   */
   setLeader(leaderId: number, leaderEpoch = 1): this {
     Object.assign(this.fake.topic("t")!.partitions[0]!, { leaderId, leaderEpoch });
     return this;
@@ -619,7 +622,7 @@ export class ClusterHarness {
   }
 }
 
-/** Returns a started cluster that uses a topic "t", whose only partition the first node leads. */
+/** Returns a started cluster with a topic "t" that has one partition, led by the first node. */
 export function startCluster(
   options: Partial<ClusterOptions> = {},
   nodes: readonly NodeSpec[] = [1, 2],

@@ -62,7 +62,7 @@ type ReportFields<T extends ConnectionReport["type"]> = Omit<
   "type" | "attempt"
 >;
 
-/** A connection with a manual clock, a log of its effects, and methods that play the broker. */
+/** A connection with a manual clock, a log of its effects, and methods that simulate the broker. */
 export class Harness {
   machine: Connection;
   now = 0;

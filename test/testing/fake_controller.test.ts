@@ -499,7 +499,7 @@ describe("FakeController topics", () => {
     create(controller, { replicationFactor: 2 });
     expect(partitions(controller)).toEqual([[2, [2, 0]], [2, [2, 0]]]);
   });
-  it("are placed by the seed alone, whether created by request or by createTopic()", () => {
+  it("get the same placement for the same seed, whether created by request or by createTopic()", () => {
     const run = (seed: number | undefined, peers: (brokers: FakeBroker[]) => FakeBroker) => {
       const [controller, brokers] = createCluster(9, seed === undefined ? {} : { seed });
       create(peers(brokers), { numPartitions: 30, replicationFactor: 3 });

@@ -85,7 +85,7 @@ class PodCluster {
     return readRegistrations(new Blob([this.controller.log.read(0n).slice()]), registry);
   }
 
-  /** Returns the pod of each of each broker's registration records. */
+  /** Returns, for each broker, the pods in its registration records. */
   async podsInLog() {
     const brokers = await this.readRegistrations();
     return brokers.map(({ registrations }) => registrations.map(({ record }) => record?.pod));
@@ -316,7 +316,7 @@ describe("FakeController placement without canaries", () => {
   it("is not affected by the canary interval if no broker has a pod", () => {
     expect(createTopics(withoutPods, { canaryInterval: 5 })).toEqual(createTopics(withoutPods));
   });
-  it("is Kafka's striped placement", () => {
+  it("matches Kafka's striped replica placement", () => {
     const placer = createStripedPlacer(3);
     const brokers = withoutPods.map(({ rack }, id) => ({ id, rack }));
     const striped = topics.slice(0, 2).map(([, count, replicationFactor]) =>

@@ -88,8 +88,8 @@ describe("FakeBroker.on()", () => {
 describe("FakeBrokerError", () => {
   const rows: [what: string, handle: typeof callNext, message: string][] = [
     ["that throws", () => {
-      throw new TypeError("no such thing");
-    }, "threw TypeError: no such thing"],
+      throw new TypeError("handler failed");
+    }, "threw TypeError: handler failed"],
     [
       "that returns undefined",
       () => undefined,

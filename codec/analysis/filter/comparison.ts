@@ -10,7 +10,7 @@ export interface Comparison {
   readonly number: number | bigint | undefined;
 }
 
-/** Returns the number that `text` spells, or `undefined` if it is not a decimal number. */
+/** Parses a decimal number, or returns `undefined` if `text` is not one. */
 export function parseNumber(text: string): number | bigint | undefined {
   if (!/^-?\d+(?:\.\d+)?$/.test(text)) return undefined;
   return text.includes(".") ? Number(text) : BigInt(text);

@@ -1,4 +1,4 @@
-// The fields and keywords of the filter language, and how each is read from an event.
+// The fields and keywords of the filter language, and the functions that read them from an event.
 
 import type {
   CaptureEvent,
@@ -33,7 +33,7 @@ export interface FilterField {
   readonly values?: readonly string[];
 }
 
-/** A field and the way to read it. */
+/** A filter field with the function that reads it from an event. */
 export interface FieldDefinition extends FilterField {
   /** Returns the values of the field, or an empty array if the event does not have it. */
   readonly read: (event: CaptureEvent, connection: KnownConnection) => readonly unknown[];

@@ -145,7 +145,7 @@ function compileBareName(token: Token): Predicate {
   return (event, connection) => field.read(event, connection).some(isPresent);
 }
 
-/** Returns the entry of `names` that the token spells, ignoring case. */
+/** Returns the entry of `names` that matches the token, ignoring case. */
 function resolveName(token: Token, category: string, names: readonly string[]): string {
   const lowerCase = token.text.toLowerCase();
   const name = names.find((name) => name.toLowerCase() === lowerCase);

@@ -13,7 +13,7 @@ interface ApiUsage {
   readonly versions: Set<number>;
   readonly unsupported: Set<number>;
   readonly brokerRanges: Map<string, VersionRange>;
-  /** The range that was added last. It saves building a map key for every request. */
+  /** The most recently added range, cached to avoid building a map key for every request. */
   lastRange?: VersionRange;
 }
 

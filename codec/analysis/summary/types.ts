@@ -32,9 +32,9 @@ export interface CaptureSummary {
   readonly otherFrames: number;
   /** Requests that did not get a response. */
   readonly unanswered: {
-    /** How many there are. */
+    /** The number of unanswered requests. */
     readonly requests: number;
-    /** The ten that waited longest. At most 64 are tracked for each connection. */
+    /** The ten requests that waited longest. At most 64 are tracked for each connection. */
     readonly longest: readonly UnansweredRequest[];
   };
   /** One entry for each client ID, busiest first. There are at most 10,000. */
@@ -45,9 +45,9 @@ export interface CaptureSummary {
   readonly gaps: {
     /** The number of gaps. */
     readonly count: number;
-    /** Their total size. */
+    /** The total size of the gaps in bytes. */
     readonly bytes: number;
-    /** How many of those bytes were not captured. */
+    /** The number of bytes in the gaps that were not captured. */
     readonly missing: number;
     /** The ten largest gaps. */
     readonly longest: readonly Pick<
@@ -143,10 +143,10 @@ export interface ClientApiUsage {
   readonly apiName?: string;
   /** The versions that the client used. */
   readonly versions: readonly number[];
-  /** Those of `versions` that Kafka 4.0 removed (KIP-896). */
+  /** The versions used that Kafka 4.0 removed (KIP-896). */
   readonly removed: readonly number[];
   /** The version ranges that its brokers support, according to their ApiVersions responses. */
   readonly offered: readonly (readonly [min: number, max: number])[];
-  /** Those of `versions` that the client sent to a broker that was known not to support them. */
+  /** The versions used that are outside the range that the receiving broker had reported. */
   readonly outside: readonly number[];
 }

@@ -1,4 +1,4 @@
-// Converts a decoded message into a tree of the fields that are worth printing.
+// Converts a decoded message into a tree of the fields to print.
 
 import { formatNumber } from "../../capture/format.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
@@ -37,7 +37,7 @@ export interface MessageContext {
   readonly topicNames?: Readonly<Record<string, string>> | undefined;
 }
 
-/** More elements than this never fit on a line. */
+/** The maximum number of array elements to keep. More would never fit on a line. */
 const MAX_ELEMENTS = 12;
 const MAX_UNABBREVIATED_ELEMENTS = 8;
 const ABBREVIATED_ELEMENTS = 6;
@@ -115,7 +115,7 @@ function isWorthPrinting(
   }
   if (Array.isArray(value)) {
     if (value.length > 0) return true;
-    // So can an empty one, at the top level ("no groups") or where the default is null.
+    // An empty array can carry meaning at the top level ("no groups") or if the default is null.
     if (field) return field.default === null || depth === 0 && field.tagged === undefined;
     return depth === 0 && MAIN_ARRAY.test(name);
   }

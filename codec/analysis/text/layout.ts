@@ -12,10 +12,10 @@ export interface TextSettings {
   readonly findShape: (messageName: string) => StructShape | undefined;
 }
 
-/** The indentation of the details below an event's line. It clears the event number. */
+/** The indentation of the details below an event's line. It is wider than the event number. */
 export const DETAIL_INDENT = "      ";
 
-/** The most lines that the elements of one array may start, including the "… more" line. */
+/** The maximum number of lines for the elements of one array, including the "… more" line. */
 const MAX_ELEMENT_LINES = 6;
 const ELLIPSIS = " …";
 

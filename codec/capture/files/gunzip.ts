@@ -1,4 +1,4 @@
-// Decompresses a gzipped capture file as it arrives, and keeps everything before any damage.
+// Decompresses a gzipped capture file as it arrives, and keeps everything before any corruption.
 //
 // `DecompressionStream` cannot do this. Deno rejects a second member and drops the output of a chunk
 // that fails, and Node.js withholds up to 16 KiB of the output of a truncated file.
@@ -49,7 +49,7 @@ export class Gunzip {
     this.#reader.endInput();
   }
 
-  /** Returns the next decompressed chunk, or `undefined` if there is nothing more for now. */
+  /** Returns the next decompressed chunk, or `undefined` if no output is available yet. */
   next(): Uint8Array | undefined {
     while (this.#state === "members") {
       const step = this.#steps.next();

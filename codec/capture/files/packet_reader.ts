@@ -100,7 +100,7 @@ export class PacketReader {
     if (this.#isEnded) this.#gunzip.end();
   }
 
-  /** Returns the problems that only show at the end of the file. */
+  /** Returns the problems that can only be detected at the end of the file. */
   #getFinalProblems(): CaptureProblem[] {
     const gzipProblem = this.#gunzip?.problem;
     const problems = this.#parser?.end() ?? [];

@@ -13,12 +13,14 @@ import {
 import { blockFault, isPacketBlock, isRelevantBlock, PcapngSection } from "./pcapng_section.ts";
 import { type Fault, ProblemLimiter } from "./problem_limiter.ts";
 
-const SECTION_HEADER = 0x0a0d0d0a; // Reads the same in both byte orders.
+// The section header's block type is the same in both byte orders.
+const SECTION_HEADER = 0x0a0d0d0a;
 const BYTE_ORDER_MAGIC = 0x1a2b3c4d;
 const MAJOR_VERSION = 1;
 const MIN_SECTION_HEADER_SIZE = 28;
 const BLOCK_OVERHEAD = 12; // The type, the length, and the repeated length.
-const MAX_OPTION_BYTES = 1_048_576; // In addition to `limits.packetBytes`.
+// The space allowed for block options, in addition to `limits.packetBytes`.
+const MAX_OPTION_BYTES = 1_048_576;
 
 const TOO_SHORT = blockFault("the section header is too short");
 const TOO_LARGE = blockFault("it exceeds limits.packetBytes plus 1 MiB of options");

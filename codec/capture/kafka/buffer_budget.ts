@@ -39,7 +39,9 @@ export class BufferBudget {
   /** The streams that may still refer to `#currentBuffer`. */
   readonly #attached = new Set<Buffering>();
   #currentBuffer: ArrayBufferLike | undefined;
-  /** Once this stream is empty, the next one that grows replaces it. */
+  /**
+   * The stream with the largest buffer. If it is emptied, the next stream to grow takes its place.
+   */
   #largest: Buffering | undefined;
   #bytes = 0;
   #overhead = 0;

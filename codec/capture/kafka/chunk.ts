@@ -29,7 +29,7 @@ export function skipBytes(chunk: Chunk, count: number): Chunk {
 
 /** The approximate memory that a chunk object uses in addition to its data, in bytes. */
 export const CHUNK_OVERHEAD = 512;
-/** The same for a chunk that is stored in a {@linkcode ChunkRun}. */
+/** The memory overhead in bytes of a chunk that is stored in a {@linkcode ChunkRun}. */
 export const MERGED_CHUNK_OVERHEAD = 40;
 
 /**

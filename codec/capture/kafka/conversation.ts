@@ -40,7 +40,7 @@ export interface ConversationStart {
 interface EarlyResponse {
   readonly slot: Slot;
   readonly frame: Frame;
-  /** The frame count at which it stops waiting for the request. */
+  /** The frame count at which the response stops waiting for its request. */
   readonly expiresAtFrame: number;
 }
 
@@ -88,7 +88,7 @@ export class Conversation {
 
   /**
    * The number of requests since the last one that received a response. If responses are waiting
-   * for their requests, it is minus their number instead.
+   * for their requests, it is the negated count of those responses.
    */
   get requestLead(): number {
     const { length } = this.#earlyResponses;

@@ -36,9 +36,9 @@ export type Detection = KafkaDetection | { readonly kind: "other"; readonly deta
 /** How strongly an address suggests a broker. */
 export const BrokerHint = {
   NONE: 0,
-  /** Its port is commonly used for Kafka. */
+  /** The port is commonly used for Kafka. */
   COMMON_PORT: 1,
-  /** The caller named it, or it has already served Kafka in this capture. */
+  /** The caller listed the address, or it has already served Kafka in this capture. */
   KNOWN: 2,
 } as const;
 
@@ -50,7 +50,7 @@ export interface DetectionHints {
   readonly broker: readonly [number, number];
   /** The undetected connections have used up their memory, so a decision is needed now. */
   readonly isOverBudget: boolean;
-  /** The connection is the entire input, so the caller presumably believes that it is Kafka. */
+  /** The connection is the entire input, so it probably carries Kafka. */
   readonly isWholeInput: boolean;
 }
 
@@ -64,7 +64,7 @@ const MAX_FRAMES = 8;
 /** A TLS record header and the largest plaintext record. */
 const MAX_TLS_RECORD_BYTES = 16_389;
 
-/** The points that each kind of evidence adds to a side's claim to be the client. */
+/** The score that each kind of evidence adds when deciding which side is the client. */
 const Score = {
   /** A header whose body is incomplete or malformed. Enough only if no more bytes will come. */
   HEADER: 2,

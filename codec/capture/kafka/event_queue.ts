@@ -1,4 +1,4 @@
-// Emits events in capture order, even though some of them are decided only after later packets.
+// Emits events in capture order, even if an event cannot be completed until later packets arrive.
 
 import type { CaptureEvent } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";

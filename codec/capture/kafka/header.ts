@@ -17,7 +17,7 @@ export const REQUEST_HEADER_END = 12;
 export const CLIENT_ID_START = 14;
 
 const FLEXIBLE_REQUEST_HEADER = 2;
-// These bounds leave space for future versions of Kafka, but reject most other protocols.
+// These bounds allow for future versions of Kafka, but reject most other protocols.
 const MAX_API_KEY = 999;
 const MAX_API_VERSION = 255;
 const MAX_CLIENT_ID_BYTES = 255;

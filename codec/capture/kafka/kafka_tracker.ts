@@ -45,7 +45,7 @@ interface Connection {
   lastActivity?: CaptureTime;
 }
 
-/** For each way to end: the event's `detail`, and the wording in the "unanswered" warning. */
+/** For each close reason: the event's `detail`, and the wording in the "unanswered" warning. */
 const CLOSE_TEXTS = {
   fin: { detail: "fin", reason: "was closed" },
   reset: { detail: "reset", reason: "was reset" },
@@ -60,7 +60,7 @@ const COMMON_BROKER_PORTS: ReadonlySet<number> = /* @__PURE__ */ new Set([
   ...[19091, 19092, 19093, 19094, 29091, 29092, 29093, 29094, 39092, 39093],
 ]);
 
-/** Beyond this many delayed events, the tracker stops waiting for whatever delays them. */
+/** The maximum number of delayed events. Above it, the tracker stops waiting and emits them. */
 const MAX_DELAYED_EVENTS = 10_000;
 
 /**
@@ -343,7 +343,7 @@ export class KafkaTracker {
     return state;
   }
 
-  /** A caller who names the direction knows that the connection is Kafka, so detection is skipped. */
+  /** An explicit direction implies that the connection carries Kafka, so detection is skipped. */
   #findOrAddConnection(number: number, direction: Direction | Side): Connection {
     return this.#connections.get(number) ??
       (typeof direction === "string"

@@ -5,11 +5,11 @@ import { SIZE_BYTES } from "./header.ts";
 
 /** How well some bytes match the start of a frame. */
 export type Match =
-  /** They match what is known about the connection, such as a correlation ID that is in flight. */
+  /** The bytes match the connection's state, such as a correlation ID that is in flight. */
   | "certain"
-  /** They are a valid request header, but there is no client ID to compare it with. */
+  /** The bytes are a valid request header, but there is no known client ID to compare with. */
   | "likely"
-  /** They could be the start of a frame. */
+  /** The bytes could be the start of a frame. */
   | "possible"
   /** More bytes are needed. */
   | "incomplete"
@@ -18,7 +18,10 @@ export type Match =
 /** Recognises the frames of one direction of a connection. */
 export interface FrameMatcher {
   readonly maxFrameBytes: number;
-  /** Rates `bytes`, which start at a size prefix. `previous` is the frame that would precede them. */
+  /**
+   * Returns how well `bytes` match the start of a frame, including its size prefix. `previous` is
+   * the frame that would precede them.
+   */
   match(bytes: Uint8Array, previous?: Uint8Array): Match;
 }
 

@@ -11,9 +11,11 @@ export class PacketCursor {
   data: Uint8Array = EMPTY;
   /** The position of the next header. */
   at: number = 0;
-  /** The end of the packet on the wire. It is past the end of `data` if the capture cut it. */
+  /**
+   * The end of the packet on the wire. It is past the end of `data` if the packet was truncated.
+   */
   end: number = 0;
-  /** Whether the previous header announced an IP packet. */
+  /** Whether the previous header indicates that an IP packet follows. */
   isIp: boolean = false;
   /** The IP protocol number, such as 6 for TCP. */
   protocol: number = 0;

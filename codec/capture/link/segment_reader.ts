@@ -14,7 +14,7 @@ import { Tunnels } from "./tunnels.ts";
 const TCP = 6;
 const TCP_HEADER = 20;
 const ACK = 16;
-const MAX_IP_LAYERS = 8; // Nested IP headers.
+const MAX_IP_LAYERS = 8; // The maximum number of nested IP headers.
 
 const TRUNCATED = packetFault("the TCP header is truncated");
 const INVALID_HEADER_LENGTH = packetFault("the TCP header length is invalid");
@@ -44,7 +44,7 @@ export class SegmentReader {
   readonly #flows6: FlowTable = new FlowTable(16);
   readonly #skipped = new Map<number, number>(); // Packet counts by unsupported link type.
   readonly #cursor: PacketCursor = new PacketCursor();
-  #problems: CaptureProblem[] = []; // Not yet returned to the caller.
+  #problems: CaptureProblem[] = []; // The problems that have not been returned to the caller yet.
 
   constructor(options: SegmentOptions = {}) {
     const limits = captureLimits(options.limits);

@@ -17,7 +17,9 @@ export type CloseReason = Extract<TcpChunk, { kind: "close" }>["how"];
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** An open connection, or a closed one that is remembered to absorb late packets. */
+/**
+ * An open connection, or a closed one that is remembered so that its late packets are recognised.
+ */
 export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwner {
   older: TrackedConnection | undefined;
   newer: TrackedConnection | undefined;
@@ -51,7 +53,7 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
     this.streams = [new TcpStream(context, this, 0, key), new TcpStream(context, this, 1, reverse)];
   }
 
-  /** Whether either direction has buffered data behind a gap. */
+  /** Whether either direction has buffered data after a gap. */
   get isWaiting(): boolean {
     return this.streams[0].isWaiting || this.streams[1].isWaiting;
   }

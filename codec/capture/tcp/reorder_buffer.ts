@@ -104,7 +104,7 @@ export class ReorderBuffer {
     }
   }
 
-  /** Returns whether the first gap was acknowledged so long ago that the capture has lost it. */
+  /** Returns whether the first gap was acknowledged long enough ago to be treated as lost. */
   isAcknowledged(now: Moment): boolean {
     const then = this.#list[this.#first]?.acknowledged;
     if (!then) return false;

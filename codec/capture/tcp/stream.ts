@@ -69,7 +69,7 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     this.key = key;
   }
 
-  /** Whether data is buffered behind a gap. */
+  /** Whether data is buffered after a gap. */
   get isWaiting(): boolean {
     return this.#pending !== undefined;
   }
@@ -127,7 +127,7 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     this.#end ??= Math.max(this.#next, toPosition(seq, this.#next));
   }
 
-  /** Emits a hole for the first gap, followed by the data behind it. There must be a gap. */
+  /** Emits a hole for the first gap, followed by the data after it. There must be a gap. */
   skipGap(): void {
     const { position, t } = this.#pending!.first!;
     const { info } = this.owner;
@@ -150,7 +150,7 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     return true;
   }
 
-  /** Skips gaps that the receiver acknowledged a while ago. */
+  /** Skips acknowledged gaps whose data has not arrived in time. */
   skipAcknowledgedGaps(): void {
     while (this.#pending?.isAcknowledged(this.#now())) this.skipGap();
   }

@@ -8,7 +8,9 @@ import { ReassemblyContext, type TcpStream } from "./stream.ts";
 
 type Stream = TcpStream<TrackedConnection>;
 
-/** The number of closed connections that are remembered to absorb late packets. */
+/**
+ * The number of closed connections that are remembered so that their late packets are recognised.
+ */
 const MAX_CLOSED = 10_000;
 const NO_CHUNKS: readonly TcpChunk[] = Object.freeze([]);
 
@@ -18,7 +20,7 @@ const NO_CHUNKS: readonly TcpChunk[] = Object.freeze([]);
  *
  * - Retransmissions are dropped. If one differs from the original, the original wins and the
  *   connection gets one `retransmission-conflict` problem.
- * - Data behind a gap is buffered until the gap is filled, a limit is reached, or the receiver's
+ * - Data after a gap is buffered until the gap is filled, a limit is reached, or the receiver's
  *   acknowledgment shows that the capture lost the missing data.
  * - Without a SYN, a stream starts at its first data. Earlier data, and data after a reset, is
  *   dropped with one `data-left-out` problem.
@@ -51,7 +53,7 @@ export class TcpTracker {
     if (segment.t) context.now = segment.t;
     const known = this.#findStream(segment);
     if (known) {
-      // Before the timeouts run, so that a connection's own packet never finds it idle.
+      // Update this before the timeouts run, so that a connection's own packet never finds it idle.
       known.owner.last = context.now;
       (known.owner.isClosed ? this.#closed : this.#open).touch(known.owner);
     }

@@ -20,7 +20,7 @@ const COMMENT_START = /[#;]|\/\*|(?:^|[\s,])(?:\/\/|--)/;
 /**
  * Parses groups of hexadecimal digits, with or without `0x`, separated by white space or commas.
  * Colons and dashes may separate only single bytes, because a longer group before a colon is
- * probably the offset of a damaged hex dump.
+ * probably the offset of a corrupt hex dump.
  */
 export function readHex(lines: readonly Line[]): ParsedText {
   const notes = new Notes();

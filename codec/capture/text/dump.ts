@@ -86,7 +86,10 @@ interface Step {
   readonly repeated: number;
 }
 
-/** Returns one step per line up to the first unexpected offset, in the base that gets furthest. */
+/**
+ * Returns one step per line up to the first unexpected offset, using the base that matches the most
+ * lines.
+ */
 function followOffsets(rows: readonly DumpLine[], hasSides: boolean): readonly Step[] {
   // od writes seven octal or decimal digits, and xxd -d writes decimal. Other bases are not tried,
   // because they could hide a missing line: octal 20 is 16.

@@ -54,7 +54,7 @@ export function readDumpLine(
   const bytesColumn = skipSpaces(text, prefixLength);
   let at = bytesColumn;
   let groupSize = 0;
-  // One space always leads to more bytes, and two or more normally lead to the ASCII column.
+  // One space is followed by more bytes. Two or more normally precede the ASCII column.
   for (let mustBeBytes = true; at < text.length;) {
     const end = skipHexDigits(text, at);
     const next = skipSpaces(text, end);

@@ -32,7 +32,7 @@ export class FormatMismatch extends Error {
   readonly line: number;
   readonly column: number;
   /**
-   * The text is clearly in this format, but is damaged. Other formats must not be tried, because
+   * The text is clearly in this format, but is malformed. Other formats must not be tried, because
    * they could misread it, for example by taking offsets for data.
    */
   isDefinite: boolean;

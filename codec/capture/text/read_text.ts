@@ -25,7 +25,7 @@ const UNICODE_SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]
  *
  * Time and memory are linear in the length of the text, plus at most 16 MiB for `*` lines.
  *
- * @throws {DecodeError} If no format matches, or the text is a damaged instance of one.
+ * @throws {DecodeError} If no format matches, or the text is in a known format but malformed.
  */
 export function readText(text: string): ParsedText {
   const lines: Line[] = [];
@@ -47,7 +47,7 @@ export function readText(text: string): ParsedText {
       if (parse === readHex) hexMismatch = error;
     }
   }
-  // Plain hexadecimal is the most likely intention, so its error is the most useful one.
+  // Plain hexadecimal is the most likely format, so its error is the most useful one.
   const hint = ". Supported formats are hex, base64, hex dumps, and tshark or tcpdump output";
   throw toDecodeError(text, hexMismatch, hint);
 }

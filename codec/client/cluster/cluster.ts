@@ -52,7 +52,9 @@ import type { ClusterView } from "./view.ts";
 
 type DisconnectedEvent = Extract<ConnectionEffect, { readonly type: "disconnected" }>;
 
-/** The timers that wait a moment after the process was paused, in case responses have arrived. */
+/**
+ * The timers that get a grace period after the process was paused, in case responses have arrived.
+ */
 const POSTPONED_AFTER_STALL: readonly Timer[] = ["callDeadline", "drainTimeout"];
 
 /** The reasons for a disconnect that do not indicate a problem with the node. */

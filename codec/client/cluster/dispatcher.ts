@@ -98,7 +98,7 @@ export class Dispatcher {
     }
   }
 
-  /** Moves every unrouted call to the place where it has to wait. */
+  /** Moves every unrouted call to the queue for its destination. */
   routeCalls(): void {
     for (const call of this.#queue.unrouted) this.#route(call);
   }

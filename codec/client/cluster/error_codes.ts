@@ -21,7 +21,7 @@ const INVALID_METADATA: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.INCONSISTENT_TOPIC_ID,
 ])();
 
-/** A topic ID in a request can be wrong for good, so these retries are limited. */
+/** A topic ID in a request can be permanently invalid, so these retries are limited. */
 const MAX_TOPIC_ID_RETRIES = 5;
 
 /** Returns whether an error means that the client's metadata is out of date. */
@@ -89,7 +89,7 @@ function isRoutingError(code: number, route: Route): boolean {
 function mayHaveSucceeded(code: number, apiKey: number, usesControllers: boolean): boolean {
   // A leader that steps down returns this even for records that its successor has replicated.
   if (code === ErrorCode.NOT_LEADER_OR_FOLLOWER) return apiKey === ApiKey.Produce;
-  // The same goes for a controller that resigns.
+  // A controller that resigns also returns this for changes that may have been committed.
   if (code === ErrorCode.NOT_CONTROLLER) return usesControllers;
   return code === ErrorCode.NETWORK_EXCEPTION || code === ErrorCode.KAFKA_STORAGE_ERROR;
 }

@@ -62,7 +62,10 @@ export class NodeSelector {
     return "wait";
   }
 
-  /** Returns the time after which a node that is still connecting no longer holds up others. */
+  /**
+   * Returns the time after which a node that is still connecting no longer delays attempts on other
+   * nodes.
+   */
   #waitLimitMs(node: Node): number {
     return node.lastAttemptMs + this.#settings.requestTimeoutMs;
   }

@@ -81,7 +81,10 @@ export class RedirectMonitor {
     if (typeof this.#pool.redirector !== "object") this.checkForCollapses();
   }
 
-  /** Suspects a misroute if a broker keeps denying a leadership that fresh metadata confirms. */
+  /**
+   * Suspects a misroute if a broker keeps returning NOT_LEADER_OR_FOLLOWER although fresh metadata
+   * lists it as the leader.
+   */
   recordResponse(connection: NodeConnection, route: Route, isNotLeader: boolean): void {
     if (typeof route !== "object" || !("leader" in route)) return;
     const errors = this.#leaderErrors.get(connection);

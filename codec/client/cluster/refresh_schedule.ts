@@ -58,7 +58,7 @@ export class RefreshSchedule {
     return this.#endedCount;
   }
 
-  /** What `endedCount` will be after a refresh that has not been sent yet. */
+  /** The value that `endedCount` will have when the next refresh to be sent has ended. */
   get nextEndedCount(): number {
     return this.#endedCount + (this.#inFlight ? 2 : 1);
   }

@@ -37,14 +37,14 @@ export type GroupRoute = "any" | "bootstrap" | Extract<Route, { readonly pod: st
 /** The calls that wait for one connection. */
 export interface Backlog {
   readonly calls: ReadonlySet<Call>;
-  /** Set while the connection is not ready: since when, and when to check on it again. */
+  /** Set while the connection is not ready: when the wait began, and when to check again. */
   wait: { readonly sinceMs: number; nextCheckMs: number } | undefined;
 }
 
 /**
- * Holds every pending call. A call is in exactly one place: it is about to be routed, it is in
+ * Holds every pending call. A call is in exactly one state: it is about to be routed, it is in
  * flight, or it waits for its backoff, for metadata, for a coordinator, for one connection or for
- * any node of a group. Each place is a set in first-in, first-out order.
+ * any node of a group. Each state is a set in first-in, first-out order.
  */
 export class RequestQueue {
   readonly #calls = new Map<number, Call>();

@@ -1,4 +1,4 @@
-// Maps a route to nodes using the cached metadata, and explains why that does not work.
+// Maps a route to nodes using the cached metadata, and describes why a route is unavailable.
 
 import type { ConnectionKind, ConnectionPool } from "./connection_pool.ts";
 import type { Route } from "./inputs.ts";

@@ -138,7 +138,8 @@ export class AddressSelector {
   /** Returns whether `node` would get other candidates than the current attempt has. */
   wouldDialElsewhere(node: AdvertisedNode): boolean {
     const redirection = this.redirect(node);
-    if (redirection === undefined) return true; // The driver decides, so assume a change.
+    // The driver makes the decision asynchronously, so assume that it has changed.
+    if (redirection === undefined) return true;
     return !this.hasCandidates(redirection.type === "dial" ? redirection.targets : []);
   }
 

@@ -166,7 +166,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   /** A `connect` with `asap` is waiting for the backoff to end. */
   private isConnectQueued = false;
 
-  // These describe the current attempt.
+  // The state of the current attempt.
   private attemptStartMs = 0;
   private setupTimeoutMs = 0;
   private connectTimeoutMs = 0;
@@ -413,7 +413,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.enter("redirecting", "connect");
   }
 
-  /** Continues with DNS or with the socket, unless the redirector has ruled out both. */
+  /** Continues with DNS or with the socket, unless the redirector has rejected the attempt. */
   private followRedirection(redirection: Redirection): void {
     const { engine, addresses, history: { attempt } } = this;
     const step = redirection.type === "dial"

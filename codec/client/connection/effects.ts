@@ -160,7 +160,7 @@ export type ConnectionEvent =
       | { readonly type: "throttled"; readonly untilMs: number }
       /** Every request that was in flight when the drain began has finished. */
       | { readonly type: "drained" }
-      /** The connection is closed for good. This is always the last effect. */
+      /** The connection is closed permanently. This is always the last effect. */
       | { readonly type: "closed" }
       /** The failure suggests that metadata is stale, or that the address leads to another node. */
       | {

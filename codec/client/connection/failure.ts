@@ -135,7 +135,7 @@ export function protocolFailure(code: string, message: string): Failure {
   return { reason: "PROTOCOL_ERROR", code, message };
 }
 
-/** The driver sent a report that cannot be true. This is a bug in the driver. */
+/** The driver sent a report that is invalid in this state. This is a bug in the driver. */
 export function driverFailure(problem: string): Failure {
   return protocolFailure("DRIVER", `invalid report from the driver: ${problem}`);
 }

@@ -260,7 +260,7 @@ export class InFlightRequests {
     return { reason: "REQUEST_TIMEOUT", message: `request timed out after ${timeoutMs} ms` };
   }
 
-  /** Fails the application's requests in order, and takes back writes that were never polled. */
+  /** Fails the application's requests in order, and withdraws writes that were never polled. */
   failAll({ reason: cause, undecodableId }: Pick<Failure, "reason" | "undecodableId">): void {
     this.nextWriteSeq -= this.engine.withdraw(({ type }) => type === "write").length;
     for (const { id, writeSeq, correlationId, deadlineMs } of this.queue) {

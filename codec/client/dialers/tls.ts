@@ -29,7 +29,8 @@ export interface TlsOptions {
 export function splitTlsOption<Options extends { readonly securityProtocol?: string }>(
   options: Options & { readonly tls?: TlsOptions },
 ): [TlsOptions | undefined, Options] {
-  if (!anObject().test(options)) return [undefined, options]; // The client rejects them.
+  // The client reports these options as invalid.
+  if (!anObject().test(options)) return [undefined, options];
   const { tls, ...clientOptions } = options;
   if (tls !== undefined) {
     const issues = findOptionIssues(tls, { ca: either(aString, anArrayOf(aString)) }, "tls");

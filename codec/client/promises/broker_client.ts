@@ -97,9 +97,9 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   readonly #advertised: Endpoint;
   readonly #requestTimeoutMs: number;
   readonly #queue = new CallQueue();
-  /** Includes calls that have timed out or were aborted, until the machine is done with them. */
+  /** Includes calls that have timed out or were aborted, until the machine has finished them. */
   readonly #inFlight = new Map<number, Call>();
-  /** Held back until the `disconnected` event that follows them, which has the details. */
+  /** Deferred until the `disconnected` event that follows them, which has the details. */
   readonly #failedRequests: EventOf<"requestFailed">[] = [];
   #connecting: Operation | undefined;
   #state: ConnectionState = "idle";

@@ -96,7 +96,7 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
   protected abstract fail(operation: Operation, failure: Failure): void;
   /** Handles an event of the machine. More events from the same input may follow. */
   protected abstract handleEvent(event: Event): void;
-  /** Does whatever has become possible, and returns when to be called again at the latest. */
+  /** Advances the pending operations, and returns the latest time at which to call it again. */
   protected abstract advance(): number;
 
   protected get config(): ClientConfig {

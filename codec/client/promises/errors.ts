@@ -3,9 +3,9 @@
 import { ClientError, type ClientErrorReason } from "../client_error.ts";
 import { Call, type Operation } from "./operation.ts";
 
-/** What went wrong, before it is known which operation it affects. */
+/** A failure that has not been attributed to an operation yet. */
 export type Failure = ConstructorParameters<typeof ClientError>[1] & {
-  /** The cause in words, to follow "Cannot connect: ". */
+  /** A description of the cause, to follow "Cannot connect: ". */
   readonly why: string;
 };
 

@@ -1,4 +1,4 @@
-// The promises that a client has handed out, with their timeouts and abort signals.
+// The promises that a client has returned, with their timeouts and abort signals.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { type Api, isBytes } from "../../protocol/wire/mod.ts";

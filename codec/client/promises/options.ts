@@ -190,7 +190,7 @@ export function findMissingDecide({ redirector, decide }: CommonOptions): Option
   return [settingError("REQUIRED", "redirector", '"ask-driver" requires the decide option')];
 }
 
-/** Finds options that are useless without another one, such as credentials without SASL. */
+/** Finds options that have no effect without another one, such as credentials without SASL. */
 function findConflicts(options: CommonOptions): OptionIssue[] {
   const { redirector, decide, sasl, authenticator, securityProtocol = "PLAINTEXT" } = options;
   const issues = findMissingDecide(options);

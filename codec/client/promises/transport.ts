@@ -4,7 +4,7 @@ import type { ConnectionReport } from "../connection/inputs.ts";
 import type { Dialer, Duplex } from "../dialers/dialer.ts";
 import type { SaslExchange } from "../sasl/authenticator.ts";
 
-/** A report without its `attempt`, which the driver adds. */
+/** A report without its `attempt` field, which the driver adds. */
 export type Report = ConnectionReport extends infer R
   ? R extends { readonly attempt: number } ? Omit<R, "attempt"> : never
   : never;
@@ -178,7 +178,7 @@ async function ignoreErrors(cleanUp: () => unknown): Promise<void> {
   try {
     await cleanUp();
   } catch {
-    // The connection is being discarded, so there is no one to report this to.
+    // The connection is being discarded, so the error is ignored.
   }
 }
 

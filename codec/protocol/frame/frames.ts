@@ -330,7 +330,7 @@ function split<Header extends object>(
   const name = `${direction}Header`;
   const payload = frame.subarray(PREFIX);
   // Supply the reader, since its final position is where the body starts. To replace invalid UTF-8
-  // it needs a name; otherwise the decoder would finish the job with a reader of its own.
+  // it needs a name; otherwise the decoder would repeat the pass with a reader of its own.
   const reader = options.headerReader?.(payload, options) ??
     new Reader(payload, options, options.replaceInvalidUtf8 ? name : undefined);
   const headerOptions = { ...options, allowTrailingBytes: true, reader: () => reader };

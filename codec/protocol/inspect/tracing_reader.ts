@@ -22,7 +22,7 @@ interface OpenField extends SpanEntry {
   unknownCount: number;
 }
 
-/** A length, count or presence marker that `at` has announced. The next call records it. */
+/** A length, count or presence marker that `at` has announced. The next call records its span. */
 interface PendingLength {
   readonly kind: string;
   readonly start: number;
@@ -81,7 +81,7 @@ export class TracingReader extends Reader {
     base: number,
     missing: number,
   ) {
-    super(bytes, options, what); // Only a named reader reports numbers.
+    super(bytes, options, what); // A reader calls `take` for numbers only if it has a name.
     this.list = list;
     this.#base = base;
     this.#available = this.end;
@@ -167,7 +167,7 @@ export class TracingReader extends Reader {
   }
 
   override charge(cost: number, n: number): void {
-    this.#flushPending(false); // If the charge fails, the pending length was still valid.
+    this.#flushPending(false); // If a limit is exceeded here, the pending length was still valid.
     super.charge(cost, n);
   }
 

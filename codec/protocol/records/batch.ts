@@ -36,7 +36,10 @@ export interface Batch {
   readonly bytes: Uint8Array;
   /** The message format version: 2 since Kafka 0.11 (KIP-98), otherwise 0 or 1. */
   readonly magic: 0 | 1 | 2;
-  /** The offset of the first record. A compressed magic 1 wrapper has the offset of its last. */
+  /**
+   * The offset of the first record. For a compressed message set of magic 1, it is the offset of
+   * the last record.
+   */
   readonly baseOffset: bigint;
   /** The offset of the last record. Compaction preserves it even if it removes that record. */
   readonly lastOffset: bigint;

@@ -17,7 +17,7 @@ const MAX_OFFSET_JUMP = 2n ** 32n;
  * Searches for batches, first by a plausible header and then by the checksum.
  *
  * Hostile input can have a plausible header at every byte, which would make the search quadratic.
- * The finder therefore counts the bytes of failed checksums and stops after 256 MiB.
+ * The finder therefore counts the bytes covered by failed checksums and stops after 256 MiB.
  */
 export class BatchFinder {
   readonly #maxBytes: number;

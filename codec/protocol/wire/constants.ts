@@ -13,21 +13,21 @@ export const MAX_STRING = 32_767;
 // Views and unknown tagged fields are charged at twice their size. The default budget is 64 times
 // the input, so input that consists of many tiny ones is rejected at about 32 times its size.
 
-/** A string, excluding its characters. */
+/** The cost of a string, excluding its characters. */
 export const STRING_COST = 24;
-/** An entry of `invalidText`. */
+/** The cost of an entry of `invalidText`. */
 export const INVALID_TEXT_COST = 256;
-/** A UUID string. */
+/** The cost of a UUID string. */
 export const UUID_COST = 48;
-/** An int64. */
+/** The cost of an int64. */
 export const BIGINT_COST = 24;
-/** A `Uint8Array` view of the input. */
+/** The cost of a `Uint8Array` view of the input. */
 export const VIEW_COST = 208;
-/** An unknown tagged field, excluding its view. */
+/** The cost of an unknown tagged field, excluding the `Uint8Array` that holds its data. */
 export const TAG_COST = 84;
-/** An array, excluding its elements. */
+/** The cost of an array, excluding its elements. */
 export const LIST_COST = 48;
-/** One array slot. */
+/** The cost of one array slot. */
 export const SLOT_COST = 8;
 /** The spare capacity that V8 adds when an array grows from four elements to five. */
 export const GROWTH_COST = 96;

@@ -66,7 +66,8 @@ export function runDecode<T extends object>(
   } catch (error) {
     if (!(error instanceof DecodeError || error instanceof RangeError)) throw error;
     const message = decode(new Reader(body, options, name));
-    if (!message.invalidText) throw error; // The input is valid, so `options.reader` threw.
+    // The input is valid, so the error came from the custom reader in `options.reader`.
+    if (!message.invalidText) throw error;
     return message;
   }
 }

@@ -7,7 +7,8 @@
 export interface DecodeLimits {
   /**
    * The estimated heap size of the decoded message, in bytes. The default is 64 KiB plus 64 times
-   * the input size, at most 256 MiB more. Values above 1 GiB are treated as 1 GiB.
+   * the input size, where the second term is capped at 256 MiB. Values above 1 GiB are treated as 1
+   * GiB.
    */
   readonly budget: number;
   /**

@@ -29,7 +29,7 @@ export interface DecodeOptions {
    */
   readonly reader?: (bytes: Uint8Array, options: DecodeOptions) => Reader;
   /**
-   * The same as `reader`, for the header of a frame.
+   * Like `reader`, but for the header of a frame.
    *
    * @internal
    */
@@ -54,7 +54,7 @@ export interface InvalidText {
 export class Reader extends Cursor {
   /** The input. */
   declare readonly bytes: Uint8Array;
-  /** The input, for reading numbers. */
+  /** A `DataView` of the input, for reading numbers. */
   declare readonly view: DataView;
   /** The offset of the next byte to read. */
   declare position: number;

@@ -9,7 +9,8 @@ type List = readonly unknown[] | null;
 /** Appends the count of an array and returns it. Throws for `null`. */
 export function writeCount(w: Writer, key: Key, list: List, compact: boolean): number {
   w.at(key);
-  const n: unknown = Array.isArray(list) && list.length; // A proxy can return anything.
+  // A `Proxy` can return any value as its length.
+  const n: unknown = Array.isArray(list) && list.length;
   if (typeof n !== "number" || (n | 0) !== n || n < 0) throw w.typeError("array", list);
   writeLength(w, n, compact);
   return n;

@@ -86,7 +86,8 @@ export function endTag(w: Writer, start: number): void {
 function sortTags(w: Writer, unknown: readonly TaggedField[]): readonly TaggedField[] {
   w.at("unknownTaggedFields");
   if (!Array.isArray(unknown)) throw w.typeError("array", unknown);
-  const list = Array.from(unknown, (field, i) => checkTag(w, field, i)); // Also visits holes.
+  // This also visits the holes of a sparse array.
+  const list = Array.from(unknown, (field, i) => checkTag(w, field, i));
   list.sort((a, b) => a.tag - b.tag);
   for (let i = 1; i < list.length; i++) {
     const { tag } = list[i]!;

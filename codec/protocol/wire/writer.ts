@@ -24,7 +24,7 @@ export class BufferFull {
 export class Writer extends Cursor {
   /** The whole buffer, starting with the scratch space. */
   readonly bytes: Uint8Array;
-  /** The whole buffer, for writing numbers. */
+  /** A `DataView` of the whole buffer, for writing numbers. */
   readonly view: DataView;
   /** The offset of the next byte to write. */
   position: number = SCRATCH_SIZE;

@@ -70,7 +70,7 @@ export class Quorum {
   }
 
   #createLeaderChangeRecord(): RecordInit {
-    // Version 0 of this message has no directory IDs.
+    // Version 0 of LeaderChangeMessage has no directory IDs.
     const voters = this.#voters.map(({ node }) => ({
       voterId: node.nodeId,
       voterDirectoryId: ZERO_UUID,

@@ -12,7 +12,10 @@ export class CliError extends Error {
   }
 }
 
-/** The reader of standard output has gone, as with `| head`. The CLI stops without an error. */
+/**
+ * The reader of standard output has closed the pipe, as with `| head`. The CLI stops without an
+ * error.
+ */
 export class BrokenPipeError extends Error {
   override readonly name = "BrokenPipeError";
 }

@@ -10,8 +10,8 @@ const PROGRESS_INTERVAL_MS = 250;
 const ERASE_LINE = "\r\x1b[K";
 
 /**
- * Buffers standard output, and keeps the progress line on standard error out of the way of other
- * text.
+ * Buffers standard output, and erases the progress line on standard error before other text is
+ * written.
  */
 export class Output {
   readonly #io: CliIo;

@@ -94,7 +94,7 @@ describe("ChunkQueue", () => {
     for (let i = 0; i < 5_000; i++) queue.push(Uint8Array.of(i & 255));
     const seen = new Set<ArrayBufferLike>();
     for (let i = 0; i < 5_000; i++) {
-      if (!queue.has(1)) throw new Error("Cannot find the byte");
+      if (!queue.has(1)) throw new Error("The queue has fewer bytes than were pushed");
       seen.add(queue.bytes.buffer);
       queue.at++;
     }

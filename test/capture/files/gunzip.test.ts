@@ -64,7 +64,7 @@ describe("Gunzip", () => {
   });
 
   // Unlike Kafka, it ignores header checksums and reports a truncated second header.
-  it("agrees with Kafka on unusual members, with two exceptions", () => {
+  it("matches Kafka on unusual gzip members, except for header checksums and a truncated second header", () => {
     const verdicts = gzipVerdicts("some text")
       .filter(([name]) => !/^a wrong checksum of|^half a header at the end/.test(name));
     const differences = verdicts.filter(([, file, kafka]) => {
@@ -119,7 +119,7 @@ describe("Gunzip", () => {
     );
   }
 
-  it("detects every harmful bit flip, whatever the chunk size", async () => {
+  it("detects every bit flip that changes the output, for any chunk size", async () => {
     const plain = text.subarray(0, 200);
     const compressed = await compressGzip(plain);
     const odd: number[] = [];

@@ -63,7 +63,7 @@ describe("PacketReader with pcap", () => {
     expect(selectPackets(readItems(file))[0]!.linkType).toBe(0x71);
   });
 
-  it("raises an original length that is below the captured length", () => {
+  it("uses the captured length if the original length is smaller", () => {
     const [packet] = selectPackets(readItems(pcapFile([{ data: counting(8), origLen: 3 }])));
     expect([packet!.data.length, packet!.origLen]).toEqual([8, 8]);
   });

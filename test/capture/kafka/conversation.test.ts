@@ -34,7 +34,7 @@ import {
 } from "../support/frames.ts";
 import { createCaptureOnOtherPort, TWO_EXCHANGES } from "../support/scenarios.ts";
 
-describe("Pairing requests with responses", () => {
+describe("Request and response pairing", () => {
   it("pairs in order when all correlation IDs are the same", async () => {
     const requests = [concat(metadataRequest(0), apiVersionsRequest(0))];
     const responses = [concat(metadataResponse(0), apiVersionsResponse(0))];
@@ -102,7 +102,7 @@ describe("Responses without a request", () => {
     }));
   });
 
-  it("have their correlation IDs, and are recognised if they are ApiVersions v0", async () => {
+  it("keep their correlation IDs, and are recognised if they are ApiVersions v0", async () => {
     const events = selectFrames(await decodeAll(createCaptureOnOtherPort({ responses }, false)));
     expect(events.map(({ direction, header }) => `${direction} ${header.correlationId}`)).toEqual(
       ["response 1", "response 2", "response 3"],
@@ -275,7 +275,7 @@ describe("Raw SASL tokens", () => {
     ]);
   });
 
-  it("do not displace the next response when the broker's token is lost", () => {
+  it("are not confused with the next response when the broker's token is lost", () => {
     const tracker = new KafkaTracker(registry);
     const events = [
       ...tracker.push(0, "request", undefined, handshakeRequest(1, "PLAIN")),

@@ -182,7 +182,7 @@ describe("An undecodable frame", () => {
     spans.find(({ path, role }) => path.join() === "topics" && role === "count")!.start;
   bad[9 + offset] = 0;
 
-  it("keeps its bytes and its pair if the registry lacks the version", async () => {
+  it("keeps its bytes and is still paired if the registry lacks the version", async () => {
     const upToV12 = createRegistry([
       { ...MetadataRequestCodec, maxVersion: 12 },
       { ...MetadataResponseCodec, maxVersion: 12 },

@@ -86,7 +86,7 @@ describe("limits.frameBytes", () => {
       }
     });
 
-    it(`defaults to 100 MiB: a size that differs from it by ${delta}`, () => {
+    it(`defaults to 100 MiB, for a frame whose size differs from that by ${delta}`, () => {
       const tracker = new KafkaTracker(registry);
       const length = pack([[4, 104_857_600 + delta]]);
       tracker.push(0, "request", undefined, concat(length, requestFrame.subarray(4)));
@@ -278,7 +278,7 @@ describe("limits.totalPendingBytes with incomplete frames", () => {
     }]);
   });
 
-  it("keeps the frame that an evicted search has already found", () => {
+  it("keeps a frame that resynchronisation found before its buffer was evicted", () => {
     const { tracker } = pushPartialResponses({ totalPendingBytes: 70 }, 0, 100);
     tracker.push(0, "response", timeAt(2_000), new Uint8Array(20).fill(255));
     expect(tracker.push(0, "response", timeAt(2_001), frame.subarray(0, 50))).toEqual([]);
@@ -306,7 +306,7 @@ describe("limits.totalPendingBytes with incomplete frames", () => {
       .toMatchObject({ count: 1, bytes: 7 });
   });
 
-  it("counts the bytes of searches and of undetected connections", () => {
+  it("counts the bytes buffered for resynchronisation and protocol detection", () => {
     const noise = new Uint8Array(60).fill(255);
     const { tracker } = pushPartialResponses({ totalPendingBytes: 70 }, 40, 71);
     expect(tracker.push(2, "request", timeAt(3_000), noise.subarray(0, 30)).map(describeEvent))
@@ -351,7 +351,7 @@ describe("limits.totalPendingBytes with undetected connections", () => {
   const detected = ["midstream", "closed"];
   const rejected = ["not-kafka"];
 
-  it("forces a decision on the connection that reaches the limit", () => {
+  it("forces protocol detection on the connection that reaches the limit", () => {
     expect(detectAlongside(69_990, 69_990)).toEqual(detected);
     expect(detectAlongside(69_991, 69_991)).toEqual(rejected);
     expect(detectAlongside(70_000, 70_000)).toEqual(detected); // The other connection hit the limit first.

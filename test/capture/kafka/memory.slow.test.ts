@@ -169,7 +169,7 @@ describe("KafkaTracker keeps its memory bounded", () => {
     tracker.push(0, "response", undefined, heartbeatResponse(11_999));
     const replies = selectFrames(tracker.close(0, undefined));
     expect(replies.map(({ flags, pairedWith }) => [flags.join(), pairedWith])).toEqual([
-      ["inferred", undefined], // Its request was dropped.
+      ["inferred", undefined], // The request of this response was dropped.
       ["", 12_001],
     ]);
     let events = 0;

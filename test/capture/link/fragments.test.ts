@@ -196,7 +196,7 @@ describe("SegmentReader with IP fragments", () => {
     expect(reported(read(parts))).toEqual([`[::1]:1 > [::2]:2 9 16 ${toHex(payload)}`]);
   });
 
-  it("reports everything after the first snap length cut as a hole", () => {
+  it("reports everything after the first truncated fragment as a hole", () => {
     const [a, b, c] = v4();
     const cut = (data: Uint8Array, n: number) => ({
       t: timeAt(0),

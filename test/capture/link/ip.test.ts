@@ -53,7 +53,7 @@ describe("SegmentReader with IP headers", () => {
       .toEqual([`${toHex(counting(4))}+2`, "+7"]);
   });
 
-  it("reports bytes cut by the snap length as a hole", () => {
+  it("reports bytes beyond the snap length as a hole", () => {
     for (const whole of [ip("1.1.1.1", "2.2.2.2", segment), ip("::1", "::2", segment)]) {
       const texts = [0, 1, 5, 6].map((n) =>
         read(whole.subarray(0, whole.length - n), whole.length)
@@ -64,7 +64,7 @@ describe("SegmentReader with IP headers", () => {
     }
   });
 
-  it("reports the whole payload as a hole if the snap length cut the TCP options", () => {
+  it("reports the whole payload as a hole if the snap length truncated the TCP options", () => {
     const whole = ip("1.1.1.1", "2.2.2.2", tcp(1, 2, { payload, options: counting(12) }));
     expect([40, 45, 52, 53].map((n) => read(whole.subarray(0, n), whole.length)))
       .toEqual(["+6", "+6", "+6", "00+5"]);
@@ -192,7 +192,7 @@ describe("FlowTable", () => {
   const findFlow = (src: string, dst: string, sport = 1, dport = 2) => {
     const file = pcapFile([{ data: ip(src, dst, tcp(sport, dport)) }], { linkType: LINK.raw });
     const [item] = reader.push(selectPackets(readItems(file))[0]!);
-    if (item?.kind !== "segment") throw new Error("Cannot find the segment");
+    if (item?.kind !== "segment") throw new Error("Expected the packet to contain a TCP segment");
     return item.flow;
   };
 

@@ -1,4 +1,4 @@
-// Damages captures, bytes and text in random but reproducible ways.
+// Corrupts captures, bytes and text in random but reproducible ways.
 
 import { concat } from "../../support/capture_writer.ts";
 import type { Random } from "../../support/random.ts";

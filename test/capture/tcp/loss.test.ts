@@ -14,7 +14,7 @@ const AHEAD = { seq: 5, data: "efgh" } as const;
 const GIVEN_UP = ["#0.0 hole 3 lost-segment", "#0.0 efgh"];
 
 describe("TcpTracker reports a gap as lost", () => {
-  it("at the end of the capture, with its size and the data after it", () => {
+  it("at the end of the capture, and emits its size and the data after it", () => {
     const lost = 64;
     const segments = [
       ...handshake(),
@@ -42,7 +42,7 @@ describe("TcpTracker reports a gap as lost", () => {
     expect(tracked.end()).toEqual(["#0 close end"]);
   });
 
-  it("with the time of the segment after it", () => {
+  it("with the timestamp of the segment that follows it", () => {
     const tracked = startTracker();
     tracked.push({ ...AHEAD, ms: 25 }, { seq: 2, ms: 1_500 });
     tracked.end();
@@ -86,7 +86,7 @@ describe("TcpTracker reports a gap as lost", () => {
   });
 });
 
-describe("TcpTracker buffers data behind a gap", () => {
+describe("TcpTracker buffers data after a gap", () => {
   it("up to exactly pendingBytes", () => {
     for (const [limit, isLost] of [[3, true], [4, false], [5, false]] as const) {
       const tracked = startTracker({ pendingBytes: limit });
@@ -257,7 +257,7 @@ describe("TcpTracker skips a gap that the receiver acknowledged", () => {
     expect(tracked.push(nothing)).toEqual(GIVEN_UP);
   });
 
-  it("counting from the data after the gap if that arrived later than the ACK", () => {
+  it("and starts counting when data follows the gap, if that is later than the ACK", () => {
     const tracked = startTracker();
     expect(tracked.push(acknowledge, ...some(100, nothing), AHEAD, ...some(63, nothing))).toEqual(
       [],
@@ -265,7 +265,7 @@ describe("TcpTracker skips a gap that the receiver acknowledged", () => {
     expect(tracked.push(nothing)).toEqual(GIVEN_UP);
   });
 
-  it("counting from the first ACK, whatever later packets acknowledge", () => {
+  it("and starts counting at the first ACK, regardless of later ones", () => {
     const tracked = startTracker();
     tracked.push({ ...acknowledge, data: "A" }, { side: 1, seq: 2, ack: 9, data: "B" });
     tracked.push(AHEAD, ...some(30, nothing), { ...acknowledge, ack: 12 }, ...some(32, nothing));
@@ -282,7 +282,7 @@ describe("TcpTracker skips a gap that the receiver acknowledged", () => {
     expect(tracked.push(...some(100, nothing))).toEqual([]);
   });
 
-  it("counting separately for each gap", () => {
+  it("and counts packets separately for each gap", () => {
     const tracked = startTracker();
     const second = { seq: 11, data: "k" };
     const segments = [AHEAD, second, acknowledge, ...some(30, nothing)];

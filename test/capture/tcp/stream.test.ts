@@ -306,12 +306,12 @@ describe("TcpTracker with retransmissions", () => {
       );
     tracked.push(...handshake());
     [0, 1, 2].forEach((i) => push(1 + i * half, 1));
-    expect(push(1, 2)).toEqual([]); // That half MiB has been evicted.
+    expect(push(1, 2)).toEqual([]); // The original bytes have been evicted.
     expect(push(1 + half, 2)).toEqual(["#0 retransmission-conflict"]);
   });
 });
 
-describe("TcpTracker with segments cut by the snap length", () => {
+describe("TcpTracker with segments truncated by the snap length", () => {
   it("emits a hole after the captured bytes and stays aligned", () => {
     const cut = { ...part(0, 4), hole: 6 };
     expect(trackAfterHandshake(cut, part(10, 12))).toEqual([

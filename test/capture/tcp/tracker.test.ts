@@ -14,8 +14,8 @@ const ENDED: readonly SegmentInit[] = [
 ];
 const CLOSED_CHUNKS = ["#0 open", "#0.0 ab", "#0.1 A", "#0 close fin by 1"];
 
-describe("TcpTracker identifies connections", () => {
-  it("by numbers from 0 in order of their first packet, with or without data", () => {
+describe("TcpTracker", () => {
+  it("numbers connections from 0 in order of their first packet, with or without data", () => {
     const tracked = new Tracked();
     const all = ["10.0.0.3:1", "10.0.0.3:2", "10.0.0.3:3"].map((end) => new Segments(end));
     expect(tracked.pushOf(all[0]!, { seq: 7, ack: 1 })).toEqual(["#0 open"]);
@@ -24,7 +24,7 @@ describe("TcpTracker identifies connections", () => {
     expect(tracked.pushOf(all[0]!, { side: 1, seq: 1, data: "y" })).toEqual(["#0.1 y"]);
   });
 
-  it("by one object that has the endpoints of the first packet", () => {
+  it("attaches one connection object, with the endpoints of the first packet, to every chunk", () => {
     const tracked = new Tracked();
     tracked.push({ side: 1, seq: 7, data: "x" }, { seq: 1, data: "y" });
     const { connection } = tracked.chunks[0]!;
@@ -40,7 +40,7 @@ describe("TcpTracker identifies connections", () => {
     expect(tracked.chunks.every((chunk) => chunk.connection === connection)).toBe(true);
   });
 
-  it("by the flow key if every segment has a new flow object", () => {
+  it("matches segments to a connection by flow key, even if each has a new flow object", () => {
     const tracker = new TcpTracker();
     const segments = Array.from({ length: 6 }, (_, i): Segment => {
       const side = i % 2 === 0 ? 0 : 1;
@@ -50,7 +50,7 @@ describe("TcpTracker identifies connections", () => {
     expect(kinds.join(" ")).toBe("open bytes bytes bytes bytes bytes bytes");
   });
 
-  it("by port if the addresses are equal, even if the ports are equal too", () => {
+  it("distinguishes connections by port if both addresses are equal, and accepts equal ports", () => {
     const local = new Segments("127.0.0.1:40000", "127.0.0.1:9092");
     const both = [{ seq: 1, data: "a" }, { side: 1, seq: 1, data: "A" }, { seq: 2, data: "b" }];
     expect(new Tracked().pushOf(local, ...both as SegmentInit[])).toEqual([
@@ -156,7 +156,7 @@ describe("TcpTracker with reused endpoints", () => {
     ]);
   });
 
-  it("makes the new opener side 0 if the direction is reversed", () => {
+  it("makes the sender of the new SYN side 0 if the direction is reversed", () => {
     const tracked = new Tracked();
     tracked.push(...ENDED);
     expect(tracked.push({ side: 1, seq: 70, flags: "S" }, { side: 1, seq: 71, data: "x" })).toEqual(
@@ -230,7 +230,7 @@ describe("TcpTracker with reused endpoints", () => {
     ]);
   });
 
-  it("starts a new connection on data more than 16 MiB back, but not on nearer data", () => {
+  it("starts a new connection on data more than 16 MiB before the current position, but not less", () => {
     const hole = 2 ** 25;
     const long = [...handshake(), { seq: 1, hole }, { seq: 1 + hole, flags: "F" }];
     const ended = [...long, { side: 1, seq: 1, flags: "F" } as const];
@@ -297,8 +297,8 @@ describe("TcpTracker with reused endpoints", () => {
   });
 });
 
-describe("TcpTracker closing", () => {
-  it("happens after both FINs, once all earlier data has been emitted", () => {
+describe("TcpTracker at the end of a connection", () => {
+  it("closes it after both FINs, once all earlier data has been emitted", () => {
     const tracked = new Tracked();
     tracked.push(...handshake(), { seq: 4, flags: "F" }, { side: 1, seq: 1, data: "A" });
     expect(tracked.push({ side: 1, seq: 2, data: "B", flags: "F", ms: 9 })).toEqual(["#0.1 B"]);
@@ -327,7 +327,7 @@ describe("TcpTracker closing", () => {
     expect(track(segments.slice(0, -1)).at(-1)).toBe("#0 close fin by 1");
   });
 
-  it("happens at a FIN even if nothing else was captured", () => {
+  it("closes it at a FIN even if nothing else was captured", () => {
     expect(track([{ seq: 5, flags: "F" }])).toEqual(["#0 open", "#0 close fin by 0"]);
     const both = [{ seq: 5, flags: "F" }, { side: 1, seq: 9, flags: "F" }] as const;
     expect(new Tracked().push(...both)).toEqual(["#0 open", "#0 close fin by 0"]);
@@ -362,7 +362,7 @@ describe("TcpTracker closing", () => {
     ]);
   });
 
-  it("happens when a SYN is rejected with a reset", () => {
+  it("closes it when a SYN is rejected with a reset", () => {
     const refused = { side: 1, seq: 0, ack: 1, flags: "R" } as const;
     expect(track([{ flags: "S" }, refused, { flags: "S" }, refused])).toEqual([
       "#0 open",
@@ -370,7 +370,7 @@ describe("TcpTracker closing", () => {
     ]);
   });
 
-  it("happens at the end of the capture in order of last activity, and resets the tracker", () => {
+  it("closes all connections in order of last activity when the capture ends, and resets itself", () => {
     const tracked = new Tracked();
     const other = new Segments("10.0.0.3:1");
     tracked.push({ seq: 1, data: "a" });
@@ -447,7 +447,7 @@ describe("TcpTracker's connection limits", () => {
     }
   });
 
-  it("date an idle close at the connection's last packet", () => {
+  it("use the time of the connection's last packet for an idle close", () => {
     const tracked = new Tracked({ idleMs: 200 });
     tracked.push({ seq: 1, data: "a", ms: 50 });
     tracked.pushOf(pairOf(1), { ms: 900 });
@@ -457,7 +457,7 @@ describe("TcpTracker's connection limits", () => {
     });
   });
 
-  it("record when another connection's packet revealed the close", () => {
+  it("record the time at which an idle close was detected", () => {
     const found = (ms: number, how: string) => ({
       kind: "close",
       t: timeAt(50_000),

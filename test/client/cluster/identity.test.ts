@@ -76,7 +76,7 @@ describe("Cluster with metadata from another cluster", () => {
       [7],
     ]] as const
   ) {
-    it(`${nodeIds.length ? "uses" : "ignores"} it from the bootstrap address after an outage with clusterCheck "${clusterCheck}"`, () => {
+    it(`${nodeIds.length ? "uses" : "ignores"} metadata from the bootstrap address after an outage with clusterCheck "${clusterCheck}"`, () => {
       const h = startCluster({ clusterCheck, reconnectBackoffMs: 5_000 }).setMode("down", 1, 2);
       h.listener(BOOTSTRAP).broker = h.addBroker(7, new FakeCluster({ clusterId: OTHER_ID }));
       h.requestRefresh().runUntilNext("rebootstrapped").run(500);

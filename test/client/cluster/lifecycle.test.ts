@@ -128,7 +128,7 @@ describe("Cluster timers", () => {
     expect(h.machine.deadlineMs).toBe(300_003);
   });
 
-  it("a connection that no call waits for any more causes no wake-ups", () => {
+  it("a connection without waiting calls causes no wake-ups", () => {
     const h = startCluster({ reconnectBackoffMs: 20_000 }).connect(2).setMode("down", 1).hold(
       "Metadata",
       2,

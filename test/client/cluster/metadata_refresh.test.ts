@@ -46,7 +46,7 @@ describe("Cluster refreshes its metadata", () => {
     ]);
   });
 
-  it("by age without a growing backoff, even if nothing changes", () => {
+  it("after metadataMaxAgeMs without increasing the backoff, even if nothing has changed", () => {
     const h = startCluster({ metadataMaxAgeMs: 200, retryBackoffMaxMs: 1_000 }).run(4_000);
     expect(Math.max(...intervals(h.refreshTimes.slice(1)))).toBe(201);
   });
@@ -78,7 +78,7 @@ describe("Cluster refreshes its metadata", () => {
     expectBackoff(h.refreshTimes.slice(-2), 1);
   });
 
-  it("once more, however often it is requested while a refresh is in flight", () => {
+  it("only once more if several refreshes are requested while one is in flight", () => {
     const h = connectToOne().hold("Metadata", 1).requestRefresh();
     for (const _ of range(20)) h.requestRefresh().run(10);
     expect(h.release(1).run(5_000).refreshTimes).toEqual([2, 206, 507]);
@@ -161,7 +161,7 @@ describe("Cluster refreshes its metadata", () => {
 });
 
 describe("The metadataRefreshed event", () => {
-  it("follows a refresh that was sent after the command, and names the latest command", () => {
+  it("follows a refresh that was sent after refreshMetadata, and has the ID of the latest command", () => {
     const h = connectToOne();
     for (const id of [1, 2, 3]) h.handle({ type: "refreshMetadata", id });
     h.run(500).refresh();

@@ -205,7 +205,7 @@ describe("parseBootstrapList", () => {
     });
   }
 
-  it("names each invalid entry, without credentials and cut to 99 characters", () => {
+  it("names each invalid entry, without credentials and truncated to 99 characters", () => {
     const { issues } = parse(["b1:1,b2:0", "sasl://alice:secret@b3:9092", "x".repeat(500)]);
     expect(issues.map(({ message }) => message)).toEqual([
       'entry 1, "b2:0", needs a port from 1 to 65535',

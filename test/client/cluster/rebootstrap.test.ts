@@ -13,7 +13,10 @@ import {
 
 const HOUR_MS = 3_600_000;
 
-/** Returns a cluster with two connected nodes, and a reconnect backoff that can cover both at once. */
+/**
+ * Returns a cluster with two connected nodes, and a reconnect backoff long enough for both to be in
+ * backoff at once.
+ */
 function start(options: Partial<ClusterOptions> = {}): ClusterHarness {
   return startCluster({ reconnectBackoffMs: 5_000, ...options }).connect(1, 2);
 }
@@ -70,7 +73,7 @@ describe("Cluster rebootstrap when no node is available (KIP-899)", () => {
 describe("Cluster rebootstrap after metadataRecoveryRebootstrapTriggerMs (KIP-1102)", () => {
   const OPTIONS = { metadataRecoveryRebootstrapTriggerMs: 20_000 };
 
-  it("counts from the moment at which metadata became due, and again after a success", () => {
+  it("starts its timer when a refresh becomes due, and restarts it after a success", () => {
     const h = loseNodes(start(OPTIONS), "blackHole").run(15_000).setMode("normal").run(5_500);
     const dueMs = loseNodes(h, "blackHole").now;
     expect(h.run(25_000).timeline("rebootstrapped")).toEqual([
@@ -150,7 +153,7 @@ describe("Cluster rebootstrap on REBOOTSTRAP_REQUIRED (KIP-1102)", () => {
     expect(intervals(h.times("rebootstrapped")).map((ms) => ms >= 800)).toEqual([true]);
   });
 
-  it('is only a failed refresh with metadataRecoveryStrategy "none"', () => {
+  it('is treated as a failed refresh with metadataRecoveryStrategy "none"', () => {
     const h = requireRebootstrap(start({ metadataRecoveryStrategy: "none" })).requestRefresh();
     expect([h.run(1).view.generation, h.run(1_000).view.generation, h.events("rebootstrapped")])
       .toEqual([1, 2, []]);

@@ -119,7 +119,7 @@ describe("Cluster retries after an error code", () => {
   }
 
   for (const code of [13, 56]) {
-    it(`error ${code} may follow a write, so only idempotent calls are retried`, () => {
+    it(`error ${code} can occur after the request took effect, so only idempotent calls are retried`, () => {
       for (const [idempotent, errorCode] of [[true, 0], [false, code]] as const) {
         const h = startCluster().connect(1).respondWith(1, code, 0);
         expect(h.finish(h.call(LEADER, { idempotent }))).toMatchObject({ response: { errorCode } });

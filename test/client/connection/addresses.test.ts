@@ -410,12 +410,12 @@ describe("Connection with a redirector", () => {
   }
   it("fails with REDIRECT_INVALID and the error's message if the redirector throws", () => {
     const redirector = () => {
-      throw new Error("no map today");
+      throw new Error("redirector failed");
     };
     const conn = new Harness({ ...NO_JITTER, redirector });
     expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
       { type: "stateChanged", from: "idle", to: "redirecting", cause: expect.any(String) },
-      { type: "redirectInvalid", attempt: 1, code: "THREW", detail: "no map today" },
+      { type: "redirectInvalid", attempt: 1, code: "THREW", detail: "redirector failed" },
       { type: "stateChanged", from: "redirecting", to: "backoff", cause: expect.any(String) },
       {
         type: "disconnected",
@@ -423,7 +423,7 @@ describe("Connection with a redirector", () => {
         phase: "redirect",
         detail: {
           code: "THREW",
-          message: expect.stringContaining("no map today"),
+          message: expect.stringContaining("redirector failed"),
           advertised: { host: "b1.internal", port: 9092 },
         },
         failedAttempts: 1,
@@ -432,10 +432,10 @@ describe("Connection with a redirector", () => {
       },
     ]);
     const external = connectionIn("redirecting");
-    external.report("redirectFailed", { message: "no map today" });
+    external.report("redirectFailed", { message: "redirector failed" });
     expect(external.lastEvent("redirectInvalid")).toMatchObject({
       code: "THREW",
-      detail: "no map today",
+      detail: "redirector failed",
     });
   });
   it("fails with SETUP_TIMEOUT if the driver does not report a decision in time", () => {

@@ -421,7 +421,7 @@ describe("Connection failure handling", () => {
       ["misrouted", true],
     ]);
   });
-  it("neither counts a reset or an idle expiry as a failure nor backs off", () => {
+  it("does not count a reset command or an idle timeout as a failure, and does not back off", () => {
     const reset = secondAttemptIn("negotiating");
     reset.step({ type: "reset", reason: "moved" });
     expect(reset.lastEvent("disconnected")).toMatchObject({

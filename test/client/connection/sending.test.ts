@@ -87,7 +87,7 @@ describe("Connection send checks", () => {
       rejected,
     ]);
   });
-  it("write nothing for a rejected request and leave other requests alone", () => {
+  it("write nothing for a rejected request and do not affect other requests", () => {
     const conn = readyConnection();
     conn.send(1);
     conn.pollAll();

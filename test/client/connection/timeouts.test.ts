@@ -57,7 +57,7 @@ describe("Connection timers", () => {
     conn.respond(2);
     expect(conn.nextTimer).toEqual({ timer: "requestTimeout", deadlineMs: 910 });
   });
-  it("run only the setup timeout during SASL", () => {
+  it("apply only the setup timeout during SASL authentication", () => {
     const conn = connectionIn("sasl", { requestTimeoutMs: 10 });
     expect(conn.nextTimer).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
     conn.report("saslToken", { round: 0, token: new Uint8Array(1) });
@@ -232,7 +232,7 @@ describe("Connection connect and setup timeouts", () => {
       expect(conn.lastEvent("disconnected")).toMatchObject({ reason: "SETUP_TIMEOUT", phase });
     });
   }
-  it("give way to the request timeout during ApiVersions", () => {
+  it("are replaced by the request timeout during ApiVersions", () => {
     const conn = connectionIn("negotiating");
     expect(conn.nextTimer).toEqual({ timer: "requestTimeout", deadlineMs: 30_000 });
   });
@@ -244,7 +244,7 @@ describe("Connection connect and setup timeouts", () => {
     });
     expect(counts).toEqual([1, 1, 1, 1, 1]);
   });
-  it("stop growing after a failure that follows setup", () => {
+  it("stop growing once an attempt has got past setup", () => {
     const conn = backoffConnection();
     expect(conn.lastEvent("disconnected")).toMatchObject({ failedAttempts: 1, setupFailures: 1 });
     reconnect(conn);

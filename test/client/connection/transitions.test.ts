@@ -357,7 +357,10 @@ const REPORTS: readonly ConnectionReport[] = [
   { type: "peerClosed", attempt: 0 },
 ];
 
-/** The reports above that are valid in each state. Their SASL round and write number never are. */
+/**
+ * The report types that are valid in each state. The sample SASL round and write number are always
+ * invalid.
+ */
 const EXPECTED: { readonly [state in ConnectionState]?: readonly string[] } = {
   redirecting: ["redirected", "redirectFailed"],
   resolving: ["resolved", "resolveFailed"],

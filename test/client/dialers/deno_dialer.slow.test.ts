@@ -34,7 +34,7 @@ describe("denoDialer", () => {
     expect(results.badCertificates).toEqual(codes.map(untrusted));
   });
 
-  it("does not blame the certificate when the server does not speak TLS", () => {
+  it("does not report a certificate error when the server does not use TLS", () => {
     const codes = ["InvalidContentType", "UnexpectedEof", "ECONNRESET"];
     expect(results.notTls).toEqual(codes.map(failed));
   });

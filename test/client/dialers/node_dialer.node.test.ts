@@ -42,7 +42,7 @@ describe("nodeDialer", () => {
     expect(["ENOTFOUND", "EAI_AGAIN"]).toContain((await probe.unknownHost()).code);
   });
 
-  it("sends the given SNI name, or none, and verifies a name of its own", async () => {
+  it("sends the given SNI name, or none, and verifies the certificate against a separate name", async () => {
     for (
       const [serverName, verifyName] of [
         ["localhost", "localhost"],
@@ -63,7 +63,7 @@ describe("nodeDialer", () => {
     expect(await getFailure(probe.openTls("expired"))).toEqual(untrusted("CERT_HAS_EXPIRED"));
   });
 
-  it("does not blame the certificate when the server does not speak TLS", async () => {
+  it("does not report a certificate error when the server does not use TLS", async () => {
     expect(await getFailure(probe.openTls("http"))).toEqual(failed("ERR_SSL_WRONG_VERSION_NUMBER"));
     expect(await getFailure(probe.openTls("hangup"))).toEqual(failed("ECONNRESET"));
     expect(await getFailure(probe.openTls("reset"))).toEqual(failed("ECONNRESET"));

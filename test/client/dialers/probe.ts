@@ -215,7 +215,10 @@ export class Probe {
     return [error.reason, error.code];
   }
 
-  /** The same for a TLS server whose certificate does not match the advertised host. */
+  /**
+   * Returns the reason and code with which `connectBroker` fails for a TLS server whose certificate
+   * does not match the advertised host.
+   */
   wrongHostFailure(): Promise<unknown[]> {
     const host = "elsewhere.example";
     const redirector = parseRedirector(`${host} => 127.0.0.1:${this.#ports.tls}`);

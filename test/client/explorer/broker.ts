@@ -19,7 +19,7 @@ export const BROKER_VERSIONS: VersionTable = {
   [ApiKey.SaslAuthenticate]: { min: 0, max: 2 },
 };
 
-/** A frame that the connection has afterWrite. */
+/** A frame that the connection has written. */
 export interface Frame {
   /** -1 for a SASL token without a header. */
   readonly apiKey: number;

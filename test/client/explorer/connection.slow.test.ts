@@ -7,7 +7,7 @@ import { INVARIANTS } from "./invariants.ts";
 describe("Connection", () => {
   const stateChanges = new Set<string>();
   for (const configuration of CONFIGURATIONS) {
-    it(`keeps its invariants in every state with ${configuration.name}`, () => {
+    it(`satisfies its invariants in every state with ${configuration.name}`, () => {
       expect(explore(configuration, stateChanges)).toBe(configuration.states);
     });
   }

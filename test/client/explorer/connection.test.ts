@@ -4,7 +4,7 @@ import { explore } from "./connection_model.ts";
 
 describe("Connection", () => {
   const configuration = CONFIGURATIONS[0]!;
-  it(`keeps its invariants in every state with ${configuration.name}`, () => {
+  it(`satisfies its invariants in every state with ${configuration.name}`, () => {
     expect(explore(configuration)).toBe(configuration.states);
   });
 });

@@ -1,4 +1,5 @@
-// Lists what the application, the driver and the broker can do in each state, sensible or not.
+// Lists what the application, the driver and the broker can do in each state, including invalid
+// inputs.
 
 import type { ConnectionInput, ConnectionReport } from "../../../codec/client/connection/inputs.ts";
 import type { ConnectionOptions } from "../../../codec/client/connection/options.ts";

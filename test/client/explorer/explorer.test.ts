@@ -47,18 +47,18 @@ describe("Space", () => {
     expect(() => exploring(new Counter(9), 8))
       .toThrow(new Error("There are more than 8 states"));
   });
-  it("returns the longest silent path to a goal", () => {
+  it("returns the longest path to a goal state on which only time passes", () => {
     expect(exploring(new Counter(9)).longestSilentPath((n) => n === 8)).toBe(8);
     expect(exploring(new Counter(9)).longestSilentPath((n) => n === 8 || n === 2)).toBe(5);
   });
-  it("reports a state from which no goal is reached", () => {
+  it("reports a state from which no goal state is reachable", () => {
     const lost = new InvariantError("The machine never reaches the goal if only time passes", [
       "one",
       "two or restart",
     ]);
     expect(() => exploring(new Counter(4)).longestSilentPath((n) => n === 2)).toThrow(lost);
   });
-  it("requires every random outcome to reach a goal", () => {
+  it("requires a goal state to be reachable for every random outcome", () => {
     const lost = new InvariantError(
       "The machine never reaches the goal in a healthy environment",
       [],

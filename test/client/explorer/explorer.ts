@@ -3,7 +3,7 @@
 /** The system to explore. A state `S` is the machine together with what an observer knows about it. */
 export interface Subject<S> {
   readonly first: S;
-  /** States with equal keys must have the same future. */
+  /** States with equal keys must behave identically from then on. */
   key(state: S): string;
   steps(state: S): readonly Step<S>[];
 }
@@ -37,7 +37,7 @@ export interface Size {
   readonly depth: number;
 }
 
-/** The graph of the states of a subject. */
+/** The state graph of the system under test. */
 export class Space<S> {
   readonly #subject: Subject<S>;
   readonly #states: S[] = [];
@@ -74,7 +74,10 @@ export class Space<S> {
     };
   }
 
-  /** Returns the most silent steps needed to reach a goal. Throws if some state never gets there. */
+  /**
+   * Returns the maximum number of silent steps needed to reach a goal. Throws if some state never
+   * gets there.
+   */
   longestSilentPath(isGoal: (state: S) => boolean): number {
     return this.#longest(
       this.#silent,
@@ -121,7 +124,7 @@ export class Space<S> {
         if (this.#indices.get(this.#subject.key(after)) === next.shift()) continue;
         const other = this.#path(known).join(", ");
         throw new InvariantError(
-          `The key is the same, but the future differs from that after ${other}`,
+          `Two states have the same key but different successors. The other is reached by: ${other}`,
           [...path, step.label],
         );
       }

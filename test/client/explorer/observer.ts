@@ -55,7 +55,7 @@ export interface Observed {
   /** The highest attempt number in any action. */
   readonly attempt: number;
   readonly openedAttempt: number;
-  /** The action that the driver has yet to report on. */
+  /** The pending action, for which the driver has not sent a report yet. */
   readonly pendingAction: "redirect" | "resolve" | null;
   readonly round: number | null;
   readonly transports: readonly Transport[];

@@ -1,6 +1,7 @@
-// Decides when two states of a connection are equivalent. The key leaves out what cannot change the
-// future apart from numbering and timing: absolute times, attempt numbers, correlation IDs and
-// counts beyond the point where the backoff stops growing. The explorer checks this by sampling.
+// Decides when two states of a connection are equivalent. The key leaves out values that affect
+// only the numbering and timing of later effects: absolute times, attempt numbers, correlation IDs
+// and counts beyond the point where the backoff stops growing. The explorer checks this by
+// sampling.
 
 import type { Connection } from "../../../codec/client/connection/mod.ts";
 import { listTimers } from "../../support/machine_state.ts";

@@ -28,7 +28,7 @@ describe("Timers", () => {
     timers.clear("second", "first");
     expect(timers.deadlineMs).toBe(Infinity);
   });
-  it("fire in their original order when a hold ends", () => {
+  it("fire in the order of their deadlines after they have been postponed", () => {
     const timers = new Timers(names);
     timers.set("third", 5);
     timers.set("second", 6);

@@ -146,7 +146,8 @@ describe("BrokerClient request order", () => {
     const settled: string[] = [];
     const calls = texts.map((text) => client.call(Echo, text).then((text) => settled.push(text)));
     await flush();
-    expect(broker.session.texts).toEqual(texts.slice(0, 5)); // max.in.flight
+    // max.in.flight.requests.per.connection
+    expect(broker.session.texts).toEqual(texts.slice(0, 5));
     for (let i = 0; i < 50; i++) {
       broker.session.respond();
       await flush();

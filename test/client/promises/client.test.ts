@@ -133,7 +133,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       });
     }
 
-    it("leave the connection and its other requests alone", async () => {
+    it("do not affect the connection or its other requests", async () => {
       const { world, clock, call, delayResponse, close } = await setUp();
       const route = { node: 1 };
       const dials = world.dialled.length;
@@ -264,7 +264,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       await close();
     });
 
-    it("ends the events, which are numbered without gaps", async () => {
+    it("ends the event stream, whose events are numbered without gaps", async () => {
       const { clock, client, call, close } = await setUp();
       const iterator = client.events() as AsyncIterable<{ type: string; seq: number }>;
       await clock.run(call());

@@ -79,7 +79,7 @@ describe("the timer of a BrokerClient", () => {
       schedule(delayMs, wake) {
         clock.schedule(delayMs, wake);
         clock.schedule(Math.ceil(delayMs / 2), wake);
-        return () => {}; // cancels nothing
+        return () => {}; // This clock cannot cancel timers.
       },
     };
     const broker = new TestBroker();

@@ -31,7 +31,7 @@ it("BootstrapFailures keeps retrying while one failure is retriable", () => {
   expect(after(...mixed, disconnected("b", "TLS_IDENTITY")).shouldGiveUp(true)).toBe(true);
 });
 
-it("BootstrapFailures keeps going after a server has become ready", () => {
+it("BootstrapFailures keeps retrying after a server has become ready", () => {
   const events = [
     disconnected("a", "AUTH_FAILED"),
     disconnected("b", "CONNECT_REFUSED"),

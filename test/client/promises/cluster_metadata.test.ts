@@ -62,7 +62,7 @@ describe("ClusterClient.refreshMetadata", () => {
     await world.end();
   });
 
-  it("is not satisfied by a request that was sent before it was called", async () => {
+  it("is not completed by a request that was sent before it was called", async () => {
     const world = await new ClusterWorld().begin();
     const { client, cluster } = world;
     let second: Promise<ClusterView> | undefined;

@@ -119,7 +119,7 @@ describe("a custom encoder on a ClusterClient", () => {
 it("a redirector that throws fails only the calls to that node", async () => {
   const world = await new ClusterWorld().begin({
     redirector: ({ nodeId }) => {
-      if (nodeId === 2) throw new Error("no rule for this");
+      if (nodeId === 2) throw new Error("redirector failed");
       return null;
     },
   });
@@ -128,7 +128,7 @@ it("a redirector that throws fails only the calls to that node", async () => {
     timeoutMs: 3_000,
   });
   const { lastFailure } = await world.failure(call);
-  expect(String(await getRejection(call))).toContain("no rule for this");
+  expect(String(await getRejection(call))).toContain("redirector failed");
   expect(lastFailure).toBe("REDIRECT_INVALID");
   await world.run(world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 } }));
   await world.end();

@@ -218,7 +218,7 @@ describe("connectBroker with retry", () => {
       await attempt.clock.advance(60);
       expect(attempt.connecting.state).toBe("pending");
     }
-    await attempt.clock.advance(30_000); // silence
+    await attempt.clock.advance(30_000); // The broker does not respond.
     expect(attempt.connecting.state).toBe("pending");
     broker.respondsToApiVersions = true;
     await attempt.clock.advance(50);

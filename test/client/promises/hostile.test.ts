@@ -214,7 +214,7 @@ describe("a BrokerClient tolerates a dialer that", () => {
       expect(attempt.connecting.state).toBe("resolved");
       await attempt.connecting.value!.close();
       const plain = await connecting({}, ({ open }) => open as never, new TestBroker());
-      expect(plain.connecting.state).toBe("rejected"); // `open` has lost its `this`
+      expect(plain.connecting.state).toBe("rejected"); // `open` is called without its `this`.
     });
   });
 

@@ -57,7 +57,7 @@ for (
       );
     });
 
-    it("are rejected if a signal, clock, authenticator or transport is not what it should be", async () => {
+    it("are rejected if the signal, clock, authenticator or transport is invalid", async () => {
       const invalid = {
         signal: [new AbortController(), {}],
         clock: [null, {}, { nowMs: () => 0 }],

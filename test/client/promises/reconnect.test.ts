@@ -147,7 +147,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     expectNothingLeft(world);
   });
 
-  it("outlast retriable failures, each until its own timeout", async () => {
+  it("keep waiting after retriable failures, each until its own timeout", async () => {
     const broker = new TestBroker();
     const network = new Network(broker);
     const world = await connected({}, broker, network.dial);

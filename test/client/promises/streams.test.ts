@@ -218,7 +218,7 @@ describe("the end of a dialer's streams", () => {
     }
   });
 
-  it("through a failed write fails the requests in flight", async () => {
+  it("caused by a failed write fails the requests in flight", async () => {
     const { client, pipe } = await piped();
     const failing = Promise.reject(platformError("EPIPE"));
     failing.catch(() => {});

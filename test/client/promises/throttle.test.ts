@@ -106,7 +106,7 @@ describe("a BrokerClient honours throttleTimeMs (KIP-219)", () => {
     expect([await at(5), await at(6), await at(12)]).toEqual([false, true, true]);
   });
 
-  it("in no version of DescribeCluster", async () => {
+  it("except in DescribeCluster, where it is ignored in every version", async () => {
     const message = { includeClusterAuthorizedOperations: false };
     const response = { errorCode: 0, clusterId: "", brokers: [] };
     const at = (version: number) =>
@@ -133,7 +133,7 @@ describe("a BrokerClient honours throttleTimeMs (KIP-219)", () => {
 describe("a throttled BrokerClient", () => {
   const options: Partial<BrokerOptions> = { maxInFlightRequestsPerConnection: 3 };
 
-  it("holds requests back and then sends them in order", async () => {
+  it("delays requests and then sends them in order", async () => {
     const world = await connected(options);
     const { client, clock } = world;
     const { session } = world.broker;

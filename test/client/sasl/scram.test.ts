@@ -128,7 +128,7 @@ describe("scram rejects a server-first-message", () => {
     });
   }
 
-  it("only outside the range of 4,096 to 1,000,000 iterations", async () => {
+  it("only if its iteration count is outside the range of 4,096 to 1,000,000", async () => {
     for (const message of ["4096", "1000000"].map(withCount)) {
       const responding = withoutKeyDerivation(async () => respond(await start(), message));
       await expect(responding).rejects.toThrow("key derivation started");

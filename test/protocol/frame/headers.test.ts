@@ -129,7 +129,7 @@ describe("isRemoved()", () => {
       expect(removed(name)).toEqual(versions);
     });
   }
-  it("leaves the 309 of 368 API versions that Kafka 4.4 supports", () => {
+  it("is false for the 309 of 368 API versions that Kafka 4.4 supports", () => {
     const pairs = apis.flatMap((api) =>
       listVersions(api.minVersion, api.maxVersion).map((version) => isRemoved(api, version))
     );

@@ -125,7 +125,7 @@ describe("traceMessage() with invalid input", () => {
       "4-6 in 0 body errorCode: int16 field = 0",
     ]);
   });
-  it("has spans but no value for an oversized string or invalid UTF-8", () => {
+  it("returns spans but no value for an oversized string or invalid UTF-8", () => {
     const tooLong = traceMessage(MetadataRequestCodec, fromHex("00000001 0009 61"), 1);
     expect(tooLong.partial).toEqual({ topics: [{}] });
     expect(tooLong.spans.slice(-2).map(formatSpan)).toEqual([
@@ -304,7 +304,7 @@ describe("traceMessage() options", () => {
     const { spans, error } = traceMessage(HeartbeatResponseCodec, new Uint8Array(9), 1, options);
     expect([error, spans[0]!.end]).toEqual([undefined, 6]);
   });
-  it("missing allows counts and lengths to extend past the input", () => {
+  it("the missing option allows counts and lengths to extend past the input", () => {
     const body = encodeMetadataRequest({ topics: [{ name: "abc" }, { name: "def" }] }, 1);
     const trace = (length: number, missing?: number) =>
       traceMessage(MetadataRequestCodec, body.subarray(0, length), 1, missing ? { missing } : {});
@@ -323,7 +323,7 @@ describe("traceMessage() options", () => {
     expect(trace(4, 3).error?.reason).toBe("length-out-of-range"); // two topics take 4 bytes
     expect(trace(7, NaN).error?.reason).toBe("length-out-of-range");
   });
-  it("missing returns the available elements of an int32 array", () => {
+  it("the missing option returns the available elements of an int32 array", () => {
     const read = (r: Reader) => ({
       f: readBool(r, "f"),
       s: readInt16(r, "s"),
@@ -334,13 +334,13 @@ describe("traceMessage() options", () => {
     expect(partial).toEqual({ f: true, s: 2, l: [1, 2] });
     expect([error?.path, error?.offset]).toEqual([["l"], 7]);
   });
-  it("missing is not an error if the message ends before the missing bytes", () => {
+  it("the missing option causes no error if the message ends before the missing bytes", () => {
     const { message, error } = traceMessage(HeartbeatResponseCodec, new Uint8Array(6), 1, {
       missing: 5,
     });
     expect([message?.errorCode, error]).toEqual([0, undefined]);
   });
-  it("missing raises the default budget but not an explicit one", () => {
+  it("the missing option raises the default budget but not an explicit one", () => {
     const read = (r: Reader) => ({ l: allocateList(r, readCount(r, "l", CLASSIC, 1), 60) });
     const trace = (missing: number) =>
       traceMessage(createCodec(read), fromHex("00000bb8"), 0, { missing });
@@ -390,7 +390,7 @@ describe("traceMessage() options", () => {
 });
 
 describe("traceMessage() limits", () => {
-  it("include those inherited from a prototype", () => {
+  it("apply even if they are inherited from a prototype", () => {
     const body = encodeMetadataRequest({ topics: [{ name: "a" }, { name: "b" }] }, 1);
     const limits = Object.create({ elements: 1 });
     expect(traceMessage(MetadataRequestCodec, body, 1, { limits }).error?.reason).toBe("limit");

@@ -186,7 +186,7 @@ describe("formatJson() field types", () => {
     [{ nSt: () => {} }, "nSt: expected struct, found function"],
   ];
   for (const [change, expectedMessage] of wrong) {
-    it(`reports ${expectedMessage}`, () => {
+    it(`reports the error ${expectedMessage}`, () => {
       expect(errorMessage(() => formatKitchenWith(change))).toBe(
         `Cannot encode Kitchen.${expectedMessage}`,
       );

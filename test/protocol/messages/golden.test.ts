@@ -32,7 +32,7 @@ for (const { name, lines: count, lossyLines } of FILES) {
   const lines = await goldenBodies(name);
   for (const { message, version } of lines) seen.add(`${message} v${version}`);
 
-  describe(`golden ${name}`, () => {
+  describe(`the golden file ${name}`, () => {
     it("has the expected number of lines", () => expect(lines.length).toBe(count));
 
     it("round-trips every body to the same bytes", () => {
@@ -57,7 +57,7 @@ for (const { name, lines: count, lossyLines } of FILES) {
       })).toEqual([]);
     });
 
-    it("parseJson() restores everything that Kafka's JSON contains", () => {
+    it("parseJson() restores every field that Kafka's JSON contains", () => {
       expect(roundTripJson(lines)).toEqual({ failures: [], lossyLines });
     });
   });

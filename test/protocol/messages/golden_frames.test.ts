@@ -35,7 +35,7 @@ const FILES = [
 for (const { name, count, lossyLines } of FILES) {
   const lines = await goldenFrames(name);
 
-  describe(`golden ${name}`, () => {
+  describe(`the golden file ${name}`, () => {
     it("has the expected number of lines", () => expect(lines.length).toBe(count));
 
     it("round-trips every frame to the same bytes", () => {
@@ -52,7 +52,7 @@ for (const { name, count, lossyLines } of FILES) {
       })).toEqual([]);
     });
 
-    it("parseJson() restores everything that Kafka's JSON contains", () => {
+    it("parseJson() restores every field that Kafka's JSON contains", () => {
       expect(roundTripJson(lines.flatMap(splitFrameLine))).toEqual({ failures: [], lossyLines });
     });
 
@@ -97,7 +97,7 @@ function frameLabel({ api, direction, version }: FrameLine, i: number): string {
 const RECORDS = "metadata-frames-4.4";
 const records = await goldenRecords(RECORDS);
 
-describe(`golden ${RECORDS}`, () => {
+describe(`the golden file ${RECORDS}`, () => {
   it("has the expected number of lines", () => expect(records.length).toBe(109));
 
   it("prefixes each record with frame version 1, its type and its version", () => {
@@ -124,7 +124,7 @@ describe(`golden ${RECORDS}`, () => {
     })).toEqual([]);
   });
 
-  it("parseJson() restores everything that Kafka's JSON contains", () => {
+  it("parseJson() restores every field that Kafka's JSON contains", () => {
     const lines = records.map(({ record, version, value, json }) => (
       { message: record, version, body: unframed(value).body, json }
     ));

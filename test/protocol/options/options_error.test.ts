@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 
-it("OptionsError lists every error with its place, and keeps the warnings", () => {
+it("OptionsError names the location of each error in its message, and keeps warnings in issues", () => {
   const issues = [
     {
       level: "error",

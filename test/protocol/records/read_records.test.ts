@@ -346,7 +346,7 @@ describe("readRecords() limits", () => {
     expect(costOf(1, "160000000101" + "02" + "0461" + "61" + "02" + "ff"))
       .toBe(2 * list + 152 + 56 + 26 + 208);
   });
-  it("allow many small headers but reject those that amplify memory the most", () => {
+  it("allow many small headers but reject those with the highest memory amplification", () => {
     const recordsWith = (header: string, n: number) => {
       const record = `0000000101${(2 * n).toString(16).padStart(2, "0")}${header.repeat(n)}`;
       return withBlock(twoRecords, 2_000, `${record.length.toString(16)}${record}`.repeat(2_000));

@@ -130,7 +130,7 @@ describe("readSegment() with an invalid source", () => {
   });
 });
 
-describe("readSegment() with a damaged log", () => {
+describe("readSegment() with a corrupt log", () => {
   it("reports a partial last batch for every truncation", async () => {
     for (let n = 1; n < second.length; n++) {
       expect(await outline(concat(first, second.subarray(0, n))), `${n} bytes`)
@@ -217,7 +217,7 @@ describe("readSegment() with a damaged log", () => {
   });
 });
 
-describe("readSegment() keeps the other batches despite", () => {
+describe("readSegment() still reads the intact batches of a log with", () => {
   const offsetsOf = async (log: Uint8Array) =>
     batchesIn(await readEvents(log)).filter(({ crcOk }) => crcOk).map(({ baseOffset }) =>
       baseOffset
@@ -323,9 +323,9 @@ describe("readSegment() sources", () => {
   });
   it("pass their errors on to the caller", async () => {
     const stream = new ReadableStream<Uint8Array>({
-      start: (controller) => controller.error(new Error("the disk is gone")),
+      start: (controller) => controller.error(new Error("read failed")),
     });
-    await expect(readEvents(stream)).rejects.toThrow("the disk is gone");
+    await expect(readEvents(stream)).rejects.toThrow("read failed");
   });
 });
 

@@ -64,7 +64,7 @@ export function withBlock(batch: Uint8Array, count: number, hex: string): Uint8A
 /** Returns the only batch in `bytes`. */
 export function readSingleBatch(bytes: Uint8Array): Batch {
   const [batch, ...others] = readBatches(bytes);
-  if (batch === undefined || others.length > 0) throw new Error("Cannot find the one batch");
+  if (batch === undefined || others.length > 0) throw new Error("Expected exactly one batch");
   return batch;
 }
 

@@ -173,7 +173,7 @@ function oddProblems(places: readonly MessageVersion[], percent: number): string
 describe("encoders", () => {
   const newest = allMessageVersions().filter(({ codec, version }) => version === codec.maxVersion);
 
-  it("reject every wrong kind of value for every field type, and report its path", () => {
+  it("reject every invalid kind of value for every field type, and report its path", () => {
     expect(oddProblems(syntheticMessageVersions(), 100)).toEqual([]);
   });
   it("reject a sample of wrong values in the newest version of every message", () => {

@@ -66,10 +66,10 @@ describe("encodeKitchen()", () => {
     for (const field of Object.keys(good)) {
       const message = Object.defineProperty({ ...good }, field, {
         get() {
-          throw new RangeError("of the caller");
+          throw new RangeError("getter failed");
         },
       });
-      expect(() => encodeKitchen(message, 1)).toThrow(new RangeError("of the caller"));
+      expect(() => encodeKitchen(message, 1)).toThrow(new RangeError("getter failed"));
       expect(encodeKitchen(good, 1)).toEqual(expected);
     }
   });
@@ -386,12 +386,12 @@ describe("encodeInto()", () => {
     const throwing = {
       ...message,
       get nSt(): never {
-        throw new RangeError("of the caller");
+        throw new RangeError("getter failed");
       },
     };
     const bytes = target(1000);
     expect(() => encodeInto(KitchenCodec, throwing, 1, bytes)).toThrow(
-      new RangeError("of the caller"),
+      new RangeError("getter failed"),
     );
     expect(() => encodeInto(KitchenCodec, message, 3, bytes)).toThrow(EncodeError);
     expect(bytes).toEqual(target(1000));

@@ -46,9 +46,9 @@ interface Socket extends SocketId {
   /** The fault that occurs after `writesUntilFault` more writes. */
   fault: SocketFault | undefined;
   writesUntilFault: number;
-  /** Whether it no longer carries anything in either direction. */
+  /** Whether the socket drops all traffic in both directions. */
   isDead: boolean;
-  /** Whether the broker has stopped reading from it. */
+  /** Whether the broker has stopped reading from the socket. */
   isIgnored: boolean;
   /** The arrival times of the last packets, so that bytes stay in order. */
   toClientMs: number;
@@ -62,9 +62,9 @@ interface Socket extends SocketId {
 interface Packet {
   atMs: number;
   readonly id: SocketId;
-  /** The socket that carries it. Local reports, such as `flushed`, have none. */
+  /** The socket that carries the packet. Local reports, such as `flushed`, have none. */
   readonly socket: Socket | undefined;
-  /** A report for the client, or what happens on the broker's side. */
+  /** A report for the client, or a callback to run on the broker's side. */
   payload: NetworkReport | (() => void);
   readonly sentMs: number;
 }
@@ -309,7 +309,10 @@ export class NetworkEmulator {
     if (session.opening === "hangUp") this.#end(socket);
   }
 
-  /** Performs what a broker does on its own, such as stopping. Its unsent responses are lost. */
+  /**
+   * Performs an action that the broker initiated, such as a shutdown. Its unsent responses are
+   * lost.
+   */
   #interrupt(socket: Socket, action: FakeAction): void {
     if (socket.isDead || !this.#sockets.has(toKey(socket))) return socket.session?.end();
     this.#packets = this.#packets.filter((packet) =>

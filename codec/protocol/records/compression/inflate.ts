@@ -126,7 +126,8 @@ export class Inflater {
 
   /** Reads the codes of a dynamic block (section 3.2.7). Returns `undefined` if they are invalid. */
   #readDynamicCodes(): BlockCodes | undefined {
-    this.#out.countPart(this.#input.offset); // 17 bytes of input can cost 8 microseconds.
+    // Building the tables can take 8 microseconds for 17 bytes of input, so their number is limited.
+    this.#out.countPart(this.#input.offset);
     const literalCount = this.#readBits(5) + 257;
     const distanceCount = this.#readBits(5) + 1;
     const codeLengthCount = this.#readBits(4) + 4;

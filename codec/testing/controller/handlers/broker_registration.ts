@@ -52,7 +52,7 @@ export function registerBroker(
       fenced: amended?.node.isFenced ?? true,
       inControlledShutdown: amended?.inControlledShutdown ?? false,
       logDirs,
-      cordonedLogDirs: null, // The first heartbeat reports these.
+      cordonedLogDirs: null, // The first heartbeat reports the cordoned directories.
       pod,
     }, 4),
   ]);

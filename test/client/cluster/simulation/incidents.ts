@@ -1,4 +1,4 @@
-// What can happen to the brokers, the network and the client during a simulation run.
+// The incidents that can affect the brokers, the network and the client during a simulation run.
 
 import type { ClusterInput } from "../../../../codec/client/cluster/mod.ts";
 import type { Fault } from "../../../../codec/testing/mod.ts";

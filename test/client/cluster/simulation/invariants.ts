@@ -46,9 +46,11 @@ interface TrackedConnection {
 interface TrackedSocket {
   isOpen: boolean;
   isEnded: boolean;
-  /** A socket that is reported as opened after it has ended must be aborted once more. */
+  /** A socket that is reported as opened after its attempt has ended must be aborted once more. */
   requiredAborts: number;
-  /** Reports that crossed unpolled effects. Each may cause one more abort. */
+  /**
+   * The number of reports passed while effects were still unpolled. Each may cause one more abort.
+   */
   allowedAborts: number;
   readonly reader: FrameReader;
   /** The requests without a response, by correlation ID. */

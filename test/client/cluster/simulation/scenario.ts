@@ -14,7 +14,7 @@ export interface Scenario {
   readonly usesControllers: boolean;
   /** Whether calls use only the routes "any" and "bootstrap". */
   readonly usesAnyNodeOnly: boolean;
-  /** Whether nothing at all goes wrong. */
+  /** Whether the run has no faults or incidents. */
   readonly isHealthy: boolean;
   readonly networkFaults: NetworkFaults;
   readonly clockFaults: ClockFaults;

@@ -19,7 +19,7 @@ describe(`Cluster simulation with ${SEEDS} seeds`, () => {
   let report: Report | undefined;
   const getReport = () => report ??= simulateSeeds(1, SEEDS);
 
-  it("keeps all invariants", () => {
+  it("violates no invariant", () => {
     expect(getReport().violations).toEqual([]);
   });
 
@@ -42,7 +42,7 @@ describe(`Cluster simulation with ${SEEDS} seeds`, () => {
 });
 
 describe("Cluster simulation with the default timeouts", () => {
-  it("keeps all invariants for six hours", () => {
+  it("violates no invariant in six hours of virtual time", () => {
     const { violations, checkCounts } = simulateHours(1, 6);
     expect(violations).toEqual([]);
     expect(checkCounts.get("a call ends exactly once")).toBeGreaterThan(2_000);

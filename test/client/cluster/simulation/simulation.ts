@@ -145,7 +145,7 @@ class Simulation {
     }
   }
 
-  /** Returns whether the options allow the client to find its way back to its cluster. */
+  /** Returns whether the options allow the client to reconnect to its cluster. */
   #canRecover(): boolean {
     const { metadataRecoveryStrategy, clusterCheck } = this.#settings;
     const { clusterId, nodes } = this.#machine.view();

@@ -32,7 +32,7 @@ export function latin1(bytes: Uint8Array): string {
   return text;
 }
 
-/** Returns the truncations that are neither rejected as corrupt nor allowed by `may`. */
+/** Returns the truncations that are neither rejected as corrupt nor accepted by `isAllowed`. */
 export async function badPrefixes(
   open: Open,
   block: Uint8Array,

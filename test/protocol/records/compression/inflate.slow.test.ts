@@ -45,7 +45,7 @@ describe("The gzip codec, compared with zlib,", () => {
     }
     expect(bad).toEqual([]);
   });
-  it("is tested with malformed blocks that zlib rejects too", () => {
+  it("agrees that the malformed test blocks are invalid", () => {
     const read: string[] = [];
     for (const [name, bits] of Object.entries(malformed())) {
       if (zlib(bits.bytes()) !== undefined) read.push(name);
