@@ -126,8 +126,8 @@ describe("EventFormatter", () => {
     expect(formatEvents([metadataResponse], { time: "absolute" })[0]).toMatch(
       /^ {3}3 1700000000\.000400 {2}c0 ← /,
     );
-    const { time: _time, ...timeless } = metadataRequest;
-    expect(formatEvents([timeless, sasl(), timeless]).map((line) => line.slice(0, 24))).toEqual([
+    const { time: _time, ...withoutTime } = metadataRequest;
+    expect(formatEvents([withoutTime, sasl(), withoutTime]).map((line) => line.slice(0, 24))).toEqual([
       "   2  c0 → Metadata v12 ",
       "   7    0.000000  c0 → S",
       "   2              c0 → M",

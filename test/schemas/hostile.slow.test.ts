@@ -43,8 +43,8 @@ describe("parseMessage() with hostile schemas", () => {
     for (const key of keys) {
       for (const value of hostile.filter((value) => value !== "0+")) {
         const schema = { name: "M", type: "request", validVersions: "0", flexibleVersions: "0+" };
-        const hurt = JSON.stringify({ ...schema, [key]: value });
-        expect(parseError(hurt)).toContain(`${JSON.stringify(value)}`);
+        const invalidSchema = JSON.stringify({ ...schema, [key]: value });
+        expect(parseError(invalidSchema)).toContain(`${JSON.stringify(value)}`);
       }
     }
   });

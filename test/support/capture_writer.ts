@@ -15,13 +15,13 @@ export type Part = readonly [size: 1 | 2 | 4 | 8, value: number | bigint] | Uint
 
 /** Concatenates parts, big-endian by default. */
 export function pack(parts: readonly Part[], bigEndian = true): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + sizeOf(part), 0));
+  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + getPartSize(part), 0));
   const view = new DataView(bytes.buffer);
   let at = 0;
   for (const part of parts) {
     if (part instanceof Uint8Array) bytes.set(part, at);
     else putNumber(view, at, part[0], part[1], !bigEndian);
-    at += sizeOf(part);
+    at += getPartSize(part);
   }
   return bytes;
 }
@@ -50,7 +50,7 @@ export function timeAt(microseconds: number, seconds = 1_700_000_000): CaptureTi
   return { seconds: seconds + whole, nanoseconds };
 }
 
-function sizeOf(part: Part): number {
+function getPartSize(part: Part): number {
   return part instanceof Uint8Array ? part.length : part[0];
 }
 
@@ -388,13 +388,13 @@ export function ipv4(
   { protocol = 6, id = 1, fragment, totalLength, options = concat() }: Ipv4Options = {},
 ): Uint8Array<ArrayBuffer> {
   const header = 20 + options.length;
-  const place = fragment ? fragment.offset >> 3 | (fragment.more ? 0x2000 : 0) : 0x4000;
+  const fragmentField = fragment ? fragment.offset >> 3 | (fragment.more ? 0x2000 : 0) : 0x4000;
   return pack([
     [1, 0x40 | header >> 2],
     [1, 0],
     [2, totalLength ?? header + payload.length],
     [2, id],
-    [2, place],
+    [2, fragmentField],
     [1, 64],
     [1, protocol],
     [2, 0],
@@ -625,17 +625,17 @@ export interface ConversationOptions {
 /** The packets of a TCP connection. */
 export function conversation(options: ConversationOptions): ConversationPacket[] {
   const { requests = [], responses = [], handshake = true, fin = true } = options;
-  const talk = new Talk(options);
-  if (handshake) talk.shake();
+  const builder = new ConversationBuilder(options);
+  if (handshake) builder.addHandshake();
   for (let i = 0; i < Math.max(requests.length, responses.length); i++) {
-    if (requests[i]) talk.say("client", requests[i]!);
-    if (responses[i]) talk.say("server", responses[i]!);
+    if (requests[i]) builder.addData("client", requests[i]!);
+    if (responses[i]) builder.addData("server", responses[i]!);
   }
-  if (fin) talk.part();
-  return talk.packets;
+  if (fin) builder.addClose();
+  return builder.packets;
 }
 
-class Talk {
+class ConversationBuilder {
   readonly packets: ConversationPacket[] = [];
   readonly #options: ConversationOptions;
   readonly #ends: Record<"client" | "server", End>;
@@ -654,23 +654,23 @@ class Talk {
     this.#cuts = { client: options.cuts ?? [], server: options.responseCuts ?? [] };
   }
 
-  shake(): void {
+  addHandshake(): void {
     this.#send("client", "syn", FLAG.syn);
     this.#send("server", "syn", FLAG.syn | FLAG.ack);
     this.#send("client", "ack", FLAG.ack);
   }
 
-  part(): void {
+  addClose(): void {
     this.#send("client", "fin", FLAG.fin | FLAG.ack);
     this.#send("server", "fin", FLAG.fin | FLAG.ack);
     this.#send("client", "ack", FLAG.ack);
   }
 
-  say(from: "client" | "server", bytes: Uint8Array): void {
+  addData(from: "client" | "server", bytes: Uint8Array): void {
     const start = this.#sent[from];
     const most = this.#options.segmentBytes ?? 1448;
     for (let at = 0; at < bytes.length;) {
-      const cut = this.#cuts[from].find((place) => place > start + at) ?? Infinity;
+      const cut = this.#cuts[from].find((offset) => offset > start + at) ?? Infinity;
       const end = Math.min(at + most, cut - start, bytes.length);
       this.#send(from, "data", FLAG.ack | FLAG.psh, bytes.subarray(at, end));
       at = end;

@@ -4,7 +4,7 @@
  * Normalizes JSON text to Kafka's format: minimal escapes in strings, and a decimal point before
  * each exponent. Numbers are never parsed, so no digits are lost.
  */
-export function kafkaSpelling(json: string): string {
+export function normalizeJson(json: string): string {
   return json.replace(
     /"(?:[^"\\]|\\.)*"|-?[\d.]+[eE][-+]?\d+/g,
     (token) => token.startsWith('"') ? quoted(JSON.parse(token)) : exponential(token),

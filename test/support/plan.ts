@@ -119,12 +119,12 @@ const cache = new Map<string, MessageVersion>();
 /** Returns the model of one message version. */
 export function getMessageVersion(codec: MessageCodec, version: number): MessageVersion {
   const name = `${codec.name} v${version}`;
-  let place = cache.get(name);
-  if (!place) {
-    place = { name, codec, version, plan: new Planner(codec, version).struct(getShape(codec)) };
-    cache.set(name, place);
+  let model = cache.get(name);
+  if (!model) {
+    model = { name, codec, version, plan: new Planner(codec, version).struct(getShape(codec)) };
+    cache.set(name, model);
   }
-  return place;
+  return model;
 }
 
 function getShape({ name }: MessageCodec): Shape {
@@ -153,7 +153,7 @@ class Planner {
     return { fields, body, tagged, flexible: this.#flexible, min };
   }
 
-  #field(f: FieldShape, place: number): PlannedField {
+  #field(f: FieldShape, index: number): PlannedField {
     const compact = this.#flexible && NEVER_COMPACT[this.#message] !== f.name;
     const struct = f.struct && this.struct(f.struct);
     const element = { type: f.type, list: false, compact, nullable: false, struct };
@@ -163,7 +163,7 @@ class Planner {
       list: f.array === true,
       present: isInRange(f.versions, this.#version),
       nullable: isInRange(f.nullable, this.#version),
-      tag: isInRange(f.tagged, this.#version) ? findTag(this.#message, f.name, place) : -1,
+      tag: isInRange(f.tagged, this.#version) ? findTag(this.#message, f.name, index) : -1,
       default: getDefault(f, struct),
       optional: f.default !== undefined,
       ignorable: f.ignorable === true,
@@ -173,8 +173,8 @@ class Planner {
 }
 
 /** Returns the tag of a field, given its index among the struct's tagged fields. */
-export function findTag(message: string, field: string, place: number): number {
-  return OUT_OF_ORDER[message]?.[field] ?? place;
+export function findTag(message: string, field: string, index: number): number {
+  return OUT_OF_ORDER[message]?.[field] ?? index;
 }
 
 function isInRange(range: FieldShape["versions"] | undefined, version: number): boolean {

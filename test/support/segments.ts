@@ -65,11 +65,11 @@ export class Tracked {
 
   /** Pushes segments and returns the resulting chunks as text. */
   push(...inits: SegmentInit[]): string[] {
-    return this.pushOf(this.segments, ...inits);
+    return this.pushOn(this.segments, ...inits);
   }
 
   /** Pushes segments of another connection. */
-  pushOf(segments: Segments, ...inits: SegmentInit[]): string[] {
+  pushOn(segments: Segments, ...inits: SegmentInit[]): string[] {
     return inits.flatMap((init) => this.#texts(this.tracker.push(segments.of(init))));
   }
 

@@ -27,7 +27,7 @@ import {
   udp,
 } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
-import { allCuts, readItems, readSegmentItems, toJsonLines } from "./reading.ts";
+import { enumerateSplits, readItems, readSegmentItems, toJsonLines } from "./reading.ts";
 
 const data = counting(5);
 const smallPcap = pcapFile([{ data }, { data: counting(2), origLen: 9 }, { data: counting(0) }]);
@@ -50,7 +50,7 @@ describe("PacketReader returns the same items", () => {
   for (const [name, file, step] of files) {
     it(`however a ${name} file is split into chunks`, () => {
       const expected = toJsonLines(readItems(file));
-      const all = [...allCuts(file.length, step)];
+      const all = [...enumerateSplits(file.length, step)];
       const others = all.filter((cuts) =>
         toJsonLines(readItems(file, { cuts })).join() !== expected.join()
       );
@@ -62,7 +62,7 @@ describe("PacketReader returns the same items", () => {
   it("however a gzip file is split into chunks", async () => {
     const file = await compressGzip(smallPcap);
     const expected = toJsonLines(readItems(smallPcap));
-    for (const cuts of allCuts(file.length, 2)) {
+    for (const cuts of enumerateSplits(file.length, 2)) {
       expect(toJsonLines(readItems(file, { cuts }))).toEqual(expected);
     }
   });

@@ -9,7 +9,7 @@ import {
   member,
   stored,
 } from "../../protocol/records/compression/deflated.ts";
-import { gzipVerdicts } from "../../protocol/records/compression/gzip_verdicts.ts";
+import { createGzipCases } from "../../protocol/records/compression/gzip_verdicts.ts";
 import { ascii, concat, counting } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
@@ -65,15 +65,15 @@ describe("Gunzip", () => {
 
   // Unlike Kafka, it ignores header checksums and reports a truncated second header.
   it("matches Kafka on unusual gzip members, except for header checksums and a truncated second header", () => {
-    const verdicts = gzipVerdicts("some text")
+    const cases = createGzipCases("some text")
       .filter(([name]) => !/^a wrong checksum of|^half a header at the end/.test(name));
-    const differences = verdicts.filter(([, file, kafka]) => {
+    const differences = cases.filter(([, file, kafka]) => {
       const { bytes, code } = decompress(file);
       if (kafka === null) return code === undefined;
       return new TextDecoder().decode(bytes) !== kafka || code === "capture-truncated";
     });
     expect(differences.map(([name]) => name)).toEqual([]);
-    expect(verdicts.length).toBeGreaterThan(20);
+    expect(cases.length).toBeGreaterThan(20);
   });
 
   it("reports trailing data but ignores trailing zeros", () => {

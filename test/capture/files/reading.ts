@@ -81,7 +81,7 @@ export function formatSegment({ flow, seq, flags, payload, hole }: Segment): str
 }
 
 /** Yields every way to split `n` bytes once or twice, and then into single bytes. */
-export function* allCuts(n: number, step = 1): Generator<number[]> {
+export function* enumerateSplits(n: number, step = 1): Generator<number[]> {
   for (let a = 0; a <= n; a += step) yield [a];
   for (let a = 0; a <= n; a += step) for (let b = a; b <= n; b += step) yield [a, b];
   yield Array.from({ length: n }, (_, i) => i + 1);

@@ -239,7 +239,7 @@ describe("FlowTable", () => {
     keys.map(([source, destination, ports]) =>
       table.find(pack([[4, source], [4, destination]]), 0, ports)
     );
-  const keysOf = (n: number) =>
+  const createKeys = (n: number) =>
     Array.from(
       { length: n },
       (_, i) => [0x0a000001 + (i >> 1), 0x0a000000 + (i & 1), i * 7] as const,
@@ -247,25 +247,25 @@ describe("FlowTable", () => {
 
   it("keeps thousands of flows distinct and stable", () => {
     const table = new FlowTable(4);
-    const flows = find(table, keysOf(5_000));
+    const flows = find(table, createKeys(5_000));
     expect(new Set(flows.map(({ key }) => key)).size).toBe(5_000);
-    expect(find(table, keysOf(5_000)).every((flow, i) => flow === flows[i])).toBe(true);
+    expect(find(table, createKeys(5_000)).every((flow, i) => flow === flows[i])).toBe(true);
   });
   it("keeps colliding flows distinct", () => {
-    const meeting = keysOf(60_000).filter((key) =>
+    const colliding = createKeys(60_000).filter((key) =>
       (hashKey(Int32Array.from(key), 0, 3) & 1_023) === 5
     );
     const table = new FlowTable(4);
-    const flows = find(table, [...meeting, ...keysOf(2_000)]);
-    expect(meeting.length).toBeGreaterThan(40);
-    expect(find(table, meeting).every((flow, i) => flow === flows[i])).toBe(true);
+    const flows = find(table, [...colliding, ...createKeys(2_000)]);
+    expect(colliding.length).toBeGreaterThan(40);
+    expect(find(table, colliding).every((flow, i) => flow === flows[i])).toBe(true);
     expect(new Set(flows.map(({ key }) => key)).size).toBe(new Set(flows).size);
   });
   it("clears itself when full, including colliding flows", () => {
-    const meeting = keysOf(60_000).filter((key) =>
+    const colliding = createKeys(60_000).filter((key) =>
       (hashKey(Int32Array.from(key), 0, 3) & 1_023) === 5
     );
-    for (const keys of [keysOf(41), meeting.slice(0, 41)]) {
+    for (const keys of [createKeys(41), colliding.slice(0, 41)]) {
       const table = new FlowTable(4, 40);
       const flows = find(table, keys.slice(0, 40));
       expect(find(table, keys.slice(0, 40)).every((flow, i) => flow === flows[i])).toBe(true);

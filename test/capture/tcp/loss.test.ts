@@ -11,7 +11,7 @@ function startTracker(limits: Partial<CaptureLimits> = {}): Tracked {
 }
 
 const AHEAD = { seq: 5, data: "efgh" } as const;
-const GIVEN_UP = ["#0.0 hole 3 lost-segment", "#0.0 efgh"];
+const GAP_SKIPPED = ["#0.0 hole 3 lost-segment", "#0.0 efgh"];
 
 describe("TcpTracker reports a gap as lost", () => {
   it("at the end of the capture, and emits its size and the data after it", () => {
@@ -37,7 +37,7 @@ describe("TcpTracker reports a gap as lost", () => {
 
   it("and then continues in order, dropping the missing data if it arrives later", () => {
     const tracked = startTracker({ pendingSegments: 0 });
-    expect(tracked.push(AHEAD)).toEqual(GIVEN_UP);
+    expect(tracked.push(AHEAD)).toEqual(GAP_SKIPPED);
     expect(tracked.push({ seq: 9, data: "i" }, { seq: 2, data: "bcd" })).toEqual(["#0.0 i"]);
     expect(tracked.end()).toEqual(["#0 close end"]);
   });
@@ -54,7 +54,7 @@ describe("TcpTracker reports a gap as lost", () => {
     const tracked = startTracker();
     tracked.push(AHEAD, { side: 1, seq: 4, data: "D" }, { side: 1, seq: 1, data: "A" });
     expect(tracked.push({ side: 1, seq: 5, flags: "R" })).toEqual([
-      ...GIVEN_UP,
+      ...GAP_SKIPPED,
       "#0.1 hole 2 lost-segment",
       "#0.1 D",
       "#0 close reset by 1",
@@ -78,7 +78,7 @@ describe("TcpTracker reports a gap as lost", () => {
     const tracked = startTracker();
     tracked.push({ seq: 9, flags: "F", ms: 10 }, { side: 1, seq: 1, flags: "F" });
     const others = new Segments("10.0.0.3:1", "10.0.0.4:2");
-    expect(tracked.pushOf(others, { ms: 2_010.001 })).toEqual([
+    expect(tracked.pushOn(others, { ms: 2_010.001 })).toEqual([
       "#0.0 hole 7 lost-segment",
       "#0 close fin by 0",
       "#1 open",
@@ -90,12 +90,12 @@ describe("TcpTracker buffers data after a gap", () => {
   it("up to exactly pendingBytes", () => {
     for (const [limit, isLost] of [[3, true], [4, false], [5, false]] as const) {
       const tracked = startTracker({ pendingBytes: limit });
-      expect(tracked.push(AHEAD)).toEqual(isLost ? GIVEN_UP : []);
+      expect(tracked.push(AHEAD)).toEqual(isLost ? GAP_SKIPPED : []);
     }
     const tracked = startTracker({ pendingBytes: 6 });
     const more = tracked.push(AHEAD, { side: 1, seq: 9, data: "IJ" }, { seq: 12, data: "lm" });
     expect(more).toEqual([]);
-    expect(tracked.push({ seq: 14, data: "n" })).toEqual(GIVEN_UP);
+    expect(tracked.push({ seq: 14, data: "n" })).toEqual(GAP_SKIPPED);
   });
 
   it("without counting uncaptured bytes", () => {
@@ -106,7 +106,7 @@ describe("TcpTracker buffers data after a gap", () => {
     for (const [limit, isLost] of [[2, true], [3, false], [4, false]] as const) {
       const tracked = startTracker({ pendingSegments: limit });
       const segments = [AHEAD, { seq: 20, data: "t" }, { seq: 22, data: "v", flags: "F" }];
-      expect(tracked.push(...segments)).toEqual(isLost ? GIVEN_UP : []);
+      expect(tracked.push(...segments)).toEqual(isLost ? GAP_SKIPPED : []);
     }
   });
 
@@ -117,14 +117,14 @@ describe("TcpTracker buffers data after a gap", () => {
     ) {
       const tracked = startTracker({ pendingMs: 200 });
       tracked.push({ ...AHEAD, ms: 99 });
-      expect(tracked.push({ side: 1, seq: 1, ms })).toEqual(isLost ? GIVEN_UP : []);
+      expect(tracked.push({ side: 1, seq: 1, ms })).toEqual(isLost ? GAP_SKIPPED : []);
     }
   });
 
   it("without extending the timeout when more data arrives", () => {
     const tracked = startTracker({ pendingMs: 200 });
     tracked.push({ ...AHEAD, ms: 99 }, { seq: 11, data: "k", ms: 150 });
-    expect(tracked.push({ seq: 14, data: "n", ms: 300 })).toEqual(GIVEN_UP);
+    expect(tracked.push({ seq: 14, data: "n", ms: 300 })).toEqual(GAP_SKIPPED);
     expect(tracked.push({ seq: 15, data: "o", ms: 350 })).toEqual([]);
     expect(tracked.push({ seq: 16, data: "p", ms: 351 })).toEqual([
       "#0.0 hole 2 lost-segment",
@@ -147,11 +147,11 @@ describe("TcpTracker buffers data after a gap", () => {
     const tracked = startTracker({ pendingMs: 200 });
     const [second, third] = [new Segments("10.0.0.3:1", "10.0.0.4:2"), new Segments("10.0.0.5:3")];
     tracked.push({ ...AHEAD, ms: 100 });
-    tracked.pushOf(second, { seq: 1, data: "A", ms: 150 }, { seq: 3, data: "C" });
-    expect(tracked.pushOf(third, { ms: 300 })).toEqual(["#2 open"]);
-    expect(tracked.pushOf(third, { ms: 300.1 })).toEqual(GIVEN_UP);
-    expect(tracked.pushOf(third, { ms: 350.1 })).toEqual([]);
-    expect(tracked.pushOf(third, { ms: 350.2 })).toEqual([
+    tracked.pushOn(second, { seq: 1, data: "A", ms: 150 }, { seq: 3, data: "C" });
+    expect(tracked.pushOn(third, { ms: 300 })).toEqual(["#2 open"]);
+    expect(tracked.pushOn(third, { ms: 300.1 })).toEqual(GAP_SKIPPED);
+    expect(tracked.pushOn(third, { ms: 350.1 })).toEqual([]);
+    expect(tracked.pushOn(third, { ms: 350.2 })).toEqual([
       "#1.0 hole 1 lost-segment",
       "#1.0 C",
     ]);
@@ -161,13 +161,13 @@ describe("TcpTracker buffers data after a gap", () => {
     const tracked = startTracker({ pendingMs: 200 });
     const [second, third, clock] = [3, 4, 5].map((i) => new Segments(`10.0.0.${i}:1`));
     tracked.push({ ...AHEAD, ms: 0 }, { seq: 11, data: "k", ms: 90 });
-    tracked.pushOf(second!, { seq: 1, data: "A", ms: 50 }, { seq: 3, data: "C" });
+    tracked.pushOn(second!, { seq: 1, data: "A", ms: 50 }, { seq: 3, data: "C" });
     tracked.push({ seq: 2, data: "bcd", ms: 100 });
-    tracked.pushOf(third!, { seq: 1, data: "A", ms: 150 }, { seq: 3, data: "C" });
+    tracked.pushOn(third!, { seq: 1, data: "A", ms: 150 }, { seq: 3, data: "C" });
     // The first gap is filled. The second has waited since 90 ms and delays no other connection.
-    expect(tracked.pushOf(clock!, { ms: 210 })).toEqual(["#3 open"]);
-    expect(tracked.pushOf(clock!, { ms: 260 })).toEqual(["#1.0 hole 1 lost-segment", "#1.0 C"]);
-    expect(tracked.pushOf(clock!, { ms: 295 })).toEqual([]); // Checks the stream that has waited since 150 ms.
+    expect(tracked.pushOn(clock!, { ms: 210 })).toEqual(["#3 open"]);
+    expect(tracked.pushOn(clock!, { ms: 260 })).toEqual(["#1.0 hole 1 lost-segment", "#1.0 C"]);
+    expect(tracked.pushOn(clock!, { ms: 295 })).toEqual([]); // Checks the stream that has waited since 150 ms.
     expect(tracked.push({ seq: 9, data: "ij", ms: 296 })).toEqual([
       "#0.0 hole 2 lost-segment",
       "#0.0 k",
@@ -185,14 +185,14 @@ describe("TcpTracker buffers data after a gap", () => {
       "#0 open",
       "#0.0 a",
     ]);
-    expect(tracked.end().slice(0, 2)).toEqual(GIVEN_UP);
+    expect(tracked.end().slice(0, 2)).toEqual(GAP_SKIPPED);
   });
 
   it("and starts the timeout at the first timestamp if earlier packets had none", () => {
     const tracked = new Tracked({ pendingMs: 200 });
     tracked.push({ seq: 1, data: "a", ms: null }, { ...AHEAD, ms: null });
     expect(tracked.push({ seq: 9, ms: 5_000 }, { seq: 9, ms: 5_200 })).toEqual([]);
-    expect(tracked.push({ seq: 9, ms: 5_200.1 })).toEqual(GIVEN_UP);
+    expect(tracked.push({ seq: 9, ms: 5_200.1 })).toEqual(GAP_SKIPPED);
   });
 
   it("up to the default limits", () => {
@@ -221,13 +221,13 @@ describe("TcpTracker skips a gap that the receiver acknowledged", () => {
   it("after 64 more packets of the connection", () => {
     const tracked = startTracker();
     expect(tracked.push(AHEAD, acknowledge, ...some(63, nothing))).toEqual([]);
-    expect(tracked.push(nothing)).toEqual(GIVEN_UP);
+    expect(tracked.push(nothing)).toEqual(GAP_SKIPPED);
   });
 
   it("whether those packets are duplicate ACKs or come from the sender", () => {
     const tracked = startTracker();
     expect(tracked.push(AHEAD, ...some(32, acknowledge), ...some(32, { seq: 9 }))).toEqual([]);
-    expect(tracked.push({ seq: 9, data: "i" })).toEqual([...GIVEN_UP, "#0.0 i"]);
+    expect(tracked.push({ seq: 9, data: "i" })).toEqual([...GAP_SKIPPED, "#0.0 i"]);
   });
 
   it("unless the 64th packet fills it", () => {
@@ -240,21 +240,21 @@ describe("TcpTracker skips a gap that the receiver acknowledged", () => {
     const tracked = startTracker();
     tracked.push(AHEAD, { ...acknowledge, ms: 40 });
     expect(tracked.push({ ...nothing, ms: 139.999 })).toEqual([]);
-    expect(tracked.push({ ...nothing, ms: 140 })).toEqual(GIVEN_UP);
+    expect(tracked.push({ ...nothing, ms: 140 })).toEqual(GAP_SKIPPED);
   });
 
   it("without counting the packets of other connections", () => {
     const tracked = startTracker();
     const others = new Segments("10.0.0.3:1", "10.0.0.4:2");
     tracked.push(AHEAD, acknowledge);
-    expect(tracked.pushOf(others, ...some(100, { ms: 200 }))).toEqual(["#1 open"]);
+    expect(tracked.pushOn(others, ...some(100, { ms: 200 }))).toEqual(["#1 open"]);
   });
 
   it("unless only part of the gap was acknowledged", () => {
     const tracked = startTracker();
     expect(tracked.push(AHEAD, { ...acknowledge, ack: 4 }, ...some(100, nothing))).toEqual([]);
     expect(tracked.push({ ...acknowledge, ack: 5 }, ...some(63, nothing))).toEqual([]);
-    expect(tracked.push(nothing)).toEqual(GIVEN_UP);
+    expect(tracked.push(nothing)).toEqual(GAP_SKIPPED);
   });
 
   it("and starts counting when data follows the gap, if that is later than the ACK", () => {
@@ -262,14 +262,14 @@ describe("TcpTracker skips a gap that the receiver acknowledged", () => {
     expect(tracked.push(acknowledge, ...some(100, nothing), AHEAD, ...some(63, nothing))).toEqual(
       [],
     );
-    expect(tracked.push(nothing)).toEqual(GIVEN_UP);
+    expect(tracked.push(nothing)).toEqual(GAP_SKIPPED);
   });
 
   it("and starts counting at the first ACK, regardless of later ones", () => {
     const tracked = startTracker();
     tracked.push({ ...acknowledge, data: "A" }, { side: 1, seq: 2, ack: 9, data: "B" });
     tracked.push(AHEAD, ...some(30, nothing), { ...acknowledge, ack: 12 }, ...some(32, nothing));
-    expect(tracked.push(nothing)).toEqual(GIVEN_UP);
+    expect(tracked.push(nothing)).toEqual(GAP_SKIPPED);
   });
 
   it("even after many buffered segments have been emitted", () => {
@@ -289,7 +289,7 @@ describe("TcpTracker skips a gap that the receiver acknowledged", () => {
     expect(tracked.push(...segments, { ...acknowledge, ack: 12 }, ...some(32, nothing))).toEqual(
       [],
     );
-    expect(tracked.push(nothing)).toEqual(GIVEN_UP);
+    expect(tracked.push(nothing)).toEqual(GAP_SKIPPED);
     expect(tracked.push(...some(30, nothing))).toEqual([]);
     expect(tracked.push(nothing)).toEqual(["#0.0 hole 2 lost-segment", "#0.0 k"]);
   });
@@ -310,7 +310,7 @@ describe("TcpTracker skips a gap that the receiver acknowledged", () => {
     const tracked = startTracker();
     const wild = { ...acknowledge, ack: 2 + 2 ** 30 + 1 };
     expect(tracked.push(AHEAD, wild, ...some(100, nothing))).toEqual([]);
-    expect(tracked.push({ ...wild, ack: 2 + 2 ** 30 }, ...some(64, nothing))).toEqual(GIVEN_UP);
+    expect(tracked.push({ ...wild, ack: 2 + 2 ** 30 }, ...some(64, nothing))).toEqual(GAP_SKIPPED);
   });
 });
 
@@ -320,7 +320,7 @@ describe("TcpTracker's buffer limit for all connections", () => {
     const tracked = new Tracked(limits);
     const other = new Segments("10.0.0.3:1", "10.0.0.4:2");
     tracked.push({ seq: 1, data: "a" }, { seq: 3, data: "cdef" });
-    return tracked.pushOf(other, { seq: 1, data: "A" }, { seq: 3, data: "CDE" }).slice(2);
+    return tracked.pushOn(other, { seq: 1, data: "A" }, { seq: 3, data: "CDE" }).slice(2);
   }
 
   it("allows exactly totalPendingBytes and then flushes the oldest gap", () => {
@@ -334,7 +334,7 @@ describe("TcpTracker's buffer limit for all connections", () => {
     const tracked = new Tracked({ totalPendingBytes: 2 });
     tracked.push({ seq: 1, data: "a" }, { seq: 3, data: "c" }, { seq: 5, data: "e" });
     const other = new Segments("10.0.0.3:1", "10.0.0.4:2");
-    expect(tracked.pushOf(other, { seq: 1, data: "A" }, { seq: 3, data: "CDE" })).toEqual([
+    expect(tracked.pushOn(other, { seq: 1, data: "A" }, { seq: 3, data: "CDE" })).toEqual([
       "#1 open",
       "#1.0 A",
       "#0.0 hole 1 lost-segment",
@@ -362,7 +362,7 @@ describe("TcpTracker's buffer limit for all connections", () => {
     let lost = 0;
     for (let i = 0; i < 1_030; i++) {
       const segments = new Segments("10.0.0.3:9", `10.0.0.4:${1 + i}`);
-      const texts = tracked.pushOf(segments, { seq: 1, data: "a" }, { seq: 3, data: "c" });
+      const texts = tracked.pushOn(segments, { seq: 1, data: "a" }, { seq: 3, data: "c" });
       lost += texts.filter((text) => text.endsWith("lost-segment")).length;
       expect(lost).toBe(Math.max(0, i + 1 - 1_024));
     }

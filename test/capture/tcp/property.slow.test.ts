@@ -228,19 +228,19 @@ describe("TcpTracker with arbitrary segments", () => {
     for (let seed = 0; seed < 40; seed++) {
       const random = new Random(seed);
       const tracker = new TcpTracker({ limits });
-      const story = new ChunkChecker();
+      const checker = new ChunkChecker();
       const all = Array.from({ length: 6 }, (_, i) => new Segments(`10.0.0.${i}:1`, "10.0.0.1:1"));
       let ms = 0;
       for (let i = 0; i < 400; i++) {
         ms += random.chance(2) ? random.below(1_000) - 300 : random.below(20);
         for (const chunk of tracker.push(anySegment(random, random.one(all), ms))) {
-          story.take(chunk);
+          checker.take(chunk);
         }
       }
       const last = tracker.end();
-      for (const chunk of last) story.take(chunk);
-      expect(story.end(), `seed ${seed}`).toEqual([]);
-      chunks += story.chunks;
+      for (const chunk of last) checker.take(chunk);
+      expect(checker.end(), `seed ${seed}`).toEqual([]);
+      chunks += checker.chunks;
       const waited = last.map((chunk) => chunk.kind === "bytes" ? chunk.bytes.length : 0);
       expect(waited.reduce((sum, n) => sum + n, 0)).toBeLessThanOrEqual(limits.totalPendingBytes);
     }

@@ -18,10 +18,10 @@ describe("TcpTracker", () => {
   it("numbers connections from 0 in order of their first packet, with or without data", () => {
     const tracked = new Tracked();
     const all = ["10.0.0.3:1", "10.0.0.3:2", "10.0.0.3:3"].map((end) => new Segments(end));
-    expect(tracked.pushOf(all[0]!, { seq: 7, ack: 1 })).toEqual(["#0 open"]);
-    expect(tracked.pushOf(all[1]!, { side: 1, seq: 7, data: "x" })).toEqual(["#1 open", "#1.0 x"]);
-    expect(tracked.pushOf(all[2]!, { flags: "R" })).toEqual(["#2 open", "#2 close reset by 0"]);
-    expect(tracked.pushOf(all[0]!, { side: 1, seq: 1, data: "y" })).toEqual(["#0.1 y"]);
+    expect(tracked.pushOn(all[0]!, { seq: 7, ack: 1 })).toEqual(["#0 open"]);
+    expect(tracked.pushOn(all[1]!, { side: 1, seq: 7, data: "x" })).toEqual(["#1 open", "#1.0 x"]);
+    expect(tracked.pushOn(all[2]!, { flags: "R" })).toEqual(["#2 open", "#2 close reset by 0"]);
+    expect(tracked.pushOn(all[0]!, { side: 1, seq: 1, data: "y" })).toEqual(["#0.1 y"]);
   });
 
   it("attaches one connection object, with the endpoints of the first packet, to every chunk", () => {
@@ -53,7 +53,7 @@ describe("TcpTracker", () => {
   it("distinguishes connections by port if both addresses are equal, and accepts equal ports", () => {
     const local = new Segments("127.0.0.1:40000", "127.0.0.1:9092");
     const both = [{ seq: 1, data: "a" }, { side: 1, seq: 1, data: "A" }, { seq: 2, data: "b" }];
-    expect(new Tracked().pushOf(local, ...both as SegmentInit[])).toEqual([
+    expect(new Tracked().pushOn(local, ...both as SegmentInit[])).toEqual([
       "#0 open",
       "#0.0 a",
       "#0.1 A",
@@ -67,7 +67,7 @@ describe("TcpTracker", () => {
       { seq: 2, ack: 2, data: "a" },
       { side: 1, seq: 3, data: "b", ack: 3, flags: "F" },
     ];
-    expect(tracked.pushOf(self, ...segments as SegmentInit[])).toEqual([
+    expect(tracked.pushOn(self, ...segments as SegmentInit[])).toEqual([
       "#0 open",
       "#0.0 a",
       "#0.0 b",
@@ -374,7 +374,7 @@ describe("TcpTracker at the end of a connection", () => {
     const tracked = new Tracked();
     const other = new Segments("10.0.0.3:1");
     tracked.push({ seq: 1, data: "a" });
-    tracked.pushOf(other, { seq: 1, data: "A" });
+    tracked.pushOn(other, { seq: 1, data: "A" });
     tracked.push({ seq: 3, data: "c" });
     expect(tracked.end()).toEqual([
       "#1 close end",
@@ -388,12 +388,12 @@ describe("TcpTracker at the end of a connection", () => {
 });
 
 describe("TcpTracker's connection limits", () => {
-  const pairOf = (i: number) => new Segments(`10.0.0.3:${i}`);
+  const createSegments = (i: number) => new Segments(`10.0.0.3:${i}`);
 
   it("evict the least recently active connection above limits.connections", () => {
     for (const [limit, evicted] of [[2, 1], [3, 0], [4, 0]] as const) {
       const tracked = new Tracked({ connections: limit });
-      [1, 2, 1, 3].forEach((i) => tracked.pushOf(pairOf(i), { seq: 1 }));
+      [1, 2, 1, 3].forEach((i) => tracked.pushOn(createSegments(i), { seq: 1 }));
       const closed = tracked.chunks.filter(({ kind }) => kind === "close");
       expect(closed.map(({ connection }) => connection.number)).toEqual([1].slice(0, evicted));
     }
@@ -402,7 +402,7 @@ describe("TcpTracker's connection limits", () => {
   it("flush an evicted connection and use the time of its last packet", () => {
     const tracked = new Tracked({ connections: 1 });
     tracked.push({ seq: 1, data: "a" }, { seq: 3, data: "c", ms: 5 });
-    expect(tracked.pushOf(pairOf(1), { seq: 1, data: "x", ms: 90 })).toEqual([
+    expect(tracked.pushOn(createSegments(1), { seq: 1, data: "x", ms: 90 })).toEqual([
       "#0.0 hole 1 lost-segment",
       "#0.0 c",
       "#0 close evicted",
@@ -421,16 +421,16 @@ describe("TcpTracker's connection limits", () => {
 
   it("evict closed connections first", () => {
     const tracked = new Tracked({ connections: 2 });
-    tracked.pushOf(pairOf(1), { seq: 1 });
+    tracked.pushOn(createSegments(1), { seq: 1 });
     tracked.push(...ENDED);
-    expect(tracked.pushOf(pairOf(2), { seq: 1 })).toEqual(["#2 open"]);
-    expect(tracked.pushOf(pairOf(3), { seq: 1 })).toEqual(["#0 close evicted", "#3 open"]);
+    expect(tracked.pushOn(createSegments(2), { seq: 1 })).toEqual(["#2 open"]);
+    expect(tracked.pushOn(createSegments(3), { seq: 1 })).toEqual(["#0 close evicted", "#3 open"]);
   });
 
   it("bound the number of remembered closed connections", () => {
     const tracked = new Tracked();
     const reset = (i: number) =>
-      tracked.pushOf(new Segments(`10.0.0.3:${i}`), { seq: 1, flags: "R" }).length;
+      tracked.pushOn(new Segments(`10.0.0.3:${i}`), { seq: 1, flags: "R" }).length;
     const counts = Array.from({ length: 10_002 }, (_, i) => reset(i));
     expect(counts.every((n) => n === 2)).toBe(true);
     expect([reset(2), reset(0)]).toEqual([0, 2]);
@@ -440,7 +440,7 @@ describe("TcpTracker's connection limits", () => {
     for (const [ms, isIdle] of [[299.999999, false], [300, false], [300.000001, true]] as const) {
       const tracked = new Tracked({ idleMs: 200 });
       tracked.push({ seq: 1, data: "a", ms: 50 }, { seq: 2, data: "b", ms: 100 });
-      const closed = tracked.pushOf(pairOf(1), { ms });
+      const closed = tracked.pushOn(createSegments(1), { ms });
       expect(closed).toEqual(isIdle ? ["#0 close idle", "#1 open"] : ["#1 open"]);
       const more = tracked.push({ seq: 3, data: "c" });
       expect(more).toEqual(isIdle ? ["#2 open", "#2.0 c"] : ["#0.0 c"]);
@@ -450,7 +450,7 @@ describe("TcpTracker's connection limits", () => {
   it("use the time of the connection's last packet for an idle close", () => {
     const tracked = new Tracked({ idleMs: 200 });
     tracked.push({ seq: 1, data: "a", ms: 50 });
-    tracked.pushOf(pairOf(1), { ms: 900 });
+    tracked.pushOn(createSegments(1), { ms: 900 });
     expect(tracked.chunks[2]).toMatchObject({
       kind: "close",
       t: { seconds: 1_700_000_000, nanoseconds: 50e6 },
@@ -470,7 +470,7 @@ describe("TcpTracker's connection limits", () => {
     ) {
       const tracked = new Tracked(limits);
       tracked.push(first);
-      tracked.pushOf(pairOf(1), { ms: 900 });
+      tracked.pushOn(createSegments(1), { ms: 900 });
       expect(tracked.chunks[2]).toMatchObject(found(900, how));
     }
     const tracked = new Tracked();
@@ -483,7 +483,7 @@ describe("TcpTracker's connection limits", () => {
 
   it("do not time out a connection on its own next packet", () => {
     const tracked = new Tracked({ idleMs: 200 });
-    tracked.pushOf(pairOf(1), { ms: 10 });
+    tracked.pushOn(createSegments(1), { ms: 10 });
     const two = [{ seq: 1, data: "a", ms: 50 }, { seq: 2, data: "b", ms: 900 }];
     expect(tracked.push(...two)).toEqual(["#1 open", "#1.0 a", "#0 close idle", "#1.0 b"]);
     expect(tracked.push({ seq: 9_999, flags: "S", ms: 1_800 })).toEqual([
@@ -495,7 +495,7 @@ describe("TcpTracker's connection limits", () => {
   it("forget idle closed connections silently", () => {
     const tracked = new Tracked({ idleMs: 200 });
     tracked.push(...ENDED);
-    expect(tracked.pushOf(pairOf(1), { ms: 900 })).toEqual(["#1 open"]);
+    expect(tracked.pushOn(createSegments(1), { ms: 900 })).toEqual(["#1 open"]);
     expect(tracked.push({ seq: 1, data: "ab" })).toEqual(["#2 open", "#2.0 ab"]);
   });
 
@@ -503,7 +503,7 @@ describe("TcpTracker's connection limits", () => {
     const tracked = new Tracked({ idleMs: 0 });
     const none = { ms: null };
     tracked.push({ seq: 1, data: "a", ...none });
-    tracked.pushOf(pairOf(1), none, none);
+    tracked.pushOn(createSegments(1), none, none);
     const more = [{ seq: 2, data: "b", ms: 9_000 }, { seq: 3, data: "c", ms: 9_001 }];
     expect(tracked.push(...more)).toEqual(["#0.0 b", "#1 close idle", "#0.0 c"]);
   });
@@ -511,7 +511,7 @@ describe("TcpTracker's connection limits", () => {
   it("default to an idle timeout of 10 minutes", () => {
     const tracked = new Tracked();
     tracked.push({ seq: 1, ms: 0 });
-    expect(tracked.pushOf(pairOf(1), { ms: 600_000 })).toEqual(["#1 open"]);
-    expect(tracked.pushOf(pairOf(1), { ms: 600_000.001 })).toEqual(["#0 close idle"]);
+    expect(tracked.pushOn(createSegments(1), { ms: 600_000 })).toEqual(["#1 open"]);
+    expect(tracked.pushOn(createSegments(1), { ms: 600_000.001 })).toEqual(["#0 close idle"]);
   });
 });

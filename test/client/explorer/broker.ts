@@ -44,7 +44,7 @@ export function readFrame(bytes: Uint8Array, raw: boolean): Frame {
 }
 
 /** Returns the ways in which the broker may respond to a frame. */
-export function repliesTo({ apiKey, apiVersion }: Frame): readonly Reply[] {
+export function listReplies({ apiKey, apiVersion }: Frame): readonly Reply[] {
   switch (apiKey) {
     case ApiKey.ApiVersions:
       return apiVersion > 0
@@ -69,7 +69,7 @@ export interface BrokerTraits {
   readonly handshakeMax: number;
 }
 
-export function replyTo(frame: Frame, reply: Reply, traits: BrokerTraits): Uint8Array {
+export function encodeReply(frame: Frame, reply: Reply, traits: BrokerTraits): Uint8Array {
   const correlationId = frame.correlationId + (reply === "misnumbered" ? 1 : 0);
   switch (frame.apiKey) {
     case ApiKey.ApiVersions:

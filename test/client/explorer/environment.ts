@@ -13,9 +13,9 @@ import {
   type BrokerTraits,
   type Frame,
   INVALID_BYTES,
-  repliesTo,
+  listReplies,
   type Reply,
-  replyTo,
+  encodeReply,
 } from "./broker.ts";
 
 export interface Move {
@@ -196,13 +196,13 @@ export class Environment {
     const [head, next] = seen.awaitingResponse;
     if (!head) return [...moves, received("unsolicited", INVALID_BYTES["unsolicited"]!)];
     moves.push(...this.#replies(head).map((reply) => this.#reply(received, head, reply)));
-    const good = replyTo(head, "good", this.#traits);
+    const good = encodeReply(head, "good", this.#traits);
     for (const split of this.#traits.splits) {
       const delivery = { responses: 0, rest: good.subarray(split) };
       moves.push(received(`${split} bytes of a reply`, good.subarray(0, split), { delivery }));
     }
     if (next && this.#traits.coalesce) {
-      const both = concat(good, replyTo(next, "good", this.#traits));
+      const both = concat(good, encodeReply(next, "good", this.#traits));
       moves.push(received("two replies", both, { delivery: { responses: 2 } }));
     }
     return moves;
@@ -214,7 +214,7 @@ export class Environment {
 
   #replies(head: Frame): readonly Reply[] {
     const { wrongCluster, throttleMs } = this.#traits;
-    const replies = repliesTo(head).filter((reply) => reply !== "throttling" || throttleMs > 0);
+    const replies = listReplies(head).filter((reply) => reply !== "throttling" || throttleMs > 0);
     return wrongCluster && head.apiKey === ApiKey.ApiVersions
       ? [...replies, "wrongCluster"]
       : replies;
@@ -226,7 +226,7 @@ export class Environment {
     reply: Reply,
   ): Move {
     const throttleMs = reply === "throttling" ? this.#traits.throttleMs : 0;
-    return received(`${reply} reply`, replyTo(head, reply, this.#traits), {
+    return received(`${reply} reply`, encodeReply(head, reply, this.#traits), {
       delivery: { responses: 1, throttleMs },
       friendly: reply === "good",
     });

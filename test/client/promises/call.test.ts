@@ -12,7 +12,7 @@ import {
 import { decodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
 import {
   ADVERTISED,
-  closeIn,
+  expectCloseToTake,
   connected,
   Echo,
   expectNothingLeft,
@@ -508,7 +508,7 @@ describe("BrokerClient.send", () => {
     const sent = track(client.send(Produce, message(0), { ...options, timeoutMs: 100 }));
     await clock.advance(100);
     expect(getDetails(sent.error)).toMatchObject({ reason: "CALL_TIMEOUT", sent: "maybe" });
-    await closeIn(1000, world);
+    await expectCloseToTake(1000, world);
   });
 
   it("rejects requests that have a response, as call() rejects those that have none", async () => {

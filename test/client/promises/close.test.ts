@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Dial, Duplex } from "../../../codec/client/dialers/dialer.ts";
 import {
   ADVERTISED,
-  closeIn,
+  expectCloseToTake,
   collect,
   connected,
   connecting,
@@ -197,7 +197,7 @@ describe("BrokerClient.close", () => {
       );
       const call = track(world.client.call(Echo, "x"));
       await flush();
-      await closeIn(1000, world);
+      await expectCloseToTake(1000, world);
       expect(call.state).toBe("rejected");
       expect(freed).toBe(1);
       expectNothingLeft(world);

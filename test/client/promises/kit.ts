@@ -472,7 +472,7 @@ export async function connected(
 }
 
 /** Closes a client and checks that this takes exactly `ms`. */
-export async function closeIn(ms: number, { client, clock }: World): Promise<void> {
+export async function expectCloseToTake(ms: number, { client, clock }: World): Promise<void> {
   const closing = track(client.close());
   await clock.advance(ms - 1);
   expect(closing.state).toBe("pending");

@@ -3,7 +3,7 @@ import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
 import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
 import {
   ADVERTISED,
-  closeIn,
+  expectCloseToTake,
   collect,
   connected,
   Echo,
@@ -69,7 +69,7 @@ describe("a BrokerClient whose broker stops reading", () => {
       { reason: "CALL_TIMEOUT", sent: "maybe" },
       { reason: "CALL_TIMEOUT", sent: "no" },
     ]);
-    await closeIn(1000, world);
+    await expectCloseToTake(1000, world);
     expectNothingLeft(world);
   });
 });

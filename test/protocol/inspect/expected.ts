@@ -5,7 +5,7 @@ import { formatPath, type Path } from "../../../codec/protocol/wire/mod.ts";
 import type { MessageVersion, Plan, PlannedField } from "../../support/plan.ts";
 import { isDefault, type Message } from "../../support/same.ts";
 import { scan, type Site } from "../../support/scan.ts";
-import { shown } from "./leaves.ts";
+import { formatValue } from "./leaves.ts";
 
 /** Returns a sorted line with the path, type and value of each field of a message. */
 export function expectedFields({ plan }: MessageVersion, message: Message): string[] {
@@ -40,14 +40,14 @@ function addValue(f: PlannedField, value: unknown, path: Path, lines: string[]):
   const plain = value === null || !["struct", "bytes", "records"].includes(f.type);
   const measured = f.compact && ["string", "bytes", "records"].includes(f.type);
   const type = measured ? `compact ${f.type}` : f.type;
-  lines.push(`${formatPath(path)}: ${type}${plain ? ` = ${shown(value)}` : ""}`);
+  lines.push(`${formatPath(path)}: ${type}${plain ? ` = ${formatValue(value)}` : ""}`);
   if (f.type === "struct" && value !== null) addStruct(f.struct!, value as Message, path, lines);
 }
 
 /** Returns the same lines as `expectedFields`, from spans. */
 export function foundFields(spans: readonly Span[]): string[] {
   return spans.filter(({ role }) => role === "field").map(({ path, type, value }) =>
-    `${formatPath(path)}: ${type}${value === undefined ? "" : ` = ${shown(value)}`}`
+    `${formatPath(path)}: ${type}${value === undefined ? "" : ` = ${formatValue(value)}`}`
   ).sort();
 }
 

@@ -13,11 +13,11 @@ export function getLeaves(spans: readonly Span[]): Span[] {
 /** Formats a span on one line. */
 export function formatSpan({ start, end, part, role, path, type, value, parent }: Span): string {
   const place = `${start}-${end} in ${parent} ${part} ${formatPath(path)}`;
-  return `${place}: ${type} ${role}${value === undefined ? "" : ` = ${shown(value)}`}`;
+  return `${place}: ${type} ${role}${value === undefined ? "" : ` = ${formatValue(value)}`}`;
 }
 
 /** Describes a nesting or ordering error in the spans, or returns "". */
-export function treeProblem(spans: readonly Span[]): string {
+export function findTreeProblem(spans: readonly Span[]): string {
   for (const [i, { start, end, parent }] of spans.entries()) {
     const around = spans[parent];
     if (i > 0 !== (around !== undefined) || parent >= i) return `span ${i} is in ${parent}`;
@@ -34,7 +34,7 @@ export function treeProblem(spans: readonly Span[]): string {
 /**
  * Returns "" if the leaves cover `from` to `to` exactly once and in order, or describes the error.
  */
-export function coverProblem(spans: readonly Span[], from: number, to: number): string {
+export function findCoverageProblem(spans: readonly Span[], from: number, to: number): string {
   let at = from;
   for (const { start, end } of getLeaves(spans)) {
     if (start !== at) return `a leaf starts at ${start}, not at ${at}`;
@@ -53,12 +53,12 @@ export function flattenValues(message: unknown): Map<string, string> {
 function collect(value: unknown, path: Path, values: Map<string, string>): void {
   if (Array.isArray(value)) value.forEach((element, i) => collect(element, [...path, i], values));
   else if (typeof value !== "object" || value === null || value instanceof Uint8Array) {
-    values.set(formatPath(path), shown(value));
+    values.set(formatPath(path), formatValue(value));
   } else for (const [key, inner] of Object.entries(value)) collect(inner, [...path, key], values);
 }
 
 /** Formats a value so that different values produce different text. */
-export function shown(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (value instanceof Uint8Array) return `bytes ${toHex(value)}`;
   if (typeof value === "bigint") return `${value}n`;
   return Object.is(value, -0)
@@ -69,6 +69,6 @@ export function shown(value: unknown): string {
 }
 
 /** Returns the value at a path. */
-export function valueAt(message: unknown, path: Path): unknown {
+export function getValueAt(message: unknown, path: Path): unknown {
   return path.reduce((value, key) => (value as Record<string | number, unknown>)[key], message);
 }

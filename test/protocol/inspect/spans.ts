@@ -6,35 +6,35 @@ import type { MessageVersion } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";
 import { expectedFields, expectedNumbers, foundFields, foundNumbers } from "./expected.ts";
 import {
-  coverProblem,
+  findCoverageProblem,
   flattenValues,
   formatSpan,
   getLeaves,
-  shown,
-  treeProblem,
-  valueAt,
+  formatValue,
+  findTreeProblem,
+  getValueAt,
 } from "./leaves.ts";
 import { catchDecodeError } from "../../support/codec_errors.ts";
 
 type Traced = Trace<object>;
 
 /** Checks the trace of a body that an encoder produced. */
-export function messageProblem(place: MessageVersion, body: Uint8Array): string {
-  const trace = traceMessage(place.codec, body, place.version);
+export function findTraceProblem(messageVersion: MessageVersion, body: Uint8Array): string {
+  const trace = traceMessage(messageVersion.codec, body, messageVersion.version);
   const { spans, message } = trace;
-  return readableProblem(place, body, trace) ||
-    firstDifference(expectedFields(place, message as Message), foundFields(spans)) ||
-    firstDifference(expectedNumbers(place, body), foundNumbers(spans)) ||
-    bytesProblem(spans, message!, body);
+  return findValidInputProblem(messageVersion, body, trace) ||
+    firstDifference(expectedFields(messageVersion, message as Message), foundFields(spans)) ||
+    firstDifference(expectedNumbers(messageVersion, body), foundNumbers(spans)) ||
+    findBytesProblem(spans, message!, body);
 }
 
 /** Checks the trace of arbitrary bytes. */
-export function anyProblem(place: MessageVersion, body: Uint8Array): string {
-  const trace = traceMessage(place.codec, body, place.version);
-  return trace.error ? brokenProblem(place, body, trace) : readableProblem(place, body, trace);
+export function findArbitraryInputProblem(messageVersion: MessageVersion, body: Uint8Array): string {
+  const trace = traceMessage(messageVersion.codec, body, messageVersion.version);
+  return trace.error ? findInvalidInputProblem(messageVersion, body, trace) : findValidInputProblem(messageVersion, body, trace);
 }
 
-function readableProblem(
+function findValidInputProblem(
   { plan, codec, version }: MessageVersion,
   body: Uint8Array,
   trace: Traced,
@@ -45,10 +45,10 @@ function readableProblem(
   }
   const where = difference(plan, codec.decode(body, version) as Message, message as Message);
   if (where !== "") return `the message differs at ${where}`;
-  return treeProblem(spans) || coverProblem(spans, 0, body.length);
+  return findTreeProblem(spans) || findCoverageProblem(spans, 0, body.length);
 }
 
-function brokenProblem(
+function findInvalidInputProblem(
   { codec, version }: MessageVersion,
   body: Uint8Array,
   trace: Traced,
@@ -57,7 +57,7 @@ function brokenProblem(
   const plain = catchDecodeError(() => codec.decode(body, version));
   if (plain.message !== error?.message) return `another error: ${error}, not ${plain}`;
   if ("message" in trace || partial === undefined) return "a message, or nothing of it";
-  return treeProblem(spans) || coverProblem(spans, 0, spans[0]!.end);
+  return findTreeProblem(spans) || findCoverageProblem(spans, 0, spans[0]!.end);
 }
 
 function firstDifference(expected: readonly string[], found: readonly string[]): string {
@@ -68,12 +68,12 @@ function firstDifference(expected: readonly string[], found: readonly string[]):
 }
 
 /** Checks the data spans of bytes fields, whose values are not stored in the spans. */
-function bytesProblem(spans: readonly Span[], message: object, body: Uint8Array): string {
+function findBytesProblem(spans: readonly Span[], message: object, body: Uint8Array): string {
   for (const { role, type, path, start, end } of spans) {
     if (role !== "data" || !/bytes|records|unknown/.test(type)) continue;
-    const value = valueAt(message, path);
+    const value = getValueAt(message, path);
     const data = value instanceof Uint8Array ? value : (value as TaggedField).data;
-    if (shown(data) !== shown(body.subarray(start, end))) {
+    if (formatValue(data) !== formatValue(body.subarray(start, end))) {
       return `other bytes at ${formatPath(path)}`;
     }
   }
@@ -81,8 +81,8 @@ function bytesProblem(spans: readonly Span[], message: object, body: Uint8Array)
 }
 
 /** Checks the trace of each truncation of a body, in increments of `step` bytes. */
-export function prefixProblem(place: MessageVersion, body: Uint8Array, step = 1): string {
-  const { codec, version } = place;
+export function prefixProblem(messageVersion: MessageVersion, body: Uint8Array, step = 1): string {
+  const { codec, version } = messageVersion;
   const whole = traceMessage(codec, body, version);
   const leaves = getLeaves(whole.spans).map(lineWithin);
   const values = locateValues(whole, body);
@@ -90,9 +90,9 @@ export function prefixProblem(place: MessageVersion, body: Uint8Array, step = 1)
     const prefix = body.subarray(0, length);
     const trace = traceMessage(codec, prefix, version);
     const found = getLeaves(trace.spans).map(lineWithin);
-    const problem = brokenProblem(place, prefix, trace) ||
+    const problem = findInvalidInputProblem(messageVersion, prefix, trace) ||
       firstDifference(leaves.slice(0, found.length), found) ||
-      partialProblem(values, trace);
+      findPartialProblem(values, trace);
     if (problem !== "") return `${length} bytes: ${problem}`;
   }
   return "";
@@ -116,20 +116,20 @@ interface LocatedValue {
 /** Lists all values in a body. */
 function locateValues({ spans, message }: Traced, body: Uint8Array): LocatedValue[] {
   return spans.flatMap(({ role, path, type, value, end, start, parent }) => {
-    const place = formatPath(path);
-    if (role === "field" && value !== undefined) return [{ line: `${place} ${shown(value)}`, end }];
+    const messageVersion = formatPath(path);
+    if (role === "field" && value !== undefined) return [{ line: `${messageVersion} ${formatValue(value)}`, end }];
     if (role !== "data" || !/bytes|records|unknown/.test(type)) return [];
-    const line = `${place}${type.startsWith("unknown") ? ".data" : ""} ${
-      shown(body.subarray(start, end))
+    const line = `${messageVersion}${type.startsWith("unknown") ? ".data" : ""} ${
+      formatValue(body.subarray(start, end))
     }`;
     if (!type.startsWith("unknown")) return [{ line, end }];
-    const { tag } = valueAt(message, path) as TaggedField;
-    return [{ line, end: spans[parent]!.end }, { line: `${place}.tag ${tag}`, end }];
+    const { tag } = getValueAt(message, path) as TaggedField;
+    return [{ line, end: spans[parent]!.end }, { line: `${messageVersion}.tag ${tag}`, end }];
   });
 }
 
 /** Checks that the partial message has exactly the values that were read completely. */
-function partialProblem(values: readonly LocatedValue[], { partial, spans }: Traced): string {
+function findPartialProblem(values: readonly LocatedValue[], { partial, spans }: Traced): string {
   const read = spans[0]!.end;
   const expected = values.filter(({ end }) => end <= read).map(({ line }) => line);
   const found = Array.from(flattenValues(partial), ([path, value]) => `${path} ${value}`);

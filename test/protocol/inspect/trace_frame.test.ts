@@ -17,7 +17,7 @@ import { type FrameLine, goldenFrames } from "../../support/golden.ts";
 import { fromHex } from "../../support/hex.ts";
 import { getClientApi, getServerApi } from "../../support/vectors.ts";
 import { difference, failures } from "../messages/failures.ts";
-import { coverProblem, formatSpan, getLeaves, treeProblem } from "./leaves.ts";
+import { findCoverageProblem, formatSpan, getLeaves, findTreeProblem } from "./leaves.ts";
 
 const REQUEST = fromHex("00000010 003c 0001 00000007 0002 6364 00 00 01 00"); // DescribeCluster v1
 const RESPONSE = fromHex(
@@ -50,7 +50,7 @@ describe("tracing a golden frame", () => {
     expect(failures(golden, label, (line) => {
       const { spans, error, omitted } = traced(line, line.frame);
       if (error || omitted > 0) return `is not whole: ${error}`;
-      return treeProblem(spans) || coverProblem(spans, 0, line.frame.length);
+      return findTreeProblem(spans) || findCoverageProblem(spans, 0, line.frame.length);
     })).toEqual([]);
   });
   it("returns the same header, message and version as the decoder", () => {
@@ -229,7 +229,7 @@ describe("tracing an invalid frame", () => {
       const whole = getLeaves(traced(line, line.frame).spans);
       const steps = Math.ceil(line.frame.length / 15);
       for (let length = 0; length < line.frame.length; length += steps) {
-        const problem = cutProblem(line, length, whole.map(({ end }) => end));
+        const problem = findTruncationProblem(line, length, whole.map(({ end }) => end));
         if (problem !== "") return `${length} bytes: ${problem}`;
       }
       return "";
@@ -256,7 +256,7 @@ describe("tracing an invalid frame", () => {
     const { spans, message, error } = traceResponseFrame(DescribeCluster, frame, 1);
     expect(message?.clusterId).toBe("c");
     expect([error?.reason, error?.offset]).toEqual(["trailing-bytes", 43]);
-    expect([spans[0]!.end, coverProblem(spans, 0, 43)]).toEqual([43, ""]);
+    expect([spans[0]!.end, findCoverageProblem(spans, 0, 43)]).toEqual([43, ""]);
   });
   it("returns both the message and an error if a truncated ApiVersions response is valid as v0", () => {
     const frame = fromHex("0000000e 00000001 0000 00000000"); // version 1 without its last field
@@ -307,7 +307,7 @@ describe("tracing an invalid frame", () => {
 });
 
 /** Checks that a truncated frame still has a span for every value that it contains completely. */
-function cutProblem(line: FrameLine, length: number, ends: readonly number[]): string {
+function findTruncationProblem(line: FrameLine, length: number, ends: readonly number[]): string {
   const frame = line.frame.subarray(0, length);
   const { spans, error, version } = traced(line, frame);
   if (!(error instanceof DecodeError) || error.offset > length) return `error ${error}`;
@@ -315,5 +315,5 @@ function cutProblem(line: FrameLine, length: number, ends: readonly number[]): s
   if (length < 4) return difference(length === 0 ? "" : `${length}`, found.join());
   if (version !== line.version && line.direction === "response") return ""; // ApiVersions fell back to version 0.
   const whole = ends.filter((end) => end <= length);
-  return treeProblem(spans) || difference(whole.join(), found.join());
+  return findTreeProblem(spans) || difference(whole.join(), found.join());
 }

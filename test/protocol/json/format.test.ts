@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
-import { defaultTags, fetched, KITCHEN_JSON, KITCHEN_VALUE } from "./kitchen.ts";
+import { defaultTags, FETCH_SHAPE, KITCHEN_JSON, KITCHEN_VALUE } from "./kitchen.ts";
 import { allTagsShape } from "../../support/synthetic/all_tags.ts";
 import { kitchenShape } from "../../support/synthetic/kitchen.ts";
 import { catchEncodeError, errorMessage } from "../../support/codec_errors.ts";
@@ -41,7 +41,7 @@ describe("formatJson()", () => {
         '"st":{"x":0},"nSt":{"y":0},"late":7,"lateIgn":8}',
     );
     expect(formatJson(allTagsShape, {}, 1)).toBe('{"a":0}');
-    expect(formatJson(fetched, { topics: [{ name: "t", partitions: [{}] }] }, 4)).toBe(
+    expect(formatJson(FETCH_SHAPE, { topics: [{ name: "t", partitions: [{}] }] }, 4)).toBe(
       '{"topics":[{"name":"t","partitions":[{"offset":-1,"records":null}]}]}',
     );
   });
@@ -125,23 +125,23 @@ describe("formatJson() field types", () => {
   it("writes records as empty bytes, or their size", () => {
     const partition = { offset: 0n, records: new Uint8Array(61) };
     const message = { topics: [{ name: "t", partitions: [partition, { records: null }] }] };
-    expect(formatJson(fetched, message, 3)).toBe(
+    expect(formatJson(FETCH_SHAPE, message, 3)).toBe(
       '{"topics":[{"name":"t","partitions":[{"offset":0,"records":""},' +
         '{"offset":-1,"records":null}]}],"only":false}',
     );
-    expect(formatJson(fetched, message, 3, { records: "empty" })).toContain('"records":""}');
-    expect(formatJson(fetched, message, 3, { records: "size" })).toBe(
+    expect(formatJson(FETCH_SHAPE, message, 3, { records: "empty" })).toContain('"records":""}');
+    expect(formatJson(FETCH_SHAPE, message, 3, { records: "size" })).toBe(
       '{"topics":[{"name":"t","partitions":[{"offset":0,"recordsSizeInBytes":61},' +
         '{"offset":-1,"records":null}]}],"only":false}',
     );
   });
   it("includes an untagged field at its default, and omits the fields of other versions", () => {
-    expect(formatJson(fetched, { topics: [], old: [] }, 2)).toBe('{"topics":[],"old":[]}');
-    expect(formatJson(fetched, { topics: [], old: [] }, 4)).toBe('{"topics":[]}');
-    expect(errorMessage(() => formatJson(fetched, { old: [Uint8Array.of(1)] }, 4))).toBe(
+    expect(formatJson(FETCH_SHAPE, { topics: [], old: [] }, 2)).toBe('{"topics":[],"old":[]}');
+    expect(formatJson(FETCH_SHAPE, { topics: [], old: [] }, 4)).toBe('{"topics":[]}');
+    expect(errorMessage(() => formatJson(FETCH_SHAPE, { old: [Uint8Array.of(1)] }, 4))).toBe(
       "Cannot encode Fetched.old: the field exists only in versions 0-2 and must have its default value in this one",
     );
-    expect(errorMessage(() => formatJson(fetched, { only: true }, 4))).toBe(
+    expect(errorMessage(() => formatJson(FETCH_SHAPE, { only: true }, 4))).toBe(
       "Cannot encode Fetched.only: the field exists only in versions 3 and must have its default value in this one",
     );
   });
@@ -194,7 +194,7 @@ describe("formatJson() field types", () => {
   }
   it("rejects null for records in a version where they are not nullable", () => {
     const message = { topics: [{}, { partitions: [{ records: null }] }] };
-    expect(errorMessage(() => formatJson(fetched, message, 5))).toBe(
+    expect(errorMessage(() => formatJson(FETCH_SHAPE, message, 5))).toBe(
       "Cannot encode Fetched.topics[1].partitions[0].records: " +
         "expected Uint8Array, found null",
     );
@@ -203,21 +203,21 @@ describe("formatJson() field types", () => {
     expect(errorMessage(() => formatJson(kitchenShape, [], 0))).toBe(
       "Cannot encode Kitchen: expected struct, found array",
     );
-    expect(errorMessage(() => formatJson(fetched, {}, 1))).toBe(
+    expect(errorMessage(() => formatJson(FETCH_SHAPE, {}, 1))).toBe(
       "Cannot encode Fetched: expected version 2 to 5, found version 1",
     );
     for (const version of [-1, 6, 2.5, NaN]) {
-      expect(errorMessage(() => formatJson(fetched, {}, version))).toContain(
+      expect(errorMessage(() => formatJson(FETCH_SHAPE, {}, version))).toContain(
         `found version ${version}`,
       );
     }
-    expect(errorMessage(() => formatJson(fetched, {}, "2" as unknown as number))).toContain(
+    expect(errorMessage(() => formatJson(FETCH_SHAPE, {}, "2" as unknown as number))).toContain(
       "expected version 2 to 5, found version string",
     );
   });
   it("reports the path of the first invalid field", () => {
     const message = { topics: [{ name: "a" }, { name: "b", partitions: [{}, { offset: 1 }] }] };
-    const { path } = catchEncodeError(() => formatJson(fetched, message, 2));
+    const { path } = catchEncodeError(() => formatJson(FETCH_SHAPE, message, 2));
     expect(path).toEqual(["topics", 1, "partitions", 1, "offset"]);
   });
   it("never includes a field's value in an error", () => {
@@ -237,7 +237,7 @@ describe("formatJson() message sizes", () => {
       { length: 20_000 },
       (_, i) => ({ name: `topic\n${i}`, partitions: [] }),
     );
-    expect(formatJson(fetched, { topics }, 4).length).toBe(
+    expect(formatJson(FETCH_SHAPE, { topics }, 4).length).toBe(
       20_000 * '{"name":"topic\\n","partitions":[]},'.length + 88_890 + '{"topics":[]}'.length - 1,
     );
   });

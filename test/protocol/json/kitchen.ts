@@ -46,7 +46,7 @@ export const defaultTags = {
 };
 
 /** A shape with records, nested arrays of structs, and fields limited to some versions. */
-export const fetched: Shape = {
+export const FETCH_SHAPE: Shape = {
   name: "Fetched",
   minVersion: 2,
   maxVersion: 5,

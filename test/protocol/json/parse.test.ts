@@ -2,7 +2,7 @@ import { DecodeError } from "../../../mod.ts";
 import { describe, expect, it } from "vitest";
 import { formatJson, parseJson, type Shape } from "../../../codec/protocol/json/mod.ts";
 import { fetchResponseShape } from "../../../codec/protocol/messages/fetch.ts";
-import { defaultTags, fetched, KITCHEN_JSON, KITCHEN_VALUE } from "./kitchen.ts";
+import { defaultTags, FETCH_SHAPE, KITCHEN_JSON, KITCHEN_VALUE } from "./kitchen.ts";
 import { allTagsShape } from "../../support/synthetic/all_tags.ts";
 import { kitchenShape } from "../../support/synthetic/kitchen.ts";
 import { catchDecodeError, errorMessage, errorReason } from "../../support/codec_errors.ts";
@@ -22,7 +22,7 @@ function kitchenField(name: string, value: string): unknown {
   return (parseJson(kitchenShape, kitchenText(name, value), 0) as Record<string, unknown>)[name];
 }
 /** Returns the path and problem of the error for one replaced value. */
-function why(name: string, value: string): string {
+function getProblem(name: string, value: string): string {
   return errorMessage(() => kitchenField(name, value)).replace(
     /^Cannot decode Kitchen\.(\S+) at character \d+/,
     "$1",
@@ -89,16 +89,16 @@ describe("parseJson()", () => {
     expect(parseJson(kitchenShape, blanks, 0)).toEqual(KITCHEN_VALUE);
   });
   it("rejects an unsupported version", () => {
-    expect(errorMessage(() => parseJson(fetched, "{}", 6))).toBe(
+    expect(errorMessage(() => parseJson(FETCH_SHAPE, "{}", 6))).toBe(
       "Cannot decode Fetched at character 0: expected version 2 to 5, found version 6",
     );
-    expect(errorReason(() => parseJson(fetched, "{}", 6))).toBe("unsupported-version at 0");
-    expect(errorMessage(() => parseJson(fetched, "{}", NaN))).toContain("found version NaN");
+    expect(errorReason(() => parseJson(FETCH_SHAPE, "{}", 6))).toBe("unsupported-version at 0");
+    expect(errorMessage(() => parseJson(FETCH_SHAPE, "{}", NaN))).toContain("found version NaN");
   });
   it("reports the reason, path and offset of an error", () => {
     const text = '{"topics":[{"name":"a","partitions":[{"offset":0,"records":5}]}]}';
     const { message, reason, path, offset, expected, found } = catchDecodeError(() =>
-      parseJson(fetched, text, 4)
+      parseJson(FETCH_SHAPE, text, 4)
     );
     expect(reason).toBe("invalid-json");
     expect(message).toBe(
@@ -132,7 +132,7 @@ describe("parseJson() object keys", () => {
       `Cannot decode Kitchen.st.x at character ${KITCHEN_JSON.indexOf('{"x"')}: ` +
         "the field is required but missing",
     );
-    expect(errorMessage(() => parseJson(fetched, '{"topics":[{"name":""}]}', 4))).toBe(
+    expect(errorMessage(() => parseJson(FETCH_SHAPE, '{"topics":[{"name":""}]}', 4))).toBe(
       "Cannot decode Fetched.topics[0].partitions at character 11: " +
         "the field is required but missing",
     );
@@ -302,7 +302,7 @@ describe("parseJson() field types", () => {
   ];
   for (const [row, name, json, expectedMessage] of rejected) {
     it(`rejects ${json} as ${row}`, () => {
-      expect(why(name, json)).toBe(expectedMessage);
+      expect(getProblem(name, json)).toBe(expectedMessage);
     });
   }
 
@@ -332,16 +332,16 @@ describe("parseJson() field types", () => {
   });
   it("accepts null if any version of the message allows it", () => {
     const text = '{"topics":[{"name":"","partitions":[{"offset":0,"records":null}]}]}';
-    const { topics } = parseJson(fetched, text, 5) as { topics: { partitions: object[] }[] };
+    const { topics } = parseJson(FETCH_SHAPE, text, 5) as { topics: { partitions: object[] }[] };
     expect(topics[0]?.partitions).toEqual([{ offset: 0n, records: null }]);
     // Nullable in versions 0 and 1, which the message does not have.
-    expect(errorMessage(() => parseJson(fetched, '{"topics":[],"only":null}', 3))).toBe(
+    expect(errorMessage(() => parseJson(FETCH_SHAPE, '{"topics":[],"only":null}', 3))).toBe(
       "Cannot decode Fetched.only at character 20: expected bool, found null",
     );
   });
   it("reads records as base64", () => {
     const text = '{"topics":[{"name":"","partitions":[{"offset":0,"records":"AQID"}]}]}';
-    expect(parseJson(fetched, text, 4)).toEqual({
+    expect(parseJson(FETCH_SHAPE, text, 4)).toEqual({
       topics: [{ name: "", partitions: [{ offset: 0n, records: Uint8Array.of(1, 2, 3) }] }],
       old: [],
       only: false,
@@ -349,7 +349,7 @@ describe("parseJson() field types", () => {
   });
   it("requires a records field that the version has", () => {
     const text = '{"topics":[{"name":"","partitions":[{"offset":0}]}]}';
-    expect(errorMessage(() => parseJson(fetched, text, 4))).toContain(
+    expect(errorMessage(() => parseJson(FETCH_SHAPE, text, 4))).toContain(
       "partitions[0].records at character 36: the field is required but missing",
     );
   });
@@ -378,13 +378,13 @@ describe("parseJson() with hostile input", () => {
     expect(errorMessage(() => parseJson(allTagsShape, `{"a":${digits}}`, 0))).toBe(
       "Cannot decode AllTags.a at character 5: expected int8, found integer out of range",
     );
-    expect(why("i64", digits)).toBe("i64: expected int64, found integer out of range");
-    expect(why("f64", `${digits}.0`)).toBe("f64: expected float64, found number out of range");
+    expect(getProblem("i64", digits)).toBe("i64: expected int64, found integer out of range");
+    expect(getProblem("f64", `${digits}.0`)).toBe("f64: expected float64, found number out of range");
     expect(kitchenField("f64", `0.${digits}`)).toBe(1);
     expect(kitchenField("s", `"${"\\n".repeat(1_000_000)}"`)).toBe("\n".repeat(1_000_000));
-    expect(why("id", `"${"A".repeat(1_000_000)}"`)).toContain("found another string");
-    expect(why("b", `"${"=".repeat(1_000_000)}"`)).toContain("found another string");
-    expect(why("b", `"${" ".repeat(1_000_000)}!"`)).toContain("found another string");
+    expect(getProblem("id", `"${"A".repeat(1_000_000)}"`)).toContain("found another string");
+    expect(getProblem("b", `"${"=".repeat(1_000_000)}"`)).toContain("found another string");
+    expect(getProblem("b", `"${" ".repeat(1_000_000)}!"`)).toContain("found another string");
     expect(parseJson(allTagsShape, `{"a":0${" ".repeat(1_000_000)}}`, 0)).toEqual(defaultTags);
     expect(parseJson(allTagsShape, `{${'"a":1,'.repeat(100_000)}"a":0}`, 0)).toEqual(defaultTags);
   });

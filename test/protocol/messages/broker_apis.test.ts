@@ -190,17 +190,17 @@ describe("DescribeCluster", () => {
 });
 
 describe("DescribeConfigs", () => {
-  const requestOf = (configurationKeys: readonly string[] | null, includeSynonyms: boolean) => ({
+  const createRequest = (configurationKeys: readonly string[] | null, includeSynonyms: boolean) => ({
     resources: [{ resourceType: 4, resourceName: "1", configurationKeys }],
     includeSynonyms,
     includeDocumentation: false,
   });
   const requests = [
-    ["D0q", 0, requestOf(null, false)],
-    ["D1q", 1, requestOf(null, false)],
-    ["D3q", 3, requestOf(null, false)],
-    ["D4q", 4, requestOf(null, false)],
-    ["D5q", 4, requestOf(["a", "b"], true)],
+    ["D0q", 0, createRequest(null, false)],
+    ["D1q", 1, createRequest(null, false)],
+    ["D3q", 3, createRequest(null, false)],
+    ["D4q", 4, createRequest(null, false)],
+    ["D5q", 4, createRequest(["a", "b"], true)],
   ] as const;
   for (const [id, version, request] of requests) {
     it(`encodes and decodes request v${version}: ${VECTORS[id]}`, () => {

@@ -6,7 +6,7 @@ import { type Known, known, listVersions } from "./known.ts";
 import { difference, failures } from "./failures.ts";
 import { type BodyLine, goldenBodies } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
-import { kafkaSpelling } from "../../support/json_text.ts";
+import { normalizeJson } from "../../support/json_text.ts";
 import { roundTripJson } from "./json_round_trip.ts";
 import { encodeInto } from "../../../codec/protocol/wire/entry.ts";
 
@@ -53,7 +53,7 @@ for (const { name, lines: count, lossyLines } of FILES) {
 
     it("formatJson() matches Kafka's JSON", () => {
       expect(failing(lines, ({ body, version, json }, { decode, shape }) => {
-        return difference(kafkaSpelling(json), formatJson(shape, decode(body, version), version));
+        return difference(normalizeJson(json), formatJson(shape, decode(body, version), version));
       })).toEqual([]);
     });
 

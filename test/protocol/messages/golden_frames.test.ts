@@ -22,7 +22,7 @@ import {
   type RecordLine,
 } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
-import { kafkaSpelling } from "../../support/json_text.ts";
+import { normalizeJson } from "../../support/json_text.ts";
 import { varintAt } from "../../support/varint.ts";
 import { getClientApi, getServerApi, splitFrameLine } from "../../support/vectors.ts";
 import { roundTripJson } from "./json_round_trip.ts";
@@ -47,7 +47,7 @@ for (const { name, count, lossyLines } of FILES) {
     it("formatJson() matches Kafka's JSON for header and body", () => {
       expect(failures(lines, frameLabel, (line) => {
         const { header, body } = roundTrip(line);
-        const expected = `${kafkaSpelling(line.header)} ${kafkaSpelling(line.body)}`;
+        const expected = `${normalizeJson(line.header)} ${normalizeJson(line.body)}`;
         return difference(expected, `${headerJson(line, header)} ${bodyJson(line, body)}`);
       })).toEqual([]);
     });
@@ -120,7 +120,7 @@ describe(`the golden file ${RECORDS}`, () => {
     expect(failures(records, recordLabel, ({ record, version, value, json }) => {
       const { decode, shape } = known.get(record)!;
       const found = formatJson(shape, decode(unframed(value).body, version), version);
-      return difference(kafkaSpelling(json), found);
+      return difference(normalizeJson(json), found);
     })).toEqual([]);
   });
 

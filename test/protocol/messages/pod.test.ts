@@ -114,7 +114,7 @@ describe("a pod in MetadataResponse", () => {
 });
 
 describe("pod values", () => {
-  const sectionOf = (pod: string | null) =>
+  const encodeTaggedSection = (pod: string | null) =>
     toHex(encodeBrokerRegistrationRequest({ ...REGISTRATION, pod }, 4)).slice(
       VECTORS.BR4.length - 2,
     );
@@ -122,7 +122,7 @@ describe("pod values", () => {
     decodeBrokerRegistrationRequest(fromHex(VECTORS.BR4.slice(0, -2) + section), 4).pod;
 
   it("omit the tag for null, and decode a missing tag as null", () => {
-    expect(sectionOf(null)).toBe("00");
+    expect(encodeTaggedSection(null)).toBe("00");
     expect(podIn("00")).toBe(null);
   });
 
@@ -136,7 +136,7 @@ describe("pod values", () => {
   });
 
   it("distinguish an empty string from null", () => {
-    expect(sectionOf("")).toBe("01000101");
+    expect(encodeTaggedSection("")).toBe("01000101");
     expect(podIn("01000101")).toBe("");
   });
 
@@ -149,14 +149,14 @@ describe("pod values", () => {
   for (const [length, head] of heads) {
     it(`round-trip at ${length} bytes`, () => {
       const section = toHex(fromHex(`${head} ${"61".repeat(length)}`));
-      expect(sectionOf("a".repeat(length))).toBe(section);
+      expect(encodeTaggedSection("a".repeat(length))).toBe(section);
       expect(podIn(section)).toBe("a".repeat(length));
     });
   }
 
   it("are rejected at 32768 UTF-8 bytes by both encoder and decoder", () => {
     for (const pod of ["a".repeat(32768), "é".repeat(16384)]) {
-      expect(catchEncodeError(() => sectionOf(pod)).path).toEqual(["pod"]);
+      expect(catchEncodeError(() => encodeTaggedSection(pod)).path).toEqual(["pod"]);
     }
     const section = toHex(fromHex(`01 00 838002 818002 ${"61".repeat(32768)}`));
     expect(catchDecodeError(() => podIn(section))).toMatchObject({
@@ -168,11 +168,11 @@ describe("pod values", () => {
   });
 
   it("appear in JSON unless they are null", () => {
-    const jsonOf = (pod: string | null) =>
+    const toJson = (pod: string | null) =>
       formatJson(describeClusterResponseShape, clusterResponse(true, pod), 2);
-    expect(jsonOf(CANARY)).toContain('"isFenced":true,"pod":"canary-broker"}');
-    expect(jsonOf("")).toContain('"isFenced":true,"pod":""}');
-    expect(jsonOf(null)).toContain('"isFenced":true}');
+    expect(toJson(CANARY)).toContain('"isFenced":true,"pod":"canary-broker"}');
+    expect(toJson("")).toContain('"isFenced":true,"pod":""}');
+    expect(toJson(null)).toContain('"isFenced":true}');
   });
 });
 

@@ -52,14 +52,14 @@ function differences(crc: typeof crc32, polynomial: number): string[] {
   const wrong: string[] = [];
   for (let start = 0; start < 9; start++) {
     for (let end = start; end <= bytes.length; end++) {
-      const expected = divided(bytes.slice(start, end), polynomial);
+      const expected = computeBitwiseCrc(bytes.slice(start, end), polynomial);
       if (crc(bytes, start, end) !== expected) wrong.push(`${start} to ${end}`);
     }
   }
   return wrong;
 }
 
-function divided(all: Uint8Array, polynomial: number): number {
+function computeBitwiseCrc(all: Uint8Array, polynomial: number): number {
   let c = -1;
   for (const byte of all) {
     c ^= byte;

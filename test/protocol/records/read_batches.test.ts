@@ -232,17 +232,17 @@ describe("readBatches()", () => {
   });
   it("rejects a wrong length even if the checksum is valid", () => {
     const wrong: string[] = [];
-    for (let lie = -8; lie <= 8; lie++) {
-      if (lie === 0) continue;
+    for (let delta = -8; delta <= 8; delta++) {
+      if (delta === 0) continue;
       const set = patch(
         concat(twoRecords, leaderChange),
         8,
-        hexInt32(twoRecords.length - 12 + lie),
+        hexInt32(twoRecords.length - 12 + delta),
       );
-      const lying = withChecksum(set.subarray(0, twoRecords.length + lie));
-      for (const bytes of [set, concat(lying, set.subarray(lying.length)), lying]) {
+      const wrongLength = withChecksum(set.subarray(0, twoRecords.length + delta));
+      for (const bytes of [set, concat(wrongLength, set.subarray(wrongLength.length)), wrongLength]) {
         const result = outcome(() => [...readBatches(bytes)].map((batch) => readRecords(batch)));
-        if (!isCorrupt(result)) wrong.push(`${lie}: ${result}`);
+        if (!isCorrupt(result)) wrong.push(`${delta}: ${result}`);
       }
     }
     expect(wrong).toEqual([]);
@@ -321,23 +321,23 @@ describe("readBatches()", () => {
     }
   });
   it("decodes the attribute bits", () => {
-    const attributesOf = (hex: string) => {
+    const readAttributes = (hex: string) => {
       const { codec, timestampType, isTransactional, isControl, deleteHorizonMs } = readSingleBatch(
         withChecksum(patch(twoRecords, 21, hex)),
       );
       return [codec, timestampType, isTransactional, isControl, deleteHorizonMs];
     };
-    expect(attributesOf("0000")).toEqual(["none", "create", false, false, null]);
-    expect(attributesOf("0001")).toEqual(["gzip", "create", false, false, null]);
-    expect(attributesOf("0002")).toEqual(["snappy", "create", false, false, null]);
-    expect(attributesOf("0003")).toEqual(["lz4", "create", false, false, null]);
-    expect(attributesOf("0004")).toEqual(["zstd", "create", false, false, null]);
-    expect(attributesOf("0008")).toEqual(["none", "logAppend", false, false, null]);
-    expect(attributesOf("0010")).toEqual(["none", "create", true, false, null]);
-    expect(attributesOf("0020")).toEqual(["none", "create", false, true, null]);
-    expect(attributesOf("0040")).toEqual(["none", "create", false, false, 1_700_000_000_000n]);
-    expect(attributesOf("ff80")).toEqual(["none", "create", false, false, null]);
-    expect(attributesOf("fffc")).toEqual([
+    expect(readAttributes("0000")).toEqual(["none", "create", false, false, null]);
+    expect(readAttributes("0001")).toEqual(["gzip", "create", false, false, null]);
+    expect(readAttributes("0002")).toEqual(["snappy", "create", false, false, null]);
+    expect(readAttributes("0003")).toEqual(["lz4", "create", false, false, null]);
+    expect(readAttributes("0004")).toEqual(["zstd", "create", false, false, null]);
+    expect(readAttributes("0008")).toEqual(["none", "logAppend", false, false, null]);
+    expect(readAttributes("0010")).toEqual(["none", "create", true, false, null]);
+    expect(readAttributes("0020")).toEqual(["none", "create", false, true, null]);
+    expect(readAttributes("0040")).toEqual(["none", "create", false, false, 1_700_000_000_000n]);
+    expect(readAttributes("ff80")).toEqual(["none", "create", false, false, null]);
+    expect(readAttributes("fffc")).toEqual([
       "zstd",
       "logAppend",
       true,

@@ -329,7 +329,7 @@ describe("readRecords() limits", () => {
     );
   });
   it("charge records, views, headers and strings to the budget", () => {
-    const costOf = (count: number, block: string) => {
+    const measureCost = (count: number, block: string) => {
       const batch = readSingleBatch(withBlock(twoRecords, count, block));
       for (let budget = 0;; budget++) {
         const result = outcome(() => readRecords(batch, { limits: { budget } }));
@@ -338,12 +338,12 @@ describe("readRecords() limits", () => {
       }
     };
     const list = 48;
-    expect(costOf(1, "0c000000010100")).toBe(list + 152);
-    expect(costOf(8, eight)).toBe(list + 8 * 152);
-    expect(costOf(1, "1000000002ff02ff00")).toBe(list + 152 + 2 * 208);
-    expect(costOf(1, "0c000000000000")).toBe(list + 152);
-    expect(costOf(1, "140000000101" + "04" + "0001" + "0001")).toBe(2 * list + 152 + 2 * 56);
-    expect(costOf(1, "160000000101" + "02" + "0461" + "61" + "02" + "ff"))
+    expect(measureCost(1, "0c000000010100")).toBe(list + 152);
+    expect(measureCost(8, eight)).toBe(list + 8 * 152);
+    expect(measureCost(1, "1000000002ff02ff00")).toBe(list + 152 + 2 * 208);
+    expect(measureCost(1, "0c000000000000")).toBe(list + 152);
+    expect(measureCost(1, "140000000101" + "04" + "0001" + "0001")).toBe(2 * list + 152 + 2 * 56);
+    expect(measureCost(1, "160000000101" + "02" + "0461" + "61" + "02" + "ff"))
       .toBe(2 * list + 152 + 56 + 26 + 208);
   });
   it("allow many small headers but reject those with the highest memory amplification", () => {

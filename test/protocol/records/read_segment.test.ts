@@ -16,7 +16,7 @@ import {
   batchesIn,
   chunked,
   first,
-  outline,
+  summarizeLog,
   readEvents,
   recordsIn,
   second,
@@ -133,27 +133,27 @@ describe("readSegment() with an invalid source", () => {
 describe("readSegment() with a corrupt log", () => {
   it("reports a partial last batch for every truncation", async () => {
     for (let n = 1; n < second.length; n++) {
-      expect(await outline(concat(first, second.subarray(0, n))), `${n} bytes`)
+      expect(await summarizeLog(concat(first, second.subarray(0, n))), `${n} bytes`)
         .toEqual(["0", `partial ${first.length}+${n}`]);
     }
   });
   it("reports trailing zeros as preallocated", async () => {
     for (const n of [12, 17, 61, 5_000_000]) {
-      expect(await outline(new Blob([first as Uint8Array<ArrayBuffer>, new Uint8Array(n)])))
+      expect(await summarizeLog(new Blob([first as Uint8Array<ArrayBuffer>, new Uint8Array(n)])))
         .toEqual(["0", `preallocated ${first.length}+${n}`]);
     }
   });
   it("finds the next batch after zeros", async () => {
     for (const n of [17, 100, 100_000]) {
       const log = concat(first, new Uint8Array(n), second);
-      expect(await outline(log)).toEqual(["0", `corrupt ${first.length}+${n}`, "10"]);
+      expect(await summarizeLog(log)).toEqual(["0", `corrupt ${first.length}+${n}`, "10"]);
     }
   });
   it("finds the next batch after garbage", async () => {
     const random = new Random(11);
     for (let n = 17; n < 400; n += 13) {
-      const rubbish = Array.from({ length: n }, () => 3 + random.below(250));
-      expect(await outline(concat(first, rubbish, second, third)), `${n} bytes`)
+      const garbage = Array.from({ length: n }, () => 3 + random.below(250));
+      expect(await summarizeLog(concat(first, garbage, second, third)), `${n} bytes`)
         .toEqual(["0", `corrupt ${first.length}+${n}`, "10", "20"]);
     }
   });
@@ -162,7 +162,7 @@ describe("readSegment() with a corrupt log", () => {
       const broken = second.slice();
       if (at === 11) broken.fill(0, 8, 11);
       broken[at] = value;
-      expect(await outline(concat(first, broken, third)), `byte ${at}`)
+      expect(await summarizeLog(concat(first, broken, third)), `byte ${at}`)
         .toEqual(["0", `corrupt ${first.length}+${broken.length}`, "20"]);
     }
   });
@@ -199,8 +199,8 @@ describe("readSegment() with a corrupt log", () => {
     );
   });
   it("combines warnings after ten of one code", async () => {
-    const rubbish = new Uint8Array(20).fill(255);
-    const parts = Array.from({ length: 25 }, (_, i) => [batchAt(i), rubbish]).flat();
+    const garbage = new Uint8Array(20).fill(255);
+    const parts = Array.from({ length: 25 }, (_, i) => [batchAt(i), garbage]).flat();
     const warnings = warningsIn(await readEvents(concat(...parts)));
     expect(warnings.length).toBe(11);
     expect(warnings.map(({ count }) => count)).toEqual([...new Array(10).fill(1), 15]);
@@ -209,25 +209,25 @@ describe("readSegment() with a corrupt log", () => {
   it("treats a batch above limits.batchBytes as corrupt", async () => {
     const batchBytes = second.length - 1;
     const log = concat(second, encodePlainBatch({ baseOffset: 99n, records: [] }));
-    expect(await outline(log, { limits: { batchBytes } })).toEqual([
+    expect(await summarizeLog(log, { limits: { batchBytes } })).toEqual([
       `corrupt 0+${second.length}`,
       "99",
     ]);
-    expect(await outline(log, { limits: { batchBytes: batchBytes + 1 } })).toEqual(["10", "99"]);
+    expect(await summarizeLog(log, { limits: { batchBytes: batchBytes + 1 } })).toEqual(["10", "99"]);
   });
 });
 
 describe("readSegment() still reads the intact batches of a log with", () => {
-  const offsetsOf = async (log: Uint8Array) =>
+  const readBaseOffsets = async (log: Uint8Array) =>
     batchesIn(await readEvents(log)).filter(({ crcOk }) => crcOk).map(({ baseOffset }) =>
       baseOffset
     );
   it("a corrupt length that ends exactly at a later batch", async () => {
     const log = concat(first, second, third);
     new DataView(log.buffer).setInt32(8, first.length + second.length - 12);
-    expect(await offsetsOf(log)).toEqual([10n, 20n]);
+    expect(await readBaseOffsets(log)).toEqual([10n, 20n]);
     new DataView(log.buffer).setInt32(8, log.length - 12);
-    expect(await offsetsOf(log)).toEqual([10n, 20n]);
+    expect(await readBaseOffsets(log)).toEqual([10n, 20n]);
   });
   it("a flipped bit in a message of magic 0 or 1", async () => {
     for (const magic of [0, 1] as const) {
@@ -244,7 +244,7 @@ describe("readSegment() still reads the intact batches of a log with", () => {
       for (let bit = 64; bit < length * 8; bit++) {
         const flipped = log.slice();
         flipped[length + (bit >> 3)]! ^= 1 << (bit & 7);
-        const offsets = await offsetsOf(flipped);
+        const offsets = await readBaseOffsets(flipped);
         expect(offsets, `magic ${magic}, bit ${bit}`).toEqual([0n, 2n, 3n]);
       }
     }
@@ -257,7 +257,7 @@ describe("readSegment() still reads the intact batches of a log with", () => {
     view.setInt8(16, 2);
     const broken = encodePlainBatch({ records: [{ timestamp: 0n, value }] });
     broken[9]! ^= 16;
-    expect(await outline(concat(broken, second, third))).toEqual([
+    expect(await summarizeLog(concat(broken, second, third))).toEqual([
       `corrupt 0+${broken.length}`,
       "10",
       "20",
@@ -277,15 +277,15 @@ describe("readSegment() still reads the intact batches of a log with", () => {
     const far = encodePlainBatch({ baseOffset: 1n << 33n, records: [{ timestamp: 0n }] });
     const broken = second.slice();
     broken[9]! ^= 1;
-    expect(await offsetsOf(concat(first, broken, far))).toEqual([0n, 1n << 33n]);
+    expect(await readBaseOffsets(concat(first, broken, far))).toEqual([0n, 1n << 33n]);
   });
   it("a run of zeros at any chunk boundary", async () => {
     for (const zeros of [12, 20, 30, 61, 100]) {
       const log = concat(new Uint8Array(zeros), batchAt(0), second);
-      const whole = await outline(log);
+      const whole = await summarizeLog(log);
       expect(whole).toEqual([`corrupt 0+${zeros}`, "0", "10"]);
       for (let size = 1; size < 140; size++) {
-        expect(await outline(chunked(log, size)), `${zeros} zeros, ${size} bytes`).toEqual(whole);
+        expect(await summarizeLog(chunked(log, size)), `${zeros} zeros, ${size} bytes`).toEqual(whole);
       }
     }
   });

@@ -68,7 +68,7 @@ async function readHistory(...values: Uint8Array[]): Promise<readonly BrokerHist
 }
 
 /** Lists each broker's epochs, with the ended ones in brackets. */
-async function outline(...values: Uint8Array[]): Promise<string> {
+async function summarizeEpochs(...values: Uint8Array[]): Promise<string> {
   const texts = (await readHistory(...values)).map(({ brokerId, registrations }) => {
     const epochs = registrations.map(({ brokerEpoch, end }) =>
       end ? `(${brokerEpoch})` : `${brokerEpoch}`
@@ -143,7 +143,7 @@ describe("readRegistrations() with pods", () => {
 
 describe("readRegistrations()", () => {
   it("ends a registration when the broker registers again", async () => {
-    expect(await outline(registered(1, 5n), registered(2, 6n), registered(1, 7n)))
+    expect(await summarizeEpochs(registered(1, 5n), registered(2, 6n), registered(1, 7n)))
       .toBe("1: (5) 7, 2: 6");
     const [broker] = await readHistory(registered(1, 5n), registered(1, 7n));
     expect(broker!.registrations[0]!.end).toEqual({
@@ -155,9 +155,9 @@ describe("readRegistrations()", () => {
   it("ends a registration when its epoch is unregistered", async () => {
     const gone = (brokerEpoch: bigint) =>
       encodeValue(UnregisterBrokerRecordCodec, { brokerId: 1, brokerEpoch });
-    expect(await outline(registered(1, 5n), gone(5n))).toBe("1: (5)");
-    expect(await outline(registered(1, 5n), gone(4n))).toBe("1: 5 (4)");
-    expect(await outline(registered(1, 5n), gone(5n), registered(1, 9n))).toBe("1: (5) 9");
+    expect(await summarizeEpochs(registered(1, 5n), gone(5n))).toBe("1: (5)");
+    expect(await summarizeEpochs(registered(1, 5n), gone(4n))).toBe("1: 5 (4)");
+    expect(await summarizeEpochs(registered(1, 5n), gone(5n), registered(1, 9n))).toBe("1: (5) 9");
   });
   it("applies changes in order and lists them", async () => {
     const dirs = ["AAAAAAAAAAAAAAAAAAAAAQ"];
@@ -199,10 +199,10 @@ describe("readRegistrations() with metadata transactions", () => {
   const one = registered(1, 5n);
   const two = registered(2, 6n);
   it("applies a transaction only once it has ended", async () => {
-    expect(await outline(one, begin, two, end)).toBe("1: 5, 2: 6");
-    expect(await outline(one, begin, two, abort)).toBe("1: 5");
-    expect(await outline(one, begin, two)).toBe("1: 5");
-    expect(await outline(begin, one, abort, begin, two, end)).toBe("2: 6");
+    expect(await summarizeEpochs(one, begin, two, end)).toBe("1: 5, 2: 6");
+    expect(await summarizeEpochs(one, begin, two, abort)).toBe("1: 5");
+    expect(await summarizeEpochs(one, begin, two)).toBe("1: 5");
+    expect(await summarizeEpochs(begin, one, abort, begin, two, end)).toBe("2: 6");
   });
   it("ignores the changes and unregistrations of an aborted transaction", async () => {
     const gone = encodeValue(UnregisterBrokerRecordCodec, { brokerId: 1, brokerEpoch: 5n });
@@ -210,8 +210,8 @@ describe("readRegistrations() with metadata transactions", () => {
     expect(broker!.registrations[0]).toMatchObject({ end: null, fenced: true, changes: [] });
   });
   it("accepts a log that starts inside a transaction", async () => {
-    expect(await outline(one, end, two)).toBe("1: 5, 2: 6");
-    expect(await outline(one, abort, two)).toBe("2: 6");
+    expect(await summarizeEpochs(one, end, two)).toBe("1: 5, 2: 6");
+    expect(await summarizeEpochs(one, abort, two)).toBe("2: 6");
   });
   it("rejects a nested transaction and an end without a begin", async () => {
     await expect(readHistory(begin, one, begin)).rejects.toThrow(
@@ -233,7 +233,7 @@ describe("readRegistrations() with invalid input", () => {
     const broken = Uint8Array.of(1, 0, 4, 0);
     const unknown = Uint8Array.of(1, 99, 0, 0);
     await expect(readHistory(broken)).rejects.toMatchObject({ reason: "truncated" });
-    expect(await outline(unknown, registered(1, 5n))).toBe("1: 5");
+    expect(await summarizeEpochs(unknown, registered(1, 5n))).toBe("1: 5");
   });
   it("rejects an unknown record version", async () => {
     await expect(readHistory(Uint8Array.of(1, 0, 9, 0))).rejects.toThrow(

@@ -37,7 +37,7 @@ describe("Zigzag varints", () => {
   for (const [value, hex] of zigzag32) {
     it(`encode ${value} as ${hex}`, () => {
       expect(readWhole(hex, readVarint)).toBe(value);
-      expect(written((w) => writeVarint(w, value))).toBe(hex);
+      expect(writeToHex((w) => writeVarint(w, value))).toBe(hex);
     });
   }
 });
@@ -46,13 +46,13 @@ describe("Zigzag varlongs", () => {
   for (const [value, hex] of zigzag64) {
     it(`encode ${value} as ${hex}`, () => {
       expect(readWhole(hex, readVarlong)).toBe(value);
-      expect(written((w) => writeVarlong(w, value))).toBe(hex);
+      expect(writeToHex((w) => writeVarlong(w, value))).toBe(hex);
     });
   }
   for (const [value, hex] of zigzag32) {
     it(`encode ${value} as ${hex}, the same as a varint`, () => {
       expect(readWhole(hex, readVarlong)).toBe(BigInt(value));
-      expect(written((w) => writeVarlong(w, BigInt(value)))).toBe(hex);
+      expect(writeToHex((w) => writeVarlong(w, BigInt(value)))).toBe(hex);
     });
   }
 });
@@ -107,10 +107,10 @@ it("writeVarint() and writeVarlong() round-trip values at every bit position", (
     const edge = 1n << (bits - 1n);
     for (const x of [edge, edge - 1n, -edge, random.int64() % edge]) {
       const value = BigInt.asIntN(64, x);
-      const hex = written((w) => writeVarlong(w, value));
+      const hex = writeToHex((w) => writeVarlong(w, value));
       if (readWhole(hex, readVarlong) !== value || hex.length > 20) lost.push(value);
       const small = Number(BigInt.asIntN(32, x));
-      const short = written((w) => writeVarint(w, small));
+      const short = writeToHex((w) => writeVarint(w, small));
       if (readWhole(short, readVarint) !== small || short.length > 10) lost.push(BigInt(small));
     }
   }
@@ -133,7 +133,7 @@ function getReason(hex: string, read: (r: Reader) => unknown): string {
   return error instanceof DecodeError ? `${error.reason} at byte ${error.offset}` : String(error);
 }
 
-function written(write: (w: Writer) => void): string {
+function writeToHex(write: (w: Writer) => void): string {
   const w = new Writer(16);
   write(w);
   return toHex(w.written());

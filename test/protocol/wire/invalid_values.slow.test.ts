@@ -161,10 +161,10 @@ function problem({ codec, version }: MessageVersion, { path, message, ok }: Case
 function oddProblems(places: readonly MessageVersion[], percent: number): string[] {
   const random = new Random(25);
   const problems: string[] = [];
-  for (const place of places) {
-    for (const odd of createOddMessages(place.plan)) {
-      const wrong = random.chance(percent) ? problem(place, odd) : "";
-      if (wrong !== "") problems.push(`${place.name} ${odd.path.join(".")}: ${wrong}`);
+  for (const messageVersion of places) {
+    for (const odd of createOddMessages(messageVersion.plan)) {
+      const wrong = random.chance(percent) ? problem(messageVersion, odd) : "";
+      if (wrong !== "") problems.push(`${messageVersion.name} ${odd.path.join(".")}: ${wrong}`);
     }
   }
   return problems.slice(0, 20);

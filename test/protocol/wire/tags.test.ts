@@ -20,7 +20,7 @@ function read(section: string): readonly TaggedField[] | undefined {
   return decodeRequestHeader(fromHex(`${HEADER} ${section}`), 2).unknownTaggedFields;
 }
 
-function written(unknownTaggedFields: readonly TaggedField[] | undefined): string {
+function writeToHex(unknownTaggedFields: readonly TaggedField[] | undefined): string {
   const header = { requestApiKey: 3, requestApiVersion: 13, correlationId: 1, clientId: null };
   return toHex(encodeRequestHeader({ ...header, unknownTaggedFields }, 2)).slice(20);
 }
@@ -100,11 +100,11 @@ describe("decoding a malformed tagged section", () => {
 
 describe("encoding unknownTaggedFields", () => {
   it("treats undefined and an empty array alike", () => {
-    expect([undefined, []].map(written)).toEqual(["00", "00"]);
+    expect([undefined, []].map(writeToHex)).toEqual(["00", "00"]);
   });
   it("sorts by tag without modifying the caller's array", () => {
     const list = [field(300, 3), field(2, 1), field(9)];
-    expect(written(list)).toBe("03 02 01 01 09 00 ac02 01 03".replaceAll(" ", ""));
+    expect(writeToHex(list)).toBe("03 02 01 01 09 00 ac02 01 03".replaceAll(" ", ""));
     expect(list.map(({ tag }) => tag)).toEqual([300, 2, 9]);
   });
   it("merges unknown fields in any order with a known field", () => {
@@ -165,7 +165,7 @@ const INVALID_TAGS: readonly [what: string, list: unknown, expected: string][] =
 describe("encoding invalid unknownTaggedFields", () => {
   for (const [what, list, expected] of INVALID_TAGS) {
     it(`rejects ${what}`, () => {
-      expect(errorMessage(() => written(list as TaggedField[]))).toBe(expected);
+      expect(errorMessage(() => writeToHex(list as TaggedField[]))).toBe(expected);
     });
   }
   it("rejects any tagged field in a version that is not flexible", () => {

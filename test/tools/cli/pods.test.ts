@@ -386,7 +386,7 @@ describe("kafka-wire pods with a capture", () => {
     });
   });
   it("assigns a response without a cluster ID to the cluster of its connection", async () => {
-    const { clusterId: _, ...nameless } = metadata;
+    const { clusterId: _, ...withoutClusterId } = metadata;
     const described = {
       clusterId: "c1",
       endpointType: 1,
@@ -394,13 +394,13 @@ describe("kafka-wire pods with a capture", () => {
     };
     const one = captureOnOneConnection(
       { server: 1, apiKey: 60, version: 0, message: described },
-      metadataResponse(1, nameless, 1),
+      metadataResponse(1, withoutClusterId, 1),
     );
     expect(splitLines((await runPods("", one)).out)[0])
       .toBe("f: 3 brokers without pods, 1 topic, 2 partitions");
     const two = captureResponses(
       { server: 1, apiKey: 60, version: 0, message: described },
-      metadataResponse(1, nameless, 1),
+      metadataResponse(1, withoutClusterId, 1),
     );
     expect(splitLines((await runPods("", two)).out).filter((line) => line.startsWith("f:")))
       .toEqual([

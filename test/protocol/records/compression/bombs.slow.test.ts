@@ -18,13 +18,13 @@ import { crc32 } from "../../../../codec/protocol/records/crc32.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
 import { GIB, gzipZeros, lz4Zeros, snappyZeros, zstdPairs, zstdZeros } from "./bombs.ts";
-import { type Open, outcome, repeated } from "./hostile.ts";
+import { type Decompressor, outcome, repeated } from "./hostile.ts";
 
 const MIB = 1_048_576;
 const request = (maxBytes: number) => ({ codec: "zstd", framing: "frame", maxBytes }) as const;
-const gzip: Open = (block) => decompressGzip(block);
-const snappy: Open = (block) => decompressSnappy(block);
-const lz4: Open = (block) => decompressLz4(block);
+const gzip: Decompressor = (block) => decompressGzip(block);
+const snappy: Decompressor = (block) => decompressSnappy(block);
+const lz4: Decompressor = (block) => decompressLz4(block);
 
 describe("Decompressing a 1 GiB bomb stops at the 64 MiB limit", () => {
   it("for gzip, with the native stream and with the built-in inflater", async () => {
@@ -97,7 +97,7 @@ describe("Highly compressed data within the limit is decompressed", () => {
 });
 
 describe("Decompressors reject a false declared size before allocating", () => {
-  const lies: Record<string, [Open, string, string]> = {
+  const lies: Record<string, [Decompressor, string, string]> = {
     "snappy: 2^32 - 1": [snappy, "ffffffff0f 00", "<limit>"],
     "snappy: 64 MiB and a byte": [snappy, "8180802000", "<limit>"],
     "snappy: 64 MiB in 6 bytes": [snappy, "80808020 0061", "<corrupt>"],
@@ -148,7 +148,7 @@ function guarded(block: Uint8Array): Uint8Array {
 }
 
 /** Returns the decompressed size or the error reason, without converting the output to text. */
-async function getLength(open: Open, block: Uint8Array): Promise<number | string> {
+async function getLength(open: Decompressor, block: Uint8Array): Promise<number | string> {
   let length = 0;
   const result = await outcome(async (b) => {
     length = (await open(b)).length;

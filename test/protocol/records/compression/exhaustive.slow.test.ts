@@ -7,7 +7,7 @@ import { decompressSnappy } from "../../../../codec/protocol/records/compression
 import { createZstdDecompressor } from "../../../../codec/protocol/records/compression/zstd.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { Bits, lengths, member } from "./deflated.ts";
-import { badFlips, outcome, repeated } from "./hostile.ts";
+import { findMishandledBitFlips, outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 
 describe("createZstdDecompressor()", () => {
@@ -16,14 +16,14 @@ describe("createZstdDecompressor()", () => {
     zstd(block, { codec: "zstd", framing: "frame", maxBytes: 67_108_864 });
 
   it("returns bytes or a DecodeError for every single-bit error", async () => {
-    expect(await badFlips(open, kafkaBlocks[9]!.block)).toEqual([]);
-    expect(await badFlips(open, kafkaBlocks[14]!.block)).toEqual([]);
+    expect(await findMishandledBitFlips(open, kafkaBlocks[9]!.block)).toEqual([]);
+    expect(await findMishandledBitFlips(open, kafkaBlocks[14]!.block)).toEqual([]);
   });
 });
 
 describe("decompressSnappy()", () => {
   it("validates every two-byte copy element at every position", async () => {
-    expect(await badCopies()).toEqual([]);
+    expect(await findMishandledCopies()).toEqual([]);
   });
 });
 
@@ -54,7 +54,7 @@ describe("inflateGzip()", () => {
 });
 
 /** Inserts a copy at each position among three literals. It is valid only within earlier output. */
-async function badCopies(): Promise<string[]> {
+async function findMishandledCopies(): Promise<string[]> {
   const bad: string[] = [];
   for (let position = 0; position < 4; position++) {
     for (let tag = 1; tag < 256; tag += 4) {

@@ -8,8 +8,8 @@ import {
 import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { gzipVerdicts } from "./gzip_verdicts.ts";
-import { badFlips, badPrefixes, outcome, rows, samples } from "./hostile.ts";
+import { createGzipCases } from "./gzip_verdicts.ts";
+import { findMishandledBitFlips, findUnrejectedTruncations, outcome, rows, samples } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 
 const random = new Random(52);
@@ -140,18 +140,18 @@ describe("inflateGzip()", () => {
   });
   it("rejects a block truncated at any byte", async () => {
     for (const plain of [rows(60), new Uint8Array(0), random.bytes(40)]) {
-      expect(await badPrefixes(inflateGzip, await compressGzip(plain))).toEqual([]);
+      expect(await findUnrejectedTruncations(inflateGzip, await compressGzip(plain))).toEqual([]);
     }
   });
   it("rejects a second member truncated after its header", async () => {
     const first = storeGzip(rows(20));
     const block = concat(first, await compressGzip(rows(60)));
-    const may = (n: number) => n >= first.length && n < first.length + 10;
-    expect(await badPrefixes(inflateGzip, block, may)).toEqual([]);
+    const isAllowed = (n: number) => n >= first.length && n < first.length + 10;
+    expect(await findUnrejectedTruncations(inflateGzip, block, isAllowed)).toEqual([]);
   });
   it("returns bytes or a DecodeError for every single-bit error", async () => {
-    expect(await badFlips(inflateGzip, await compressGzip(rows(300)))).toEqual([]);
-    expect(await badFlips(inflateGzip, storeGzip(rows(60)))).toEqual([]);
+    expect(await findMishandledBitFlips(inflateGzip, await compressGzip(rows(300)))).toEqual([]);
+    expect(await findMishandledBitFlips(inflateGzip, storeGzip(rows(60)))).toEqual([]);
   });
   it("rejects a wrong size in the trailer", async () => {
     const bad: string[] = [];
@@ -177,7 +177,7 @@ async function differences(
   open: (block: Uint8Array) => Uint8Array | Promise<Uint8Array>,
 ): Promise<string[]> {
   const bad: string[] = [];
-  for (const [name, block, kafka] of gzipVerdicts(text)) {
+  for (const [name, block, kafka] of createGzipCases(text)) {
     const result = await outcome(open, block);
     if (result !== (kafka ?? "<corrupt>")) bad.push(`${name}: ${result.slice(0, 40)}`);
   }

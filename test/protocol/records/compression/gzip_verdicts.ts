@@ -6,10 +6,10 @@ import { concat } from "../../../support/capture_writer.ts";
 import { HEADER, trailer } from "./deflated.ts";
 
 /** A description, the block, and the text that Kafka reads, or `null` if it rejects the block. */
-export type Verdict = readonly [name: string, block: Uint8Array, kafka: string | null];
+export type DecompressionCase = readonly [name: string, block: Uint8Array, kafka: string | null];
 
 /** Builds the cases. The first member contains `text` and a second one, if any, contains "b". */
-export function gzipVerdicts(text: string): Verdict[] {
+export function createGzipCases(text: string): DecompressionCase[] {
   const a = storeGzip(new TextEncoder().encode(text));
   const b = storeGzip(new TextEncoder().encode("b"));
   const empty = storeGzip(new Uint8Array(0));

@@ -2,20 +2,20 @@
 
 import { DecodeError } from "../../../../codec/protocol/wire/mod.ts";
 
-export type Open = (block: Uint8Array) => Uint8Array | Promise<Uint8Array>;
+export type Decompressor = (block: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
 // No input should take more than 2 seconds. This allows for a machine five times slower.
-const PATIENCE_MS = 10_000;
+const TIME_LIMIT_MS = 10_000;
 
 /** Returns the output as text, or `<reason>` for a `DecodeError`. Slow runs are marked. */
-export async function outcome(open: Open, block: Uint8Array): Promise<string> {
+export async function outcome(open: Decompressor, block: Uint8Array): Promise<string> {
   const start = Date.now();
   const result = await textOrReason(open, block);
   const ms = Date.now() - start;
-  return ms < PATIENCE_MS ? result : `${result} after ${ms} ms`;
+  return ms < TIME_LIMIT_MS ? result : `${result} after ${ms} ms`;
 }
 
-async function textOrReason(open: Open, block: Uint8Array): Promise<string> {
+async function textOrReason(open: Decompressor, block: Uint8Array): Promise<string> {
   try {
     return latin1(await open(block));
   } catch (error) {
@@ -33,21 +33,21 @@ export function latin1(bytes: Uint8Array): string {
 }
 
 /** Returns the truncations that are neither rejected as corrupt nor accepted by `isAllowed`. */
-export async function badPrefixes(
-  open: Open,
+export async function findUnrejectedTruncations(
+  open: Decompressor,
   block: Uint8Array,
-  may: (length: number) => boolean = () => false,
+  isAllowed: (length: number) => boolean = () => false,
 ): Promise<string[]> {
   const bad: string[] = [];
   for (let n = 0; n < block.length; n++) {
     const result = await outcome(open, block.slice(0, n));
-    if (result !== "<corrupt>" && !may(n)) bad.push(`${n} bytes: ${result.slice(0, 80)}`);
+    if (result !== "<corrupt>" && !isAllowed(n)) bad.push(`${n} bytes: ${result.slice(0, 80)}`);
   }
   return bad;
 }
 
 /** Returns the single-bit errors that cause an untyped error or take too long. */
-export async function badFlips(open: Open, block: Uint8Array): Promise<string[]> {
+export async function findMishandledBitFlips(open: Decompressor, block: Uint8Array): Promise<string[]> {
   const bad: string[] = [];
   for (let bit = 0; bit < 8 * block.length; bit++) {
     const flipped = block.slice();
@@ -55,7 +55,7 @@ export async function badFlips(open: Open, block: Uint8Array): Promise<string[]>
     const start = Date.now();
     const result = await textOrReason(open, flipped);
     const ms = Date.now() - start;
-    if (result.startsWith("untyped") || ms > PATIENCE_MS / 10) {
+    if (result.startsWith("untyped") || ms > TIME_LIMIT_MS / 10) {
       bad.push(`bit ${bit}: ${result}, ${ms} ms`);
     }
   }

@@ -56,7 +56,7 @@ describe("The gzip codec, compared with zlib,", () => {
     const bad: string[] = [];
     let rejected = 0;
     for (let i = 0; i < 20_000; i++) {
-      const deflated = damaged();
+      const deflated = corrupt();
       const [theirs, ours] = [zlib(deflated), own(deflated)];
       if (theirs === undefined) rejected++;
       const same = theirs === undefined || ours === undefined
@@ -75,7 +75,7 @@ function settings(): [level: number, strategy: number][] {
 }
 
 /** Returns DEFLATE data with up to three flipped bits, mostly in the code tables at the start. */
-function damaged(): Uint8Array {
+function corrupt(): Uint8Array {
   const level = random.one([1, 6, 9]);
   const plain = random.chance(50) ? rows(random.below(400)) : random.bytes(random.below(60));
   const bytes = new Uint8Array(deflateRawSync(plain, { level, strategy: random.one(strategies) }));

@@ -4,9 +4,9 @@ import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { badFlips, badPrefixes, outcome, repeated, rows, samples } from "./hostile.ts";
+import { findMishandledBitFlips, findUnrejectedTruncations, outcome, repeated, rows, samples } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
-import { frame, INDEPENDENT, lz4Verdicts, sizeOf } from "./lz4_frames.ts";
+import { frame, INDEPENDENT, lz4Cases, encodeContentSize } from "./lz4_frames.ts";
 
 const random = new Random(4);
 const open = (block: Uint8Array) => decompressLz4(block);
@@ -41,7 +41,7 @@ describe("decompressLz4()", () => {
   });
   it("accepts and rejects the same frames as Kafka, apart from the listed differences", async () => {
     const bad: string[] = [];
-    for (const { name, block, ours } of lz4Verdicts) {
+    for (const { name, block, ours } of lz4Cases) {
       const result = await outcome(open, block);
       if (result !== (ours ?? "<corrupt>")) bad.push(`${name}: ${result.slice(0, 40)}`);
     }
@@ -55,17 +55,17 @@ describe("decompressLz4()", () => {
     }
   });
   it("rejects a frame truncated at any byte", async () => {
-    expect(await badPrefixes(open, compressLz4(rows(150)))).toEqual([]);
-    expect(await badPrefixes(open, CHECKED)).toEqual([]);
+    expect(await findUnrejectedTruncations(open, compressLz4(rows(150)))).toEqual([]);
+    expect(await findUnrejectedTruncations(open, CHECKED)).toEqual([]);
   });
   it("rejects a second frame truncated after its magic number", async () => {
     const first = compressLz4(rows(50));
-    const may = (n: number) => n >= first.length && n < first.length + 4;
-    expect(await badPrefixes(open, concat(first, first), may)).toEqual([]);
+    const isAllowed = (n: number) => n >= first.length && n < first.length + 4;
+    expect(await findUnrejectedTruncations(open, concat(first, first), isAllowed)).toEqual([]);
   });
   it("returns bytes or a DecodeError for every single-bit error", async () => {
-    expect(await badFlips(open, compressLz4(rows(300)))).toEqual([]);
-    expect(await badFlips(open, CHECKED)).toEqual([]);
+    expect(await findMishandledBitFlips(open, compressLz4(rows(300)))).toEqual([]);
+    expect(await findMishandledBitFlips(open, CHECKED)).toEqual([]);
   });
   it("validates the offset of every match", async () => {
     const bad: string[] = [];
@@ -94,7 +94,7 @@ describe("decompressLz4()", () => {
   });
   it("checks the declared size against maxBytes before reading a block", async () => {
     const flags = INDEPENDENT | 8;
-    const lie = frame({ flags, size: sizeOf(101n), blocks: "ffffff7f" });
+    const lie = frame({ flags, size: encodeContentSize(101n), blocks: "ffffff7f" });
     expect(await outcome((b) => decompressLz4(b, { maxBytes: 100 }), lie)).toBe("<limit>");
     expect(await outcome((b) => decompressLz4(b, { maxBytes: 101 }), lie)).toBe("<corrupt>");
   });

@@ -5,7 +5,7 @@ import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
 
 /** A frame, Kafka's result and, if it differs, this library's. `null` means rejected. */
-export interface Verdict {
+export interface DecompressionCase {
   readonly name: string;
   readonly block: Uint8Array;
   readonly kafka: string | null;
@@ -34,11 +34,11 @@ export function frame(parts: Parts): Uint8Array {
 }
 
 /** Encodes a size as eight little-endian bytes. */
-export function sizeOf(size: bigint): number[] {
+export function encodeContentSize(size: bigint): number[] {
   return Array.from({ length: 8 }, (_, i) => Number(BigInt.asUintN(8, size >> BigInt(8 * i))));
 }
 
-function row(name: string, parts: Parts | Uint8Array, kafka: string | null, ours = kafka): Verdict {
+function row(name: string, parts: Parts | Uint8Array, kafka: string | null, ours = kafka): DecompressionCase {
   return { name, block: parts instanceof Uint8Array ? parts : frame(parts), kafka, ours };
 }
 
@@ -49,7 +49,7 @@ function changed(block: Uint8Array, at: number): Uint8Array {
 const abc = frame({});
 const SKIPPABLE = fromHex("502a4d18 01000000 00");
 
-export const lz4Verdicts: readonly Verdict[] = [
+export const lz4Cases: readonly DecompressionCase[] = [
   row("a block that is not compressed", {}, "abc"),
   row("a compressed block of literals", { blocks: "04000000 30616263" }, "abc"),
   row("no blocks", { blocks: "" }, ""),
@@ -72,12 +72,12 @@ export const lz4Verdicts: readonly Verdict[] = [
   row("blocks of 4 MiB", { descriptor: 0x70 }, "abc"),
   row("dependent blocks", { flags: 0x40 }, null, "abc"),
   row("a wrong checksum of the header", changed(abc, 6), null),
-  row("a size of the content", { flags: 0x68, size: sizeOf(3n) }, "abc"),
-  row("size 0", { flags: 0x68, size: sizeOf(0n) }, "abc", null),
-  row("size 2", { flags: 0x68, size: sizeOf(2n) }, "abc", null),
-  row("size 4", { flags: 0x68, size: sizeOf(4n) }, "abc", null),
-  row("size -1", { flags: 0x68, size: sizeOf(-1n) }, "abc", "<limit>"),
-  row("size 2^32 - 1", { flags: 0x68, size: sizeOf(0xffffffffn) }, "abc", "<limit>"),
+  row("a size of the content", { flags: 0x68, size: encodeContentSize(3n) }, "abc"),
+  row("size 0", { flags: 0x68, size: encodeContentSize(0n) }, "abc", null),
+  row("size 2", { flags: 0x68, size: encodeContentSize(2n) }, "abc", null),
+  row("size 4", { flags: 0x68, size: encodeContentSize(4n) }, "abc", null),
+  row("size -1", { flags: 0x68, size: encodeContentSize(-1n) }, "abc", "<limit>"),
+  row("size 2^32 - 1", { flags: 0x68, size: encodeContentSize(0xffffffffn) }, "abc", "<limit>"),
   row("a checksum of a block", { flags: 0x70, blocks: `${ABC} ff53d132` }, "abc"),
   row("a wrong checksum of a block", { flags: 0x70, blocks: `${ABC} fe53d132` }, null),
   row("half a checksum of a block", { flags: 0x70, blocks: `${ABC} ff53`, end: "" }, null),

@@ -7,9 +7,9 @@ import {
 import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { badFlips, badPrefixes, outcome, repeated, rows, samples } from "./hostile.ts";
+import { findMishandledBitFlips, findUnrejectedTruncations, outcome, repeated, rows, samples } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
-import { snappyVerdicts } from "./snappy_verdicts.ts";
+import { snappyCases } from "./snappy_verdicts.ts";
 
 const random = new Random(82);
 const open = (block: Uint8Array) => decompressSnappy(block);
@@ -22,7 +22,7 @@ describe("decompressSnappy()", () => {
   });
   it("accepts and rejects the same blocks as Kafka, apart from the listed differences", async () => {
     const bad: string[] = [];
-    for (const { name, block, ours } of snappyVerdicts) {
+    for (const { name, block, ours } of snappyCases) {
       const result = await outcome(open, block);
       if (result !== (ours ?? "<corrupt>")) bad.push(`${name}: ${result}`);
     }
@@ -39,13 +39,13 @@ describe("decompressSnappy()", () => {
     const chunk = compressSnappy(rows(100)).subarray(16);
     const block = concat(compressSnappy(rows(100)), chunk, chunk);
     const whole = (n: number) => n >= 16 && (n - 16) % chunk.length === 0;
-    expect(await badPrefixes(open, block, whole)).toEqual([]);
-    expect(await badPrefixes(open, chunk.subarray(4))).toEqual([]);
+    expect(await findUnrejectedTruncations(open, block, whole)).toEqual([]);
+    expect(await findUnrejectedTruncations(open, chunk.subarray(4))).toEqual([]);
   });
   it("returns bytes or a DecodeError for every single-bit error", async () => {
     const xerial = compressSnappy(rows(300));
-    expect(await badFlips(open, xerial)).toEqual([]);
-    expect(await badFlips(open, xerial.subarray(20))).toEqual([]);
+    expect(await findMishandledBitFlips(open, xerial)).toEqual([]);
+    expect(await findMishandledBitFlips(open, xerial.subarray(20))).toEqual([]);
   });
   it("allows exactly maxBytes across all chunks", async () => {
     const bad: string[] = [];

@@ -4,7 +4,7 @@ import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
 
 /** A block, Kafka's result and, if it differs, this library's. `null` means rejected. */
-export interface Verdict {
+export interface DecompressionCase {
   readonly name: string;
   readonly block: Uint8Array;
   readonly kafka: string | null;
@@ -18,7 +18,7 @@ const LITERALS = "04 f0 00 61 f4 0000 61 f8 000000 61 fc 00000000 61";
 const COPIES = "abc" + "abca" + "bcab" + "cabc";
 const CHUNK = `00000005 ${ABC}`;
 
-export const snappyVerdicts: readonly Verdict[] = [
+export const snappyCases: readonly DecompressionCase[] = [
   row("raw", ABC, "abc"),
   row("raw, nothing", "00", ""),
   row("no byte at all", "", null),
@@ -59,6 +59,6 @@ export const snappyVerdicts: readonly Verdict[] = [
   row("a copy from the chunk before", `${HEADER} ${CHUNK} 00000003 04 0103`, null),
 ];
 
-function row(name: string, hex: string, kafka: string | null, ours = kafka): Verdict {
+function row(name: string, hex: string, kafka: string | null, ours = kafka): DecompressionCase {
   return { name, block: concat(fromHex(hex)), kafka, ours };
 }

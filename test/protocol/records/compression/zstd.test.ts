@@ -8,7 +8,7 @@ import {
 } from "../../../../codec/protocol/records/compression/zstd.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
-import { badPrefixes, outcome, repeated } from "./hostile.ts";
+import { findUnrejectedTruncations, outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 import { block, CHECKSUM, frame, RAW, RLE, SINGLE, skippable } from "./zstd_frames.ts";
 
@@ -42,11 +42,11 @@ describe("createZstdDecompressor()", () => {
   });
   it("rejects a frame truncated at any byte", async () => {
     for (const { block } of kafkaBlocks.filter(({ codec }) => codec === "zstd")) {
-      expect(await badPrefixes(open, block)).toEqual([]);
+      expect(await findUnrejectedTruncations(open, block)).toEqual([]);
     }
     const two = concat(frame({}), skippable(3), frame({ flags: CHECKSUM }));
     const whole = [frame({}).length, frame({}).length + 11];
-    expect(await badPrefixes(open, two, (n) => whole.includes(n))).toEqual([]);
+    expect(await findUnrejectedTruncations(open, two, (n) => whole.includes(n))).toEqual([]);
   });
   it("rejects a wrong declared size", async () => {
     for (const size of [0, 2, 4]) {
