@@ -8,8 +8,8 @@ import {
   lengths,
   member,
   stored,
-} from "../../protocol/records/compression/deflated.ts";
-import { createGzipCases } from "../../protocol/records/compression/gzip_verdicts.ts";
+} from "../../protocol/records/compression/deflate_builder.ts";
+import { createGzipCases } from "../../protocol/records/compression/gzip_cases.ts";
 import { ascii, concat, counting } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";

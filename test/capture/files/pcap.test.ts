@@ -8,7 +8,7 @@ import {
   pcapRecord,
   timeAt,
 } from "../../support/capture_writer.ts";
-import { formatProblems, readItems, selectPackets } from "./reading.ts";
+import { formatProblems, readItems, selectPackets } from "./helpers.ts";
 
 const ONE: Captured = { t: { seconds: 7, nanoseconds: 123_456_789 }, data: counting(5) };
 const TWO: Captured = {

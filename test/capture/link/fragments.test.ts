@@ -28,7 +28,7 @@ import {
   readSegmentItems,
   segmentItems,
   selectSegments,
-} from "../files/reading.ts";
+} from "../files/helpers.ts";
 
 const payload = counting(100);
 const segment = tcp(1, 2, { seq: 9, payload });

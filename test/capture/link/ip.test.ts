@@ -21,7 +21,7 @@ import {
   readItems,
   segmentItems,
   selectPackets,
-} from "../files/reading.ts";
+} from "../files/helpers.ts";
 
 const payload = counting(6);
 const segment = tcp(1, 2, { payload });

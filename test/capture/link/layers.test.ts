@@ -33,7 +33,7 @@ import {
   readSegmentItems,
   segmentItems,
   selectSegments,
-} from "../files/reading.ts";
+} from "../files/helpers.ts";
 
 const requests = [counting(10)];
 const V4 = { requests, link: (ip: Uint8Array) => ip };

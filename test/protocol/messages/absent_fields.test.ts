@@ -11,7 +11,7 @@ import {
   metadataResponse,
   REGISTRATION,
 } from "./sample_messages.ts";
-import { known, listVersions } from "./known.ts";
+import { known, listVersions } from "./catalog.ts";
 import { catchEncodeError } from "../../support/codec_errors.ts";
 
 /** A non-default value for a field, and the versions that lack the field. */

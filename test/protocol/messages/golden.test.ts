@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { formatJson, parseJson } from "../../../codec/protocol/json/mod.ts";
-import { type Known, known, listVersions } from "./known.ts";
+import { type Known, known, listVersions } from "./catalog.ts";
 import { difference, failures } from "./failures.ts";
 import { type BodyLine, goldenBodies } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";

@@ -13,7 +13,7 @@ import { formatJson } from "../../../codec/protocol/json/mod.ts";
 import { requestHeaderShape } from "../../../codec/protocol/messages/request-header.ts";
 import { responseHeaderShape } from "../../../codec/protocol/messages/response-header.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { known, listVersions } from "./known.ts";
+import { known, listVersions } from "./catalog.ts";
 import { difference, failures } from "./failures.ts";
 import {
   type FrameLine,

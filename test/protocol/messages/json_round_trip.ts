@@ -4,7 +4,7 @@ import { type FieldShape, parseJson, type StructShape } from "../../../codec/pro
 import type { BodyLine } from "../../support/golden.ts";
 import { toHex } from "../../support/hex.ts";
 import { difference, failures } from "./failures.ts";
-import { known } from "./known.ts";
+import { known } from "./catalog.ts";
 
 /** The result of {@linkcode roundTripJson}. */
 export interface Parsed {

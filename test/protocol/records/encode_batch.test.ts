@@ -17,7 +17,7 @@ import {
   settled,
   withBlock,
   withChecksum,
-} from "./specimens.ts";
+} from "./reference_batches.ts";
 
 const T = 1_700_000_000_000n;
 const one: readonly RecordInit[] = [{ timestamp: T, value: Uint8Array.of(1) }];

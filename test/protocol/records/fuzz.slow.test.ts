@@ -21,7 +21,7 @@ import { Random } from "../../support/random.ts";
 import { decompressors } from "./decompressors.ts";
 import { logFile } from "./files.ts";
 import { batchesIn, readEvents } from "./segment_helpers.ts";
-import { outcome, readSingleBatch, referenceBatches, withBlock } from "./specimens.ts";
+import { outcome, readSingleBatch, referenceBatches, withBlock } from "./reference_batches.ts";
 
 const { twoRecords } = referenceBatches;
 

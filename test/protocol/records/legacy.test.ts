@@ -20,7 +20,7 @@ import {
   referenceBatches,
   settled,
   withChecksum,
-} from "./specimens.ts";
+} from "./reference_batches.ts";
 
 const V0 = fromHex("000000000000000500000011615054270000000000016b000000027631");
 const V1 = fromHex(

@@ -18,7 +18,7 @@ import {
   settled,
   withBlock,
   withChecksum,
-} from "./specimens.ts";
+} from "./reference_batches.ts";
 
 const { leaderChange, twoRecords } = referenceBatches;
 type DecompressRequest = Parameters<Decompress>[1];

@@ -16,7 +16,7 @@ import {
   referenceBatches,
   withBlock,
   withChecksum,
-} from "./specimens.ts";
+} from "./reference_batches.ts";
 
 const { leaderChange, twoRecords, snapshotHeader, snapshotData, snapshotFooter } = referenceBatches;
 const kraft = {

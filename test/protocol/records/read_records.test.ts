@@ -14,7 +14,7 @@ import {
   referenceBatches,
   withBlock,
   withChecksum,
-} from "./specimens.ts";
+} from "./reference_batches.ts";
 
 const { twoRecords } = referenceBatches;
 const LONGEST = "feffffffffffffffff01"; // 2⁶³ − 1

@@ -23,7 +23,7 @@ import { fromHex } from "../../support/hex.ts";
 import { BROKER_RECORD } from "../messages/sample_messages.ts";
 import { POD } from "../messages/sample_vectors.ts";
 import { logFile } from "./files.ts";
-import { referenceBatches } from "./specimens.ts";
+import { referenceBatches } from "./reference_batches.ts";
 
 /** Builds a log with one batch per value. Offsets and timestamps start at 0. */
 function createLog(...values: Uint8Array[]): Uint8Array<ArrayBuffer> {

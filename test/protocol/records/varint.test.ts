@@ -8,7 +8,7 @@ import {
 import { DecodeError, Reader, Writer } from "../../../codec/protocol/wire/mod.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
-import { outcome } from "./specimens.ts";
+import { outcome } from "./reference_batches.ts";
 
 const zigzag32: readonly [number, string][] = [
   [0, "00"],

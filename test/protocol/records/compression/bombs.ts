@@ -4,7 +4,7 @@ import { compressLz4 } from "../../../../codec/protocol/records/compression/lz4.
 import { compressSnappy } from "../../../../codec/protocol/records/compression/snappy.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
-import { Bits, HEADER, lengths, trailer } from "./deflated.ts";
+import { Bits, HEADER, lengths, trailer } from "./deflate_builder.ts";
 import { repeated } from "./hostile.ts";
 import { block, frame, RLE } from "./zstd_frames.ts";
 

@@ -6,7 +6,7 @@ import { inflateGzip } from "../../../../codec/protocol/records/compression/gzip
 import { decompressSnappy } from "../../../../codec/protocol/records/compression/snappy.ts";
 import { createZstdDecompressor } from "../../../../codec/protocol/records/compression/zstd.ts";
 import { concat } from "../../../support/capture_writer.ts";
-import { Bits, lengths, member } from "./deflated.ts";
+import { Bits, lengths, member } from "./deflate_builder.ts";
 import { findMishandledBitFlips, outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 

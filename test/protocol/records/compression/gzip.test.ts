@@ -8,7 +8,7 @@ import {
 import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { createGzipCases } from "./gzip_verdicts.ts";
+import { createGzipCases } from "./gzip_cases.ts";
 import { findMishandledBitFlips, findUnrejectedTruncations, outcome, rows, samples } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 

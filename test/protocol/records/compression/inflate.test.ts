@@ -4,7 +4,7 @@ import { DecodeError } from "../../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { Bits, fixed, lengths, member, stored } from "./deflated.ts";
+import { Bits, fixed, lengths, member, stored } from "./deflate_builder.ts";
 import { latin1, outcome } from "./hostile.ts";
 import { malformed } from "./malformed.ts";
 

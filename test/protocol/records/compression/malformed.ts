@@ -1,6 +1,6 @@
 // Invalid DEFLATE streams.
 
-import { Bits, fixed, lengths, stored } from "./deflated.ts";
+import { Bits, fixed, lengths, stored } from "./deflate_builder.ts";
 
 /** Returns the streams by their defect. Each is otherwise well-formed. */
 export function malformed(): Record<string, Bits> {

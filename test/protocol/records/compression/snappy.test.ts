@@ -9,7 +9,7 @@ import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
 import { findMishandledBitFlips, findUnrejectedTruncations, outcome, repeated, rows, samples } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
-import { snappyCases } from "./snappy_verdicts.ts";
+import { snappyCases } from "./snappy_cases.ts";
 
 const random = new Random(82);
 const open = (block: Uint8Array) => decompressSnappy(block);

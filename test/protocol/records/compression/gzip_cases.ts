@@ -3,7 +3,7 @@
 import { storeGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
 import { crc32 } from "../../../../codec/protocol/records/crc32.ts";
 import { concat } from "../../../support/capture_writer.ts";
-import { HEADER, trailer } from "./deflated.ts";
+import { HEADER, trailer } from "./deflate_builder.ts";
 
 /** A description, the block, and the text that Kafka reads, or `null` if it rejects the block. */
 export type DecompressionCase = readonly [name: string, block: Uint8Array, kafka: string | null];

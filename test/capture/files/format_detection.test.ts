@@ -3,7 +3,7 @@ import { detectCaptureFormat, UNRECOGNIZED } from "../../../codec/capture/files/
 import type { PacketItem } from "../../../codec/capture/files/packet_parser.ts";
 import { compressGzip, storeGzip } from "../../../codec/protocol/records/compression/gzip.ts";
 import { DecodeError } from "../../../codec/protocol/wire/errors.ts";
-import { outcome } from "../../protocol/records/specimens.ts";
+import { outcome } from "../../protocol/records/reference_batches.ts";
 import {
   ascii,
   concat,
@@ -15,7 +15,7 @@ import {
   pcapngFile,
 } from "../../support/capture_writer.ts";
 import { fromHex } from "../../support/hex.ts";
-import { formatProblems, readItems, toJsonLines } from "./reading.ts";
+import { formatProblems, readItems, toJsonLines } from "./helpers.ts";
 
 const packets = conversation({
   requests: [counting(30)],
