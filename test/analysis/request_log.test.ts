@@ -127,7 +127,10 @@ describe("formatRequestLog()", () => {
   });
   it("formats a response in the version in which it was decoded", () => {
     const header = { ...event("request", 18, 4).header };
-    const errorResponse = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 3 }] };
+    const errorResponse = {
+      errorCode: 35,
+      apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 3 }],
+    };
     const line = formatRequestLog(event("response", 18, 0, errorResponse, { header }), findShape);
     expect(line).toContain('"requestApiVersion":4');
     expect(line).toContain(

@@ -127,11 +127,12 @@ describe("EventFormatter", () => {
       /^ {3}3 1700000000\.000400 {2}c0 ← /,
     );
     const { time: _time, ...withoutTime } = metadataRequest;
-    expect(formatEvents([withoutTime, sasl(), withoutTime]).map((line) => line.slice(0, 24))).toEqual([
-      "   2  c0 → Metadata v12 ",
-      "   7    0.000000  c0 → S",
-      "   2              c0 → M",
-    ]);
+    expect(formatEvents([withoutTime, sasl(), withoutTime]).map((line) => line.slice(0, 24)))
+      .toEqual([
+        "   2  c0 → Metadata v12 ",
+        "   7    0.000000  c0 → S",
+        "   2              c0 → M",
+      ]);
   });
 
   it("prints flags, missing bytes, fallback versions and issue counts", () => {

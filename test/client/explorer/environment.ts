@@ -11,11 +11,11 @@ import {
   APPLICATION_API,
   APPLICATION_VERSION,
   type BrokerTraits,
+  encodeReply,
   type Frame,
   INVALID_BYTES,
   listReplies,
   type Reply,
-  encodeReply,
 } from "./broker.ts";
 
 export interface Move {

@@ -12,9 +12,9 @@ import {
 import { decodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
 import {
   ADVERTISED,
-  expectCloseToTake,
   connected,
   Echo,
+  expectCloseToTake,
   expectNothingLeft,
   flush,
   getDetails,

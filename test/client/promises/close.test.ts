@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import type { Dial, Duplex } from "../../../codec/client/dialers/dialer.ts";
 import {
   ADVERTISED,
-  expectCloseToTake,
   collect,
   connected,
   connecting,
   Echo,
+  expectCloseToTake,
   expectNothingLeft,
   flush,
   getDetails,

@@ -3,10 +3,10 @@ import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
 import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
 import {
   ADVERTISED,
-  expectCloseToTake,
   collect,
   connected,
   Echo,
+  expectCloseToTake,
   expectNothingLeft,
   flush,
   getDetails,

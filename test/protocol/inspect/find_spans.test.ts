@@ -52,7 +52,9 @@ describe("findFieldSpans()", () => {
     });
   }
   it("returns the values inside an array or struct, without lengths and counts", () => {
-    const messageVersion = allMessageVersions().find(({ name }) => name === "MetadataResponse v12")!;
+    const messageVersion = allMessageVersions().find(({ name }) =>
+      name === "MetadataResponse v12"
+    )!;
     const body = messageVersion.codec.encode(createFullMessage(messageVersion.plan), 12);
     const { spans } = traceMessage(messageVersion.codec, body, 12);
     const lines = (path: string[]) =>

@@ -7,11 +7,11 @@ import { difference, type Message } from "../../support/same.ts";
 import { expectedFields, expectedNumbers, foundFields, foundNumbers } from "./expected.ts";
 import {
   findCoverageProblem,
+  findTreeProblem,
   flattenValues,
   formatSpan,
-  getLeaves,
   formatValue,
-  findTreeProblem,
+  getLeaves,
   getValueAt,
 } from "./leaves.ts";
 import { catchDecodeError } from "../../support/codec_errors.ts";
@@ -29,9 +29,14 @@ export function findTraceProblem(messageVersion: MessageVersion, body: Uint8Arra
 }
 
 /** Checks the trace of arbitrary bytes. */
-export function findArbitraryInputProblem(messageVersion: MessageVersion, body: Uint8Array): string {
+export function findArbitraryInputProblem(
+  messageVersion: MessageVersion,
+  body: Uint8Array,
+): string {
   const trace = traceMessage(messageVersion.codec, body, messageVersion.version);
-  return trace.error ? findInvalidInputProblem(messageVersion, body, trace) : findValidInputProblem(messageVersion, body, trace);
+  return trace.error
+    ? findInvalidInputProblem(messageVersion, body, trace)
+    : findValidInputProblem(messageVersion, body, trace);
 }
 
 function findValidInputProblem(
@@ -117,7 +122,9 @@ interface LocatedValue {
 function locateValues({ spans, message }: Traced, body: Uint8Array): LocatedValue[] {
   return spans.flatMap(({ role, path, type, value, end, start, parent }) => {
     const messageVersion = formatPath(path);
-    if (role === "field" && value !== undefined) return [{ line: `${messageVersion} ${formatValue(value)}`, end }];
+    if (role === "field" && value !== undefined) {
+      return [{ line: `${messageVersion} ${formatValue(value)}`, end }];
+    }
     if (role !== "data" || !/bytes|records|unknown/.test(type)) return [];
     const line = `${messageVersion}${type.startsWith("unknown") ? ".data" : ""} ${
       formatValue(body.subarray(start, end))

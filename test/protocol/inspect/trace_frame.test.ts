@@ -17,7 +17,7 @@ import { type FrameLine, goldenFrames } from "../../support/golden.ts";
 import { fromHex } from "../../support/hex.ts";
 import { getClientApi, getServerApi } from "../../support/vectors.ts";
 import { difference, failures } from "../messages/failures.ts";
-import { findCoverageProblem, formatSpan, getLeaves, findTreeProblem } from "./leaves.ts";
+import { findCoverageProblem, findTreeProblem, formatSpan, getLeaves } from "./leaves.ts";
 
 const REQUEST = fromHex("00000010 003c 0001 00000007 0002 6364 00 00 01 00"); // DescribeCluster v1
 const RESPONSE = fromHex(

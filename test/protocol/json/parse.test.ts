@@ -379,7 +379,9 @@ describe("parseJson() with hostile input", () => {
       "Cannot decode AllTags.a at character 5: expected int8, found integer out of range",
     );
     expect(getProblem("i64", digits)).toBe("i64: expected int64, found integer out of range");
-    expect(getProblem("f64", `${digits}.0`)).toBe("f64: expected float64, found number out of range");
+    expect(getProblem("f64", `${digits}.0`)).toBe(
+      "f64: expected float64, found number out of range",
+    );
     expect(kitchenField("f64", `0.${digits}`)).toBe(1);
     expect(kitchenField("s", `"${"\\n".repeat(1_000_000)}"`)).toBe("\n".repeat(1_000_000));
     expect(getProblem("id", `"${"A".repeat(1_000_000)}"`)).toContain("found another string");

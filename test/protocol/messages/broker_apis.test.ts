@@ -190,7 +190,10 @@ describe("DescribeCluster", () => {
 });
 
 describe("DescribeConfigs", () => {
-  const createRequest = (configurationKeys: readonly string[] | null, includeSynonyms: boolean) => ({
+  const createRequest = (
+    configurationKeys: readonly string[] | null,
+    includeSynonyms: boolean,
+  ) => ({
     resources: [{ resourceType: 4, resourceName: "1", configurationKeys }],
     includeSynonyms,
     includeDocumentation: false,

@@ -240,7 +240,9 @@ describe("readBatches()", () => {
         hexInt32(twoRecords.length - 12 + delta),
       );
       const wrongLength = withChecksum(set.subarray(0, twoRecords.length + delta));
-      for (const bytes of [set, concat(wrongLength, set.subarray(wrongLength.length)), wrongLength]) {
+      for (
+        const bytes of [set, concat(wrongLength, set.subarray(wrongLength.length)), wrongLength]
+      ) {
         const result = outcome(() => [...readBatches(bytes)].map((batch) => readRecords(batch)));
         if (!isCorrupt(result)) wrong.push(`${delta}: ${result}`);
       }

@@ -16,10 +16,10 @@ import {
   batchesIn,
   chunked,
   first,
-  summarizeLog,
   readEvents,
   recordsIn,
   second,
+  summarizeLog,
   third,
   warningsIn,
 } from "./segment_helpers.ts";
@@ -213,7 +213,10 @@ describe("readSegment() with a corrupt log", () => {
       `corrupt 0+${second.length}`,
       "99",
     ]);
-    expect(await summarizeLog(log, { limits: { batchBytes: batchBytes + 1 } })).toEqual(["10", "99"]);
+    expect(await summarizeLog(log, { limits: { batchBytes: batchBytes + 1 } })).toEqual([
+      "10",
+      "99",
+    ]);
   });
 });
 
@@ -285,7 +288,9 @@ describe("readSegment() still reads the intact batches of a log with", () => {
       const whole = await summarizeLog(log);
       expect(whole).toEqual([`corrupt 0+${zeros}`, "0", "10"]);
       for (let size = 1; size < 140; size++) {
-        expect(await summarizeLog(chunked(log, size)), `${zeros} zeros, ${size} bytes`).toEqual(whole);
+        expect(await summarizeLog(chunked(log, size)), `${zeros} zeros, ${size} bytes`).toEqual(
+          whole,
+        );
       }
     }
   });

@@ -45,7 +45,10 @@ export function warningsIn(events: readonly SegmentEvent[]): SegmentWarningEvent
 }
 
 /** Summarizes a log as its batch offsets and the code, position and size of its warnings. */
-export async function summarizeLog(source: ByteSource, options?: ReadSegmentOptions): Promise<string[]> {
+export async function summarizeLog(
+  source: ByteSource,
+  options?: ReadSegmentOptions,
+): Promise<string[]> {
   return (await readEvents(source, options)).flatMap((event) => {
     if (event.kind === "record") return [];
     if (event.kind === "batch") return [`${event.baseOffset}${event.crcOk ? "" : " crc"}`];

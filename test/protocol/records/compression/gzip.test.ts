@@ -9,7 +9,13 @@ import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
 import { createGzipCases } from "./gzip_cases.ts";
-import { findMishandledBitFlips, findUnrejectedTruncations, outcome, rows, samples } from "./hostile.ts";
+import {
+  findMishandledBitFlips,
+  findUnrejectedTruncations,
+  outcome,
+  rows,
+  samples,
+} from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 
 const random = new Random(52);

@@ -47,7 +47,10 @@ export async function findUnrejectedTruncations(
 }
 
 /** Returns the single-bit errors that cause an untyped error or take too long. */
-export async function findMishandledBitFlips(open: Decompressor, block: Uint8Array): Promise<string[]> {
+export async function findMishandledBitFlips(
+  open: Decompressor,
+  block: Uint8Array,
+): Promise<string[]> {
   const bad: string[] = [];
   for (let bit = 0; bit < 8 * block.length; bit++) {
     const flipped = block.slice();

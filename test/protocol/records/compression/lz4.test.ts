@@ -4,9 +4,16 @@ import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { findMishandledBitFlips, findUnrejectedTruncations, outcome, repeated, rows, samples } from "./hostile.ts";
+import {
+  findMishandledBitFlips,
+  findUnrejectedTruncations,
+  outcome,
+  repeated,
+  rows,
+  samples,
+} from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
-import { frame, INDEPENDENT, lz4Cases, encodeContentSize } from "./lz4_frames.ts";
+import { encodeContentSize, frame, INDEPENDENT, lz4Cases } from "./lz4_frames.ts";
 
 const random = new Random(4);
 const open = (block: Uint8Array) => decompressLz4(block);

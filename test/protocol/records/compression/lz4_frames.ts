@@ -38,7 +38,12 @@ export function encodeContentSize(size: bigint): number[] {
   return Array.from({ length: 8 }, (_, i) => Number(BigInt.asUintN(8, size >> BigInt(8 * i))));
 }
 
-function row(name: string, parts: Parts | Uint8Array, kafka: string | null, ours = kafka): DecompressionCase {
+function row(
+  name: string,
+  parts: Parts | Uint8Array,
+  kafka: string | null,
+  ours = kafka,
+): DecompressionCase {
   return { name, block: parts instanceof Uint8Array ? parts : frame(parts), kafka, ours };
 }
 

@@ -7,7 +7,14 @@ import {
 import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
-import { findMishandledBitFlips, findUnrejectedTruncations, outcome, repeated, rows, samples } from "./hostile.ts";
+import {
+  findMishandledBitFlips,
+  findUnrejectedTruncations,
+  outcome,
+  repeated,
+  rows,
+  samples,
+} from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 import { snappyCases } from "./snappy_cases.ts";
 
