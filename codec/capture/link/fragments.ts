@@ -9,7 +9,7 @@ import { elapsedMs } from "../time.ts";
 import { type PacketCursor, packetFault } from "./packet_cursor.ts";
 
 const MISALIGNED = packetFault("the fragment length is not a multiple of 8");
-const CONFLICT = packetFault("the fragment conflicts with others of its datagram");
+const CONFLICT = packetFault("the fragment conflicts with other fragments of the same datagram");
 const OVERLAP = packetFault("IPv6 fragments overlap");
 
 /** The fault for a datagram that was never completed. */

@@ -32,7 +32,7 @@ export function compileTarget(text: unknown, index: number): TargetTemplate {
   }
   if (/^(?:keep|reject)(?:\s|$)/.test(text)) {
     const message = `${quote(text)} is not an address; ` +
-      'write keep, reject or reject "reason" as the only target of the rule';
+      '"keep" and "reject" must be the only target of a rule';
     throw new RedirectProblem("RULE_SYNTAX", message);
   }
   for (const { 0: placeholder, 1: name, index: offset } of text.matchAll(PLACEHOLDER)) {

@@ -329,8 +329,9 @@ function split<Header extends object>(
   checkFrame(frame);
   const name = `${direction}Header`;
   const payload = frame.subarray(PREFIX);
-  // Supply the reader, since its final position is where the body starts. To replace invalid UTF-8
-  // it needs a name; otherwise the decoder would repeat the pass with a reader of its own.
+  // Pass in a reader, because its final position is the start of the body. With
+  // `replaceInvalidUtf8` the reader must have a name, or the decoder creates a second reader and
+  // uses that instead.
   const reader = options.headerReader?.(payload, options) ??
     new Reader(payload, options, options.replaceInvalidUtf8 ? name : undefined);
   const headerOptions = { ...options, allowTrailingBytes: true, reader: () => reader };

@@ -29,7 +29,7 @@ const TYPES: readonly (readonly [name: string, message: string])[] = [
   ["KRAFT_VOTERS", "VotersRecord"],
 ];
 
-/** Types from this one on occur only in KRaft logs. */
+/** The lowest type ID that occurs only in KRaft logs. */
 export const FIRST_KRAFT_TYPE = 2;
 const SUBJECT = "ControlRecord";
 

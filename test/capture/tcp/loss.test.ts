@@ -167,7 +167,8 @@ describe("TcpTracker buffers data after a gap", () => {
     // The first gap is filled. The second has waited since 90 ms and delays no other connection.
     expect(tracked.pushOn(clock!, { ms: 210 })).toEqual(["#3 open"]);
     expect(tracked.pushOn(clock!, { ms: 260 })).toEqual(["#1.0 hole 1 lost-segment", "#1.0 C"]);
-    expect(tracked.pushOn(clock!, { ms: 295 })).toEqual([]); // Checks the stream that has waited since 150 ms.
+    // Checks the stream that has waited since 150 ms.
+    expect(tracked.pushOn(clock!, { ms: 295 })).toEqual([]);
     expect(tracked.push({ seq: 9, data: "ij", ms: 296 })).toEqual([
       "#0.0 hole 2 lost-segment",
       "#0.0 k",

@@ -137,7 +137,7 @@ describe("Cluster rebootstrap on REBOOTSTRAP_REQUIRED (KIP-1102)", () => {
     expect(h.finish(id)).toMatchObject({ type: "callCompleted" });
   });
 
-  it("also happens for the application's own Metadata call, but not for an error in a topic", () => {
+  it("also happens for the application's own Metadata call, but not for a topic-level error", () => {
     const h = start();
     const callMetadata = () =>
       h.servedBy(h.call({ node: 2 }, { api: Metadata, message: { topics: [] } }));

@@ -135,7 +135,7 @@ describe("connectCluster when the bootstrap servers fail", () => {
     world.expectNothingLeft();
   });
 
-  it("rejects after defaultApiTimeoutMs, with or without retry", async () => {
+  it("rejects after defaultApiTimeoutMs, with or without the retry option", async () => {
     for (const retry of [true, false]) {
       const world = new ClusterWorld();
       for (const broker of world.brokers) {
@@ -175,7 +175,7 @@ describe("connectCluster with SASL", () => {
     return { ...SASL, sasl: { mechanism: "PLAIN", plain: { username: "alice", password } } };
   }
 
-  it("rejects despite retry if every server rejects the credentials", async () => {
+  it("rejects if every server rejects the credentials, even with the retry option", async () => {
     for (const retry of [false, true]) {
       const world = withSasl({}, {}, {});
       const failure = await world.failure(world.connecting({ ...plain("wrong"), retry }));
@@ -252,7 +252,7 @@ describe("connectCluster with a redirector", () => {
     return new ClusterWorld({}, nodes);
   }
 
-  it("passes the node to decide and dials the result", async () => {
+  it("passes the node to decide() and dials the result", async () => {
     const world = moved();
     const inputs: string[] = [];
     await world.begin({

@@ -85,7 +85,7 @@ describe("connectBroker", () => {
   });
 });
 
-describe("connectBroker without retry", () => {
+describe("connectBroker without the retry option", () => {
   it("rejects after the first failed attempt and releases everything", async () => {
     const attempt = await connecting({}, (broker) => refusing(broker));
     expect(attempt.connecting.error).toBeInstanceOf(ClientError);
@@ -181,7 +181,7 @@ describe("connectBroker without retry", () => {
   });
 });
 
-describe("connectBroker with retry", () => {
+describe("connectBroker with the retry option", () => {
   it("retries with exponential backoff until it connects", async () => {
     const dialledMs: number[] = [];
     const attempt = await connecting(

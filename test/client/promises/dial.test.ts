@@ -58,8 +58,8 @@ const DIALLED = { host: ADDRESS, port: 9092 };
 const SSL: Partial<BrokerOptions> = { securityProtocol: "SSL" };
 const NAMES: TlsNames = { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] };
 
-describe("a dialer with resolve, open and secure", () => {
-  it("is called in that order", async () => {
+describe("connectBroker with a dialer that has resolve(), open() and secure()", () => {
+  it("calls them in that order", async () => {
     const calls: Calls = { resolved: [], secured: [] };
     const broker = new TestBroker();
     const world = await connected(SSL, broker, recording(broker, calls));
@@ -72,7 +72,7 @@ describe("a dialer with resolve, open and secure", () => {
     expectNothingLeft(world);
   });
 
-  it("skips secure for a plaintext connection", async () => {
+  it("does not call secure() for a plaintext connection", async () => {
     const calls: Calls = { resolved: [], secured: [] };
     const broker = new TestBroker();
     const { client } = await connected({}, broker, recording(broker, calls));
@@ -80,7 +80,7 @@ describe("a dialer with resolve, open and secure", () => {
     await client.close();
   });
 
-  it("provides the streams that secure returns", async () => {
+  it("uses the streams that secure() returns", async () => {
     const broker = new TestBroker();
     const secure: Dialer["secure"] = () => Promise.resolve(broker.open());
     const world = await connected(SSL, broker, threeStepDialer(broker, { secure }));
@@ -92,7 +92,7 @@ describe("a dialer with resolve, open and secure", () => {
     expect(plain!.freed).toBe(0); // The TLS socket closes the one underneath.
   });
 
-  it("makes errors report the resolved address", async () => {
+  it("reports the resolved address in errors", async () => {
     const broker = new TestBroker();
     const options = { maxInFlightRequestsPerConnection: 1 };
     const { client, clock } = await connected(options, broker, threeStepDialer(broker));
@@ -104,7 +104,7 @@ describe("a dialer with resolve, open and secure", () => {
     await client.close();
   });
 
-  it("receives the next address on the next attempt", async () => {
+  it("dials the next address on the next attempt", async () => {
     const broker = new TestBroker();
     const calls: Calls = { resolved: [], secured: [] };
     const dialer = recording(broker, calls, {
@@ -126,7 +126,7 @@ describe("a dialer with resolve, open and secure", () => {
 describe("a dialer failure", () => {
   const common = { sent: "no", advertised: ADVERTISED };
 
-  it("in resolve is reported as DNS_FAILED", async () => {
+  it("in resolve() is reported as DNS_FAILED", async () => {
     const error = platformError("ENOTFOUND");
     expect(await connectFailure({ resolve: () => Promise.reject(error) })).toEqual({
       ...common,
@@ -144,7 +144,7 @@ describe("a dialer failure", () => {
     expect([none["reason"], ipv6["reason"]]).toEqual(["DNS_FAILED", "DNS_FAILED"]);
   });
 
-  it("is reported as SETUP_TIMEOUT if resolve hangs", async () => {
+  it("is reported as SETUP_TIMEOUT if resolve() hangs", async () => {
     let signal: AbortSignal | undefined;
     const failure = await connectFailure({
       resolve: (_host, _family, given) => {
@@ -160,7 +160,7 @@ describe("a dialer failure", () => {
     expect(signal!.aborted).toBe(true);
   });
 
-  it("in open is classified by its error code", async () => {
+  it("in open() is classified by its error code", async () => {
     const reasons: unknown[] = [];
     for (const code of ["ECONNREFUSED", "ConnectionRefused", "EHOSTUNREACH", "ECONNRESET"]) {
       const { reason, phase, dialled } = await connectFailure({
@@ -182,7 +182,7 @@ describe("a dialer failure", () => {
     expect(failure["code"]).toBe("NotAllowedError");
   });
 
-  it("in secure distinguishes a handshake error from an untrusted certificate", async () => {
+  it("in secure() distinguishes a handshake error from an untrusted certificate", async () => {
     const handshake = await connectFailure({
       secure: () => Promise.reject(platformError("ERR_SSL_NO_CIPHER")),
     }, SSL);
@@ -207,7 +207,7 @@ describe("a dialer failure", () => {
     });
   });
 
-  it("is reported as SETUP_TIMEOUT if secure hangs", async () => {
+  it("is reported as SETUP_TIMEOUT if secure() hangs", async () => {
     let signal: AbortSignal | undefined;
     const failure = await connectFailure({
       secure: (_duplex, _names, given) => {
@@ -219,7 +219,7 @@ describe("a dialer failure", () => {
     expect(signal!.aborted).toBe(true);
   });
 
-  it("closes the socket that secure returns after the timeout", async () => {
+  it("closes the socket that secure() returns after the timeout", async () => {
     const broker = new TestBroker();
     let finish = () => {};
     const secure: Dialer["secure"] = () =>
@@ -322,7 +322,7 @@ describe("connectBroker with a redirector", () => {
     expect(broker.targets).toEqual([]);
   });
 
-  it("calls decide once per attempt", async () => {
+  it("calls decide() once per attempt", async () => {
     const inputs: RedirectInput[] = [];
     const decisions: (RedirectDecision | null)[] = [
       { type: "reject", message: "not yet" },
@@ -349,7 +349,7 @@ describe("connectBroker with a redirector", () => {
     expectNothingLeft(attempt);
   });
 
-  it("keeps the address if decide returns null", async () => {
+  it("keeps the address if decide() returns null", async () => {
     const world = await connected({
       redirector: "ask-driver",
       decide: () => Promise.resolve(null),
@@ -358,7 +358,7 @@ describe("connectBroker with a redirector", () => {
     await world.client.close();
   });
 
-  it("fails with SETUP_TIMEOUT if decide hangs", async () => {
+  it("fails with SETUP_TIMEOUT if decide() hangs", async () => {
     let decide = (_decision: RedirectDecision) => {};
     const attempt = await connecting({
       redirector: "ask-driver",
@@ -375,7 +375,7 @@ describe("connectBroker with a redirector", () => {
     expectNothingLeft(attempt);
   });
 
-  it("does not retry if decide returns an invalid decision", async () => {
+  it("does not retry if decide() returns an invalid decision", async () => {
     const decisions = [
       { type: "to", port: 99_999 },
       { type: "somewhere" },
@@ -397,7 +397,7 @@ describe("connectBroker with a redirector", () => {
     }
   });
 
-  it("does not retry if decide throws, whatever it throws", async () => {
+  it("does not retry if decide() throws any value", async () => {
     const messages: string[] = [];
     const fails: (() => Promise<never>)[] = [
       () => Promise.reject(new Error("no table")),

@@ -346,13 +346,13 @@ describe("a BrokerClient tolerates a socket write that", () => {
   });
 });
 
-describe("a message with a getter", () => {
+describe("BrokerClient.call with a message that has a getter", () => {
   const Read: Api<{ readonly text: string }, string> = {
     ...Echo,
     encodeRequest: ({ text }) => new TextEncoder().encode(text),
   };
 
-  it("that throws rejects its call with that error", async () => {
+  it("rejects with the error that the getter throws", async () => {
     await withoutUnhandledRejections(async () => {
       const { client, broker } = await connected();
       const error = new Error("a getter");
@@ -381,7 +381,7 @@ describe("a message with a getter", () => {
     });
   });
 
-  it("that closes the client or aborts its call is not sent", async () => {
+  it("sends nothing if the getter closes the client or aborts the call", async () => {
     await withoutUnhandledRejections(async () => {
       const controller = new AbortController();
       const world = await connected();
@@ -413,7 +413,7 @@ describe("a message with a getter", () => {
     });
   });
 
-  it("that makes another call is sent after that call", async () => {
+  it("sends a call that the getter makes before the original call", async () => {
     const { client, broker } = await connected();
     const calls: ReturnType<typeof track>[] = [];
     calls.push(track(client.call(Read, {
@@ -429,8 +429,8 @@ describe("a message with a getter", () => {
   });
 });
 
-describe("a custom Api object", () => {
-  it("that is malformed fails only its own call", async () => {
+describe("BrokerClient.call with a custom Api object", () => {
+  it("fails only that call if the object is malformed", async () => {
     await withoutUnhandledRejections(async () => {
       const world = await connected({ maxInFlightRequestsPerConnection: 1 });
       const { client, broker } = world;
@@ -468,7 +468,7 @@ describe("a custom Api object", () => {
     });
   });
 
-  it("whose decoder misbehaves affects only its own call", async () => {
+  it("affects only that call if the decoder misbehaves", async () => {
     await withoutUnhandledRejections(async () => {
       const { client, broker } = await connected();
       const read: [(body: Uint8Array) => unknown, outcome: unknown][] = [
@@ -500,7 +500,7 @@ describe("a custom Api object", () => {
     });
   });
 
-  it("can be a class instance with private fields", async () => {
+  it("accepts a class instance with private fields", async () => {
     class Own {
       readonly name = "Own";
       readonly key = 3;

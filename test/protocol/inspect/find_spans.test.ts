@@ -45,18 +45,16 @@ function innermost(spans: readonly Span[], offset: number): Span | undefined {
 describe("findFieldSpans()", () => {
   for (const { message, path } of secrets) {
     it(`finds every value of the secret ${message}.${path.join(".")}`, () => {
-      const vectors = golden.filter(({ messageVersion }) => messageVersion.codec.name === message);
+      const vectors = golden.filter(({ place }) => place.codec.name === message);
       expect(vectors.length).toBeGreaterThan(0);
       const found = vectors.map((vector) => readFieldBytes(vector, path));
       expect(found).toEqual(vectors.map((vector) => valuesAt(decoded(vector), path)));
     });
   }
   it("returns the values inside an array or struct, without lengths and counts", () => {
-    const messageVersion = allMessageVersions().find(({ name }) =>
-      name === "MetadataResponse v12"
-    )!;
-    const body = messageVersion.codec.encode(createFullMessage(messageVersion.plan), 12);
-    const { spans } = traceMessage(messageVersion.codec, body, 12);
+    const place = allMessageVersions().find(({ name }) => name === "MetadataResponse v12")!;
+    const body = place.codec.encode(createFullMessage(place.plan), 12);
+    const { spans } = traceMessage(place.codec, body, 12);
     const lines = (path: string[]) =>
       findFieldSpans(spans, path).map(({ path, start, end }) => `${path.join(".")} ${end - start}`);
     expect(lines(["topics", "partitions", "isrNodes"])).toEqual([
@@ -82,12 +80,12 @@ describe("findFieldSpans()", () => {
   });
 });
 
-function decoded({ messageVersion, body }: Vector): Message {
-  return messageVersion.codec.decode(body, messageVersion.version) as Message;
+function decoded({ place, body }: Vector): Message {
+  return place.codec.decode(body, place.version) as Message;
 }
 
-function readFieldBytes({ messageVersion, body }: Vector, path: readonly string[]): string[] {
-  const { spans } = traceMessage(messageVersion.codec, body, messageVersion.version);
+function readFieldBytes({ place, body }: Vector, path: readonly string[]): string[] {
+  const { spans } = traceMessage(place.codec, body, place.version);
   return findFieldSpans(spans, path).map(({ start, end }) => toHex(body.subarray(start, end)));
 }
 

@@ -126,7 +126,7 @@ export class Inflater {
 
   /** Reads the codes of a dynamic block (section 3.2.7). Returns `undefined` if they are invalid. */
   #readDynamicCodes(): BlockCodes | undefined {
-    // Building the tables can take 8 microseconds for 17 bytes of input, so their number is limited.
+    // Limit the number of tables, because 17 bytes of input can take 8 microseconds to decode.
     this.#out.countPart(this.#input.offset);
     const literalCount = this.#readBits(5) + 257;
     const distanceCount = this.#readBits(5) + 1;
