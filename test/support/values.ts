@@ -99,9 +99,9 @@ class MessageGenerator {
   }
 
   #absent(f: PlannedField): unknown {
-    const dice = this.#random.below(100);
-    if (dice < 60) return undefined;
-    return f.ignorable && dice > 80 ? this.#given(f) : f.default;
+    const roll = this.#random.below(100);
+    if (roll < 60) return undefined;
+    return f.ignorable && roll > 80 ? this.#given(f) : f.default;
   }
 
   #field(f: PlannedField): unknown {
@@ -123,10 +123,10 @@ class MessageGenerator {
   }
 
   #count(): number {
-    const dice = this.#random.below(100);
-    if (dice < 25) return 0;
-    if (dice < 60) return 1;
-    return dice < 85 ? 2 : this.#random.one(COUNTS);
+    const roll = this.#random.below(100);
+    if (roll < 25) return 0;
+    if (roll < 60) return 1;
+    return roll < 85 ? 2 : this.#random.one(COUNTS);
   }
 
   #value(f: PlannedField): unknown {
@@ -166,11 +166,11 @@ class MessageGenerator {
   }
 
   #text(): string {
-    const dice = this.#random.below(100);
-    if (dice < 15) return "";
-    if (dice < 50) return this.#random.one(NAMES);
-    if (dice < 65) return this.#ascii(this.#random.below(12));
-    if (dice < 80) return this.#random.one(TEXTS) + this.#random.one(TEXTS);
+    const roll = this.#random.below(100);
+    if (roll < 15) return "";
+    if (roll < 50) return this.#random.one(NAMES);
+    if (roll < 65) return this.#ascii(this.#random.below(12));
+    if (roll < 80) return this.#random.one(TEXTS) + this.#random.one(TEXTS);
     return this.#random.chance(60) ? this.#ascii(this.#length()) : this.#wide(this.#length());
   }
 

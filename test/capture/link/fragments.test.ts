@@ -165,7 +165,7 @@ describe("SegmentReader with IP fragments", () => {
     const at = (offset: number, n: number, more: boolean, id = 1) =>
       ipv4(A, B, counting(n), { id, fragment: { offset, more } });
     const fault = (n: number) =>
-      `Cannot read packet ${n}: the fragment conflicts with others of its datagram`;
+      `Cannot read packet ${n}: the fragment conflicts with other fragments of the same datagram`;
     expect(reported(read([at(40, 8, false), at(80, 8, true), at(0, 40, true)]))).toEqual([
       fault(2),
     ]);

@@ -43,7 +43,7 @@ import {
 import { bodyVectors, recordVectors, type Vector } from "../../support/vectors.ts";
 import { failures } from "../messages/failures.ts";
 import { formatSpan, getLeaves } from "./leaves.ts";
-import { anyProblem, messageProblem, prefixProblem } from "./spans.ts";
+import { findArbitraryInputProblem, findTraceProblem, prefixProblem } from "./spans.ts";
 
 const golden = [
   ...await bodyVectors("kafka-4.4"),
@@ -62,7 +62,7 @@ function encoded(place: MessageVersion, message: Message): Vector {
 }
 
 function checkTraces(vectors: readonly Vector[]): string[] {
-  return failures(vectors, label, ({ place, body }) => messageProblem(place, body));
+  return failures(vectors, label, ({ place, body }) => findTraceProblem(place, body));
 }
 
 describe("traceMessage() covers every byte once with the right field and value", () => {
@@ -99,15 +99,15 @@ describe("traceMessage() with invalid input", () => {
   });
   it("agrees with the decoder on corrupted bodies and never throws", () => {
     const vectors = [
-      ...short.flatMap((vector, i) => i % 8 === 0 ? [damaged(vector, i)] : []),
+      ...short.flatMap((vector, i) => i % 8 === 0 ? [corrupt(vector, i)] : []),
       ...syntheticMessageVersions().flatMap((place) =>
         Array.from(
           { length: 100 },
-          (_, i) => damaged(encoded(place, createFullMessage(place.plan)), i),
+          (_, i) => corrupt(encoded(place, createFullMessage(place.plan)), i),
         )
       ),
     ];
-    const check = ({ place, body }: Vector) => anyProblem(place, body);
+    const check = ({ place, body }: Vector) => findArbitraryInputProblem(place, body);
     expect(withoutStacks(() => failures(vectors, label, check))).toEqual([]);
   });
   it("returns no spans for an unsupported version", () => {
@@ -169,7 +169,7 @@ function createCodec<T extends object>(read: Read<T>): Pick<MessageCodec<T>, "na
   };
 }
 
-function damaged({ place, body }: Vector, index: number): Vector {
+function corrupt({ place, body }: Vector, index: number): Vector {
   const random = new Random(hashSeed(`${place.name} ${index}`));
   const bytes = body.slice();
   if (bytes.length > 0) bytes[random.below(bytes.length)] = random.one([0, 1, 2, 127, 128, 255]);
