@@ -72,8 +72,8 @@ const TAGS: readonly number[] = [0, 1, 2, 9, 100, 127, 128, 16_383, 16_384, 2_14
 /**
  * Returns the random message number `index` for a version. The result is the same on every engine.
  */
-export function createRandomMessage(place: MessageVersion, index: number): Message {
-  return new MessageGenerator(new Random(hashSeed(`${place.name} ${index}`))).struct(place.plan);
+export function createRandomMessage(model: MessageVersion, index: number): Message {
+  return new MessageGenerator(new Random(hashSeed(`${model.name} ${index}`))).struct(model.plan);
 }
 
 class MessageGenerator {

@@ -24,8 +24,8 @@ function addStruct(plan: Plan, message: Message, path: Path, lines: string[]): v
   }
   const unknown = message["unknownTaggedFields"] as unknown[] | undefined;
   unknown?.forEach((_, i) => {
-    const place = formatPath([...path, "unknownTaggedFields", i]);
-    lines.push(`${place}: unknown tagged field`);
+    const location = formatPath([...path, "unknownTaggedFields", i]);
+    lines.push(`${location}: unknown tagged field`);
   });
 }
 

@@ -12,8 +12,8 @@ export function getLeaves(spans: readonly Span[]): Span[] {
 
 /** Formats a span on one line. */
 export function formatSpan({ start, end, part, role, path, type, value, parent }: Span): string {
-  const place = `${start}-${end} in ${parent} ${part} ${formatPath(path)}`;
-  return `${place}: ${type} ${role}${value === undefined ? "" : ` = ${formatValue(value)}`}`;
+  const location = `${start}-${end} in ${parent} ${part} ${formatPath(path)}`;
+  return `${location}: ${type} ${role}${value === undefined ? "" : ` = ${formatValue(value)}`}`;
 }
 
 /** Describes a nesting or ordering error in the spans, or returns "". */

@@ -86,7 +86,11 @@ function findBytesProblem(spans: readonly Span[], message: object, body: Uint8Ar
 }
 
 /** Checks the trace of each truncation of a body, in increments of `step` bytes. */
-export function prefixProblem(messageVersion: MessageVersion, body: Uint8Array, step = 1): string {
+export function findPrefixProblem(
+  messageVersion: MessageVersion,
+  body: Uint8Array,
+  step = 1,
+): string {
   const { codec, version } = messageVersion;
   const whole = traceMessage(codec, body, version);
   const leaves = getLeaves(whole.spans).map(lineWithin);

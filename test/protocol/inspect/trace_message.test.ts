@@ -43,7 +43,7 @@ import {
 import { bodyVectors, recordVectors, type Vector } from "../../support/vectors.ts";
 import { failures } from "../messages/failures.ts";
 import { formatSpan, getLeaves } from "./leaves.ts";
-import { findArbitraryInputProblem, findTraceProblem, prefixProblem } from "./spans.ts";
+import { findArbitraryInputProblem, findPrefixProblem, findTraceProblem } from "./spans.ts";
 
 const golden = [
   ...await bodyVectors("kafka-4.4"),
@@ -93,7 +93,7 @@ describe("traceMessage() with invalid input", () => {
       encoded(place, createFullMessage(place.plan))
     );
     const vectors = [...made, ...short.filter((_, i) => i % 80 === 0)];
-    const check = ({ place, body }: Vector) => prefixProblem(place, body);
+    const check = ({ place, body }: Vector) => findPrefixProblem(place, body);
     expect(withoutStacks(() => failures(vectors, label, check))).toEqual([]);
     expect(vectors.length).toBeGreaterThan(30);
   });

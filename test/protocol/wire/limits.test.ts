@@ -154,14 +154,14 @@ describe("DecodeLimits.budget", () => {
     expect(three - two).toBe(two - one);
   });
   it("is capped at 1 GiB", () => {
-    const place = getMessageVersion(getCodec("DescribeGroupsResponse"), 5);
-    const { min } = place.plan.body[1]!;
+    const model = getMessageVersion(getCodec("DescribeGroupsResponse"), 5);
+    const { min } = model.plan.body[1]!;
     expect(min).toBeGreaterThan(7);
     const count = 15_999_999;
     const groups = new Uint8Array(4 + varint(count + 1).length + count * min + 1);
     groups.set(varint(count + 1), 4);
     const limits = { elements: 16_000_000, budget: Infinity };
-    expect(outcome(() => place.codec.decode(groups, 5, { limits }))).toBe("limit-memory");
+    expect(outcome(() => model.codec.decode(groups, 5, { limits }))).toBe("limit-memory");
   });
 });
 

@@ -74,22 +74,22 @@ describe("decoding a view into a larger buffer", () => {
   const vectors = allMessageVersions().filter(({ version, codec }) => version === codec.maxVersion);
 
   it("returns the same message at byte offsets 0 to 7", () => {
-    const failures = vectors.flatMap((place) =>
+    const failures = vectors.flatMap((model) =>
       [0, 1, 2, 3, 4, 5, 6, 7].flatMap((offset) => {
-        const where = differenceAt(place, offset);
-        return where === "" ? [] : [`${place.name} at ${offset} differs at ${where}`];
+        const where = differenceAt(model, offset);
+        return where === "" ? [] : [`${model.name} at ${offset} differs at ${where}`];
       })
     );
     expect(failures).toEqual([]);
   });
   it("never reads past the end of the view", () => {
-    const failures = vectors.flatMap((place) => {
-      const body = encodeFullMessage(place);
+    const failures = vectors.flatMap((model) => {
+      const body = encodeFullMessage(model);
       const larger = new Uint8Array(body.length + 16);
       larger.set(body, 3);
       const short = larger.subarray(3, 3 + body.length - 1);
-      const reason = errorReason(() => place.codec.decode(short, place.version));
-      return /^(truncated|length-out-of-range) at/.test(reason) ? [] : [`${place.name}: ${reason}`];
+      const reason = errorReason(() => model.codec.decode(short, model.version));
+      return /^(truncated|length-out-of-range) at/.test(reason) ? [] : [`${model.name}: ${reason}`];
     });
     expect(failures).toEqual([]);
   });
@@ -99,13 +99,13 @@ function encodeFullMessage({ plan, codec, version }: MessageVersion): Uint8Array
   return codec.encode(createFullMessage(plan), version);
 }
 
-function differenceAt(place: MessageVersion, offset: number): string {
-  const body = encodeFullMessage(place);
+function differenceAt(model: MessageVersion, offset: number): string {
+  const body = encodeFullMessage(model);
   const larger = new Uint8Array(body.length + 16).fill(255);
   larger.set(body, offset);
   const part = larger.subarray(offset, offset + body.length);
-  const decoded = place.codec.decode(part, place.version) as Message;
-  return difference(place.plan, createFullMessage(place.plan), decoded);
+  const decoded = model.codec.decode(part, model.version) as Message;
+  return difference(model.plan, createFullMessage(model.plan), decoded);
 }
 
 describe("decoding unusual buffers", () => {
