@@ -31,7 +31,7 @@ describe("Connection idle timeout", () => {
     expect(conn.machine.deadlineMs).toBeUndefined();
     expect(effectTypes(conn.step({ type: "connect" }))).toEqual(["resolve", "idle>resolving"]);
   });
-  it("is disabled by -1", () => {
+  it("is disabled if connectionsMaxIdleMs is -1", () => {
     const conn = readyConnection({ connectionsMaxIdleMs: -1 });
     expect(conn.machine.deadlineMs).toBeUndefined();
     expect(conn.tickAt(10 ** 12)).toEqual([]);

@@ -7,7 +7,7 @@ import type { Connection } from "../../../codec/client/connection/mod.ts";
 import { listTimers } from "../../support/machine_state.ts";
 import type { Observed } from "./observer.ts";
 
-/** The environment only reports flushes of the last two writes, so older ones are alike. */
+/** The environment only reports flushes of the last two writes, so older ones are equivalent. */
 const MAX_WRITE_AGE = 2;
 
 export function createStateKey(machine: Connection, seen: Observed, nowMs: number): string {
