@@ -20,7 +20,7 @@ const MAGIC_OFFSET = 16;
  * @throws {DecodeError} If the format is not recognised.
  */
 export function detectSourceKind(first: Uint8Array): "packets" | "log" | "text" | "stream" {
-  // This includes the unsupported file formats, which the packet reader reports by name.
+  // Unsupported file formats also go to the packet reader, which reports them by name.
   if (detectCaptureFormat(first).format !== undefined) return "packets";
   const request = classifyRequest(first, MAX_FRAME_BYTES);
   if (request !== "known" && startsWithBatch(first)) return "log";

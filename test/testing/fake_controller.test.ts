@@ -450,7 +450,8 @@ describe("FakeController topics", () => {
     };
     call(controller, BrokerRegistration, two);
     controller.register(createBroker(controller, 1));
-    const none = { ...BROKER_RECORD, brokerId: 3, fenced: false, logDirs: [] }; // As before KIP-858.
+    // Brokers before KIP-858 register no log directories.
+    const none = { ...BROKER_RECORD, brokerId: 3, fenced: false, logDirs: [] };
     controller.write([encodeMetadataRecord(RegisterBrokerRecordCodec, none, 2)]);
     const from = controller.log.endOffset;
     controller.cluster.createTopic({ name: "orders", topicId: ID, assignments: [[1, 3]] });

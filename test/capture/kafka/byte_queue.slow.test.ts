@@ -192,7 +192,8 @@ describe("ByteQueue", () => {
     }
     queue.detach();
     large.fill(0);
-    expect(queue.overhead / queue.length).toBeLessThan(120); // Up to 256 chunks are not merged yet.
+    // The bound allows for up to 256 chunks that have not been merged yet.
+    expect(queue.overhead / queue.length).toBeLessThan(120);
     const tens = Array.from({ length: 10 }, () => counting(256));
     expect(queue.take(2_561).bytes).toEqual(concat(new Uint8Array(1), ...tens));
   });

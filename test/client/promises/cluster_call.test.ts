@@ -70,7 +70,7 @@ describe("ClusterClient.call", () => {
     const calls = [1, 2, 3, 4, 5, 6].map(() => client.call(Metadata, { topics: [] }, IDEMPOTENT));
     await world.run(Promise.all(calls));
     const extra = receivers(world, "Metadata").length - 6;
-    expect(extra).toBeGreaterThanOrEqual(1); // The client's own refresh.
+    expect(extra).toBeGreaterThanOrEqual(1); // The client also refreshes its own metadata.
     for (const id of [1, 2, 3]) {
       const count = receivers(world, "Metadata").filter((one) => one === id).length;
       expect(count, `node ${id}`).toBeGreaterThanOrEqual(2);
