@@ -10,6 +10,7 @@ import type { Dialer } from "./client/dialers/dialer.ts";
 import {
   requireOneTlsName,
   splitTlsOption,
+  TLS_CHECKS,
   type TlsOptions,
   untrustedCertificate,
 } from "./client/dialers/tls.ts";
@@ -23,6 +24,7 @@ import {
   type ClusterClientOptions,
   connectCluster as connectClusterWith,
 } from "./client/promises/cluster_client.ts";
+import { validateOptions } from "./protocol/options/validate.ts";
 
 export { ClientError, type ClientErrorReason } from "./client/client_error.ts";
 export type { Route } from "./client/cluster/mod.ts";
@@ -92,8 +94,12 @@ export async function connectCluster(
  * Deno resolves host names itself, so `addressFamily` has no effect and an unknown host fails as
  * `UNREACHABLE`. It cannot send one TLS server name and verify another (`TLS_NAMES_DIFFER`). After
  * an aborted TLS handshake, Deno keeps the socket until the peer sends data or disconnects.
+ *
+ * @throws {OptionsError} If a TLS option is unknown or invalid.
  */
-export function denoDialer({ ca = [] }: TlsOptions = {}): Dialer {
+export function denoDialer(tls: TlsOptions = {}): Dialer {
+  validateOptions(tls, TLS_CHECKS);
+  const { ca = [] } = tls;
   return {
     async open({ host, address, port }, signal) {
       try {

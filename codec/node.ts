@@ -9,7 +9,12 @@ import { checkServerIdentity, connect as connectTls } from "node:tls";
 import { abortable } from "./client/dialers/abortable.ts";
 import type { Dialer, Duplex } from "./client/dialers/dialer.ts";
 import { pushDuplex } from "./client/dialers/push_duplex.ts";
-import { splitTlsOption, type TlsOptions, untrustedCertificate } from "./client/dialers/tls.ts";
+import {
+  splitTlsOption,
+  TLS_CHECKS,
+  type TlsOptions,
+  untrustedCertificate,
+} from "./client/dialers/tls.ts";
 import {
   type BrokerClient,
   type BrokerOptions,
@@ -20,6 +25,7 @@ import {
   type ClusterClientOptions,
   connectCluster as connectClusterWith,
 } from "./client/promises/cluster_client.ts";
+import { validateOptions } from "./protocol/options/validate.ts";
 
 export { ClientError, type ClientErrorReason } from "./client/client_error.ts";
 export type { Route } from "./client/cluster/mod.ts";
@@ -87,8 +93,12 @@ export async function connectCluster(
  * own for `kafka-wire/client`.
  *
  * It resolves host names with the system resolver and keeps the resolver's order.
+ *
+ * @throws {OptionsError} If a TLS option is unknown or invalid.
  */
-export function nodeDialer({ ca }: TlsOptions = {}): Dialer {
+export function nodeDialer(tls: TlsOptions = {}): Dialer {
+  validateOptions(tls, TLS_CHECKS);
+  const { ca } = tls;
   return {
     async resolve(host) {
       const results = await lookup(host, { all: true, verbatim: true });

@@ -105,7 +105,8 @@ export async function openBatches(
   registry: Registry,
   options: Pick<CaptureOptions, "records" | "decompressors" | "redact"> = {},
 ): Promise<MessageEvent> {
-  const { records: depth = "records", decompressors, redact = true } = options;
+  const { records: depth = "records", decompressors } = options;
+  const redact = options.redact !== false; // An invalid value must not reveal the records.
   if (event.records === undefined || depth === "batches") return event;
   const sets: RecordSet[] = [];
   for (const set of event.records) {

@@ -4,6 +4,7 @@ import {
   anArrayOf,
   anObject,
   aString,
+  type Checks,
   either,
   findOptionIssues,
   invalidOption,
@@ -33,7 +34,7 @@ export function splitTlsOption<Options extends { readonly securityProtocol?: str
   if (!anObject().test(options)) return [undefined, options];
   const { tls, ...clientOptions } = options;
   if (tls !== undefined) {
-    const issues = findOptionIssues(tls, { ca: either(aString, anArrayOf(aString)) }, "tls");
+    const issues = findOptionIssues(tls, TLS_CHECKS, "tls");
     const { securityProtocol = "PLAINTEXT" } = options;
     if (securityProtocol !== "SSL" && securityProtocol !== "SASL_SSL") {
       const expected = '"SSL" or "SASL_SSL" because the tls option is set';
@@ -43,6 +44,8 @@ export function splitTlsOption<Options extends { readonly securityProtocol?: str
   }
   return [tls, clientOptions as unknown as Options];
 }
+
+export const TLS_CHECKS: Checks<TlsOptions> = { ca: either(aString, anArrayOf(aString)) };
 
 /** Throws if the SNI name differs from the name to verify, which only Node supports. */
 export function requireOneTlsName({ serverName, verifyName }: TlsNames): void {

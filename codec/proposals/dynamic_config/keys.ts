@@ -2,9 +2,9 @@
 
 export const SESSION_TIMEOUT = "session.timeout.ms";
 export const HEARTBEAT_INTERVAL = "heartbeat.interval.ms";
-export const CONFIG_KEYS = ["acks", SESSION_TIMEOUT, HEARTBEAT_INTERVAL] as const;
 
-export type ConfigKey = typeof CONFIG_KEYS[number];
+export type ConfigKey = "acks" | typeof SESSION_TIMEOUT | typeof HEARTBEAT_INTERVAL;
+export const CONFIG_KEYS: readonly ConfigKey[] = ["acks", SESSION_TIMEOUT, HEARTBEAT_INTERVAL];
 
 /** The `ConfigSource` in a DescribeConfigs response for a value set for one client ID. */
 export const SOURCE_CLIENT = 7;

@@ -128,6 +128,10 @@ describe("kafka-wire/node", () => {
     await expect(connectCluster({ bootstrapServers: "b:1", tls: {} })).rejects.toThrow(message);
   });
 
+  it("rejects a TLS option that it would otherwise ignore", () => {
+    expect(() => nodeDialer({ cert: "" } as never)).toThrow('Unknown option "cert".');
+  });
+
   it("rejects unknown or invalid TLS settings, and missing options", async () => {
     const connect = (tls: unknown) =>
       connectBroker({ ...address, securityProtocol: "SSL", tls: tls as never });
