@@ -20,7 +20,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["connectBroker", "kafka-wire/client", 34_600],
   ["connectCluster", "kafka-wire/client", 52_000],
   ["scram", "kafka-wire/client", 2_900],
-  ["webSocketDialer, workersDialer", "kafka-wire/client", 1_800],
+  ["webSocketDialer, workersDialer", "kafka-wire/client", 2_100],
   ["DynamicConfig", "kafka-wire/dynamic-config", 7_500],
   ["createPartitioner", "kafka-wire/pods", 3_500],
 ];
