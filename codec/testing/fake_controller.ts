@@ -37,7 +37,10 @@ export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "p
   /** The cluster ID. Default `ZmFrZS1jbHVzdGVyLTAwMQ`. */
   readonly clusterId?: string;
   /** Provides record timestamps, in milliseconds since the Unix epoch. Default: always 0. */
-  readonly clock?: { nowMs(): number };
+  readonly clock?: {
+    /** Returns the current time. */
+    nowMs(): number;
+  };
   /** The leader epoch of a new log. Default 1. */
   readonly leaderEpoch?: number;
   /**

@@ -39,7 +39,12 @@ export function serve(
   session: FakeSession,
   transport: { send(bytes: Uint8Array): void; close(): void; fail(error: Error): void },
   options: { readonly clock?: Clock; readonly onError?: (error: unknown) => void } = {},
-): { receive(bytes: Uint8Array): void; closed(): void } {
+): {
+  /** Passes bytes from the client to the broker. */
+  receive(bytes: Uint8Array): void;
+  /** Reports that the client has closed the connection. */
+  closed(): void;
+} {
   validateOptions(options, SERVE_CHECKS);
   const { clock = systemClock, onError = (error) => void Promise.reject(error) } = options;
   let isSilent = false;
