@@ -1,5 +1,5 @@
-// These limits catch accidents, such as a module that can no longer be tree-shaken. Each is about
-// 10 % above the measured size. Raise one when a deliberate change needs it.
+// These limits catch accidents, such as a module that can no longer be tree-shaken. Each is up to
+// about 10 % above the measured size. Raise one when a deliberate change needs it.
 
 import { build } from "esbuild";
 import { readFileSync } from "node:fs";
@@ -22,7 +22,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["scram", "kafka-wire/client", 2_900],
   ["webSocketDialer, workersDialer", "kafka-wire/client", 2_100],
   ["DynamicConfig", "kafka-wire/dynamic-config", 7_500],
-  ["createPartitioner", "kafka-wire/pods", 3_500],
+  ["createPartitioner", "kafka-wire/pods", 1_900],
 ];
 
 describe("a bundle", () => {

@@ -1,6 +1,6 @@
 // Builds synthetic Ethernet packets with IPv4 (RFC 791) or IPv6 (RFC 8200) and TCP (RFC 9293).
 
-import { concatBytes } from "../../capture/bytes.ts";
+import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 
 /** One end of a synthetic TCP connection. */
 export interface TcpPeer {

@@ -1,4 +1,4 @@
-import { concatBytes } from "../../capture/bytes.ts";
+import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import type { Direction } from "../../capture/event.ts";
 import type { CaptureTime, TcpEndpoint } from "../../capture/packet.ts";
 import { anInteger, anObject, required, validateOptions } from "../../protocol/options/validate.ts";

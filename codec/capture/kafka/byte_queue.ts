@@ -1,6 +1,6 @@
 // Buffers one direction of a connection, and remembers which packet each byte came from.
 
-import { concatBytes } from "../bytes.ts";
+import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import type { ByteRange } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
 import { type Chunk, CHUNK_OVERHEAD, ChunkRun, MERGED_CHUNK_OVERHEAD, skipBytes } from "./chunk.ts";

@@ -1,6 +1,6 @@
 // The unit in which stream data arrives, and a compact representation for runs of tiny chunks.
 
-import { concatBytes } from "../bytes.ts";
+import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import type { CaptureTime } from "../packet.ts";
 
 /** Consecutive bytes of a stream, or a hole: a run of bytes that were not captured. */

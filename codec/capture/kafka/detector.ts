@@ -3,7 +3,8 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { findApi, requestHeaderVersion } from "../../protocol/frame/mod.ts";
 import type { Registry } from "../../protocol/wire/mod.ts";
-import { concatBytes, readInt32 } from "../bytes.ts";
+import { concatBytes } from "../../protocol/records/concat_bytes.ts";
+import { readInt32 } from "../bytes.ts";
 import type { Side } from "../packet.ts";
 import type { Chunk } from "./chunk.ts";
 import {

@@ -1,6 +1,6 @@
 // Reassembles fragmented IPv4 and IPv6 datagrams (RFC 791, RFC 8200).
 
-import { concatBytes } from "../bytes.ts";
+import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import type { Fault } from "../files/problem_limiter.ts";
 import type { CaptureLimits } from "../options.ts";
 import type { CaptureTime, Packet } from "../packet.ts";

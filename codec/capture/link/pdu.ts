@@ -1,6 +1,6 @@
 // Parses Wireshark's exported PDUs, which consist of tags followed by an application payload.
 
-import { concatBytes } from "../bytes.ts";
+import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import type { Fault } from "../files/problem_limiter.ts";
 import type { Flow, Packet, Pdu } from "../packet.ts";
 import type { FlowTable } from "./flow_table.ts";

@@ -45,6 +45,7 @@ export function splitTlsOption<Options extends { readonly securityProtocol?: str
   return [tls, clientOptions as unknown as Options];
 }
 
+/** The valid values of {@linkcode TlsOptions}. */
 export const TLS_CHECKS: Checks<TlsOptions> = { ca: either(aString, anArrayOf(aString)) };
 
 /** Throws if the SNI name differs from the name to verify, which only Node supports. */

@@ -46,7 +46,6 @@ export interface BrokerHistory {
 
 export type Registration = BrokerHistory["registrations"][number];
 export type RegistrationChange = Registration["changes"][number];
-export type LogPosition = NonNullable<Registration["registered"]>;
 
 type MutableRegistration =
   & { -readonly [K in keyof Registration]: Registration[K] }

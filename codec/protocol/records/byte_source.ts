@@ -1,6 +1,7 @@
 // Reads the different kinds of byte sources as one sequence of chunks.
 
 import { describeKind, isBytes } from "../wire/mod.ts";
+import { concatBytes } from "./concat_bytes.ts";
 
 /** The input of a log or capture: bytes, a `Blob` or `File`, a web stream, or a Node.js stream. */
 export type ByteSource =
@@ -38,7 +39,7 @@ export class ByteWindow {
       if (value.length > 0) parts.push(value);
       size += value.length;
     }
-    this.#bytes = concat(parts, size);
+    this.#bytes = concatBytes(parts);
     return size >= n;
   }
 
@@ -52,17 +53,6 @@ export class ByteWindow {
   async close(): Promise<void> {
     await this.#chunks.return?.();
   }
-}
-
-function concat(parts: readonly Uint8Array[], size: number): Uint8Array {
-  if (parts.length === 1) return parts[0]!;
-  const bytes = new Uint8Array(size);
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
 }
 
 /**

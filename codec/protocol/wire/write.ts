@@ -245,7 +245,8 @@ export function requireDefault(w: Writer, key: Key, isDefault: boolean, versions
 
 /** Describes the problem of a non-default value in a field that exists only in `versions`. */
 export function describeUnsupportedField(versions: string): string {
-  return `the field exists only in versions ${versions} and must have its default value in this one`;
+  const noun = /^\d+$/.test(versions) ? "version" : "versions";
+  return `the field exists only in ${noun} ${versions} and must have its default value in this one`;
 }
 
 /** Returns whether a value is an empty `Uint8Array`, the default of a bytes field. */

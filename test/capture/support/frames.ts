@@ -120,10 +120,6 @@ export function produceRequest(correlationId: number, acks: number, version = 9)
   return encodeRequestFrame(Produce, { correlationId, clientId: "made" }, message, version);
 }
 
-export function produceResponse(correlationId: number, version = 9) {
-  return encodeResponseFrame(ProduceServer, { correlationId }, { responses: [] }, version);
-}
-
 export function handshakeRequest(correlationId: number, mechanism: string, version = 0) {
   const header = { correlationId, clientId: "made" };
   return encodeRequestFrame(SaslHandshake, header, { mechanism }, version);

@@ -142,7 +142,7 @@ describe("formatJson() field types", () => {
       "Cannot encode Fetched.old: the field exists only in versions 0-2 and must have its default value in this one",
     );
     expect(errorMessage(() => formatJson(FETCH_SHAPE, { only: true }, 4))).toBe(
-      "Cannot encode Fetched.only: the field exists only in versions 3 and must have its default value in this one",
+      "Cannot encode Fetched.only: the field exists only in version 3 and must have its default value in this one",
     );
   });
 
