@@ -181,11 +181,11 @@ class SourceDecoder {
 
   async *#decodeLog(chunks: AsyncIterable<Uint8Array>): EventBatches {
     const registry = this.#registry;
-    const { redact = true, decompressors = {}, topic } = this.#options;
+    const { decompressors = {}, topic } = this.#options;
     const options = { registry, decompressors, ...(topic !== undefined && { topic }) };
     const events: CaptureEvent[] = [];
     for await (const segmentEvent of readSegment(chunks, options)) {
-      const event = fromSegmentEvent(segmentEvent, registry, redact);
+      const event = fromSegmentEvent(segmentEvent, registry, this.#options);
       this.#tracker.notify(event);
       if (events.push(event) >= EVENTS_PER_BATCH) yield events.splice(0);
     }

@@ -89,6 +89,12 @@ export interface CaptureOptions {
   readonly userLinkTypes?: readonly number[];
   /** Whether to mask credentials and record data. Defaults to `true`. */
   readonly redact?: boolean;
+  /**
+   * Whether to show the keys, values and headers of records while credentials stay masked. This
+   * includes the credentials in Kafka's metadata log. Defaults to `false`. `redact: false` shows
+   * records regardless of this option.
+   */
+  readonly showRecords?: boolean;
   /** Overrides for the default limits. */
   readonly limits?: Partial<CaptureLimits>;
   /** Which events have `rawBytes`. Defaults to `"on-error"`, meaning the undecodable frames. */
@@ -129,6 +135,7 @@ const CHECKS: Checks<CaptureOptions> = {
   decap: anArrayOf(oneOf("vxlan", "geneve", "gre", "ip-in-ip")),
   userLinkTypes: anArrayOf(anInteger(0, 65_535)),
   redact: aBoolean,
+  showRecords: aBoolean,
   limits: anObject(Object.fromEntries(Object.keys(DEFAULT_LIMITS).map((key) => [key, aNumber(0)]))),
   keepRaw: oneOf("always", "on-error", "never"),
 };

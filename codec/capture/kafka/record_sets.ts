@@ -103,7 +103,7 @@ function describeBatch(batch: Batch, redact: boolean): RecordBatch {
 export async function openBatches(
   event: MessageEvent,
   registry: Registry,
-  options: Pick<CaptureOptions, "records" | "decompressors" | "redact"> = {},
+  options: Pick<CaptureOptions, "records" | "decompressors" | "redact" | "showRecords"> = {},
 ): Promise<MessageEvent> {
   const { records: depth = "records", decompressors } = options;
   const redact = options.redact !== false; // An invalid value must not reveal the records.
@@ -118,7 +118,9 @@ export async function openBatches(
       const decoded = readRecordContent(record, isControl, content, registry, issues);
       return {
         ...position,
-        ...(redact ? redactRecordData(record) : { key, value, headers }),
+        ...(redact && (options.showRecords !== true || content === "metadata")
+          ? redactRecordData(record)
+          : { key, value, headers }),
         time,
         ...(redact ? redactRecordContent(decoded, registry) : decoded),
         issues,
@@ -145,12 +147,14 @@ export async function openBatches(
 export function fromSegmentEvent(
   event: SegmentEvent,
   registry: Registry,
-  redact: boolean,
+  { redact = true, showRecords = false }: CaptureOptions,
 ): CaptureEvent {
   if (event.kind === "batch") {
     const { bytes, block, ...header } = event;
     return { ...header, size: bytes.length, ...(!redact && { bytes, block }) };
   }
   if (event.kind === "warning" || !redact) return event;
-  return { ...event, ...redactRecordContent(event, registry), ...redactRecordData(event) };
+  const isShown = showRecords && event.metadata === undefined && event.issues.length === 0;
+  const data = isShown ? undefined : redactRecordData(event);
+  return { ...event, ...redactRecordContent(event, registry), ...data };
 }

@@ -66,8 +66,12 @@ Examples:
     },
     { name: "headers", description: "Decode only the headers, not the message bodies." },
     {
+      name: "show-records",
+      description: "Show record keys, values and headers. Credentials stay masked.",
+    },
+    {
       name: "no-redact",
-      description: "Show passwords, tokens, and record keys and values instead of «n bytes».",
+      description: "Show everything that is masked as «n bytes», including passwords and tokens.",
     },
     ...BROKER_HINT_OPTIONS,
   ],
@@ -116,6 +120,7 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
     ...(topic !== undefined && { topic }),
     decode: args.has("headers") ? "headers" : "all",
     redact: !args.has("no-redact"),
+    showRecords: args.has("show-records"),
   } as const;
 
   // If the text output and standard error share a terminal, a warning is not printed to both.
