@@ -24,13 +24,19 @@ export class MemoryBudget {
     maxSize: number = Infinity,
   ): boolean {
     if (collection.has(key)) return true;
-    const length = typeof key === "string" ? key.length : 0;
-    if (collection.size >= maxSize || this.#entries === 0 || length > this.#characters) {
+    if (collection.size < maxSize) return this.charge(1, typeof key === "string" ? key : "");
+    this.#hasOmitted = true;
+    return false;
+  }
+
+  /** Returns whether `entries` more entries and `text` may be retained, and charges them if so. */
+  charge(entries: number, text = ""): boolean {
+    if (entries > this.#entries || text.length > this.#characters) {
       this.#hasOmitted = true;
       return false;
     }
-    this.#entries--;
-    this.#characters -= length;
+    this.#entries -= entries;
+    this.#characters -= text.length;
     return true;
   }
 }
