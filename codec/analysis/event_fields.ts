@@ -1,7 +1,20 @@
-// Finds error codes, topics and partitions in a decoded message of any API, by field name.
+// Finds errors, topics, partitions and groups in a decoded message of any API, by field name.
 
 import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../capture/event.ts";
+import {
+  getTopicId,
+  getTopicName,
+  isStruct,
+  listGroups,
+  MAX_DEPTH,
+  visitTopics,
+} from "../capture/kafka/resources.ts";
 import { ApiKey } from "../protocol/catalog/constants.ts";
+import {
+  findErrors as findResponseErrors,
+  isErrorCodeField,
+  type ResponseError,
+} from "../protocol/response/find_errors.ts";
 
 /** A request or response, whether or not it could be decoded. */
 export type FrameEvent = MessageEvent | UndecodableEvent;
@@ -9,23 +22,9 @@ export type FrameEvent = MessageEvent | UndecodableEvent;
 /** A decoded message, or a struct nested in one. */
 export type Struct = Readonly<Record<string, unknown>>;
 
-/** Bounds recursion. Kafka's messages nest at most five structs deep. */
-export const MAX_DEPTH = 16;
+export { isErrorCodeField, isStruct, MAX_DEPTH };
 
-const TOPIC_FIELD = /(?:^t|T)opic(?:Names?|s)?$/;
-const PARTITION_FIELD = /^partition(?:Index|Id)?$/;
 const PARTITION_LIST_FIELD = /^partition(?:s|Ids|Indexes)$/;
-
-/** Returns whether a value is an object other than an array or bytes. */
-export function isStruct(value: unknown): value is Struct {
-  return typeof value === "object" && value !== null && !Array.isArray(value) &&
-    !ArrayBuffer.isView(value);
-}
-
-/** Returns whether a field with this name holds a Kafka error code. */
-export function isErrorCodeField(name: string): boolean {
-  return name === "errorCode" || name.endsWith("ErrorCode");
-}
 
 /** Returns the message of a frame. For a malformed frame, this is the part that was decoded. */
 export function getFrameBody(event: FrameEvent): Struct | undefined {
@@ -72,39 +71,85 @@ export function countErrorCodes(event: CaptureEvent): Map<number, number> | unde
   return counts;
 }
 
-/** Returns the topic names and topic IDs in an event. */
-export function findTopics(event: CaptureEvent): Set<string> {
-  const topics = new Set<string>();
-  visitFields(event, (name, value, struct, parent) => {
-    if (typeof value === "string") {
-      if (isTopicField(name, struct, parent)) topics.add(value);
-    } else if (Array.isArray(value) && TOPIC_FIELD.test(name)) {
-      for (const topic of value) if (typeof topic === "string") topics.add(topic);
+/**
+ * Returns each non-zero error code in a frame, with its message and what it applies to. Unlike the
+ * `findErrors` for a response, it uses the rest of the capture: `topic` is the topic's name if any
+ * message revealed it and otherwise its ID, and `group` and `resource` may come from the request.
+ */
+export function findErrors(event: CaptureEvent): ResponseError[] {
+  if (event.kind !== "message" && event.kind !== "undecodable") return [];
+  const { groups = [], transactionalId } = event.request ?? {};
+  return findResponseErrors(getFrameBody(event) ?? {}).map((error) => {
+    const topic = error.topic ?? resolveTopicId(event, error.topicId);
+    const { resource = transactionalId, ...rest } = error;
+    // Only the request says whether a coordinator key or a config resource is a group or a topic.
+    if (groups.includes(resource!)) return { ...rest, group: resource! };
+    if (error.resource && event.request?.topics.includes(resource!)) {
+      return { ...rest, topic: resource! };
     }
+    return {
+      ...groups.length === 1 && { group: groups[0]! },
+      ...rest,
+      ...topic !== undefined && { topic },
+      ...resource !== undefined && { resource },
+    };
   });
-  if (event.kind !== "message") return topics;
-  for (const topic of Object.values(event.topicNames ?? {})) topics.add(topic);
-  for (const { topic } of event.records ?? []) if (topic !== undefined) topics.add(topic);
-  return topics;
 }
 
-function isTopicField(name: string, struct: Struct, parent: string): boolean {
-  if (name === "topicId" || TOPIC_FIELD.test(name)) return true;
-  if (name !== "name") return false;
-  // Many structs have a `name`. The surrounding fields show whether it is a topic name.
-  if (/topic/i.test(parent) || "topicId" in struct) return true;
-  const siblings = Object.keys(struct).filter((key) => key !== "unknownTaggedFields");
-  const isCreatePartitionsResult = siblings.join() === "name,errorCode,errorMessage";
-  return isCreatePartitionsResult || siblings.some((key) => key.startsWith("partition"));
+/** Returns the topic that a struct describes: its name if that is known, and otherwise its ID. */
+export function getTopic(event: CaptureEvent, struct: Struct, parent: string): string | undefined {
+  return getTopicName(struct, parent) ?? resolveTopicId(event, getTopicId(struct));
+}
+
+function resolveTopicId(event: CaptureEvent, id: string | undefined): string | undefined {
+  return id !== undefined && event.kind === "message" ? event.topicNames?.[id] ?? id : id;
+}
+
+/** Returns the index of the partition that a struct describes. `parent` is the struct's field. */
+export function getPartition(struct: Struct, parent: string): number | undefined {
+  const index = struct["partitionIndex"] ?? struct["partition"] ?? struct["partitionId"] ??
+    (parent.startsWith("partition") ? struct["index"] : undefined);
+  return typeof index === "number" ? index : undefined;
+}
+
+/** Returns for how many milliseconds a quota throttled the client (KIP-219), or 0. */
+export function getThrottleTimeMs(event: CaptureEvent): number {
+  if (event.kind !== "message" && event.kind !== "undecodable") return 0;
+  const throttleTimeMs = getFrameBody(event)?.["throttleTimeMs"];
+  return typeof throttleTimeMs === "number" && throttleTimeMs > 0 ? throttleTimeMs : 0;
+}
+
+/** Returns the group IDs in an event. A response that names none has those of its request. */
+export function findGroups(event: CaptureEvent): Set<string> {
+  const groups = new Set(getBodies(event).flatMap((body) => listGroups(body as Struct)));
+  return groups.size === 0 && "request" in event ? new Set(event.request?.groups) : groups;
+}
+
+/**
+ * Returns the topics in an event, each by its name if the capture revealed it, and otherwise by its
+ * ID. A response that names none has those of its request.
+ */
+export function findTopics(event: CaptureEvent): Set<string> {
+  const topics = new Set<string>();
+  for (const body of getBodies(event)) {
+    visitTopics(body as Struct, (name, id) => topics.add(name ?? resolveTopicId(event, id)!));
+  }
+  return topics.size === 0 && "request" in event ? new Set(event.request?.topics) : topics;
+}
+
+/** Returns the topic IDs in an event. */
+export function findTopicIds(event: CaptureEvent): Set<string> {
+  const ids = new Set<string>();
+  for (const body of getBodies(event)) visitTopics(body as Struct, (_, id) => id && ids.add(id));
+  return ids;
 }
 
 /** Returns the partition indexes in an event. */
 export function findPartitions(event: CaptureEvent): Set<number> {
   const partitions = new Set<number>();
-  visitFields(event, (name, value, _struct, parent) => {
+  visitFields(event, (name, value, struct, parent) => {
     if (typeof value === "number") {
-      const isProduceIndex = name === "index" && parent.startsWith("partition");
-      if (isProduceIndex || PARTITION_FIELD.test(name)) partitions.add(value);
+      if (value === getPartition(struct, parent)) partitions.add(value);
     } else if (Array.isArray(value) && PARTITION_LIST_FIELD.test(name)) {
       for (const partition of value) if (typeof partition === "number") partitions.add(partition);
     }

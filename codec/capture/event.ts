@@ -88,10 +88,29 @@ export interface FrameEventBase extends ConnectionEventBase {
   readonly enclosedBy?: number;
   /** For a response, the milliseconds from the end of the request to the end of the response. */
   readonly latencyMs?: number;
+  /** For a response, what its request was about, if the request names a topic, group or transaction. */
+  readonly request?: RequestSubject;
   /** Anything unusual about the frame. */
   readonly flags: readonly FrameFlag[];
   /** The frame with its size prefix, if `keepRaw` selects it. Secrets are overwritten with `*`. */
   readonly rawBytes?: Uint8Array;
+}
+
+/**
+ * What a request was about. Many responses, such as Heartbeat, do not repeat it. The decoder keeps
+ * about 16 MiB of subjects for requests in flight, and forgets the oldest ones beyond that.
+ */
+export interface RequestSubject {
+  /** The topics, each by its name if that is known, and otherwise by its ID. */
+  readonly topics: readonly string[];
+  /** The group IDs. */
+  readonly groups: readonly string[];
+  /** The generation of a classic group or, in an offset commit, possibly the member epoch. */
+  readonly generation?: number;
+  /** The protocol type of a classic group, such as `consumer` or `connect`. */
+  readonly protocolType?: string;
+  /** The transactional ID. */
+  readonly transactionalId?: string;
 }
 
 /**

@@ -8,6 +8,9 @@ import type {
   TcpConnectionEvent,
   UndecodableEvent,
 } from "../../codec/capture/event.ts";
+import { type CaptureOptions, decodeCapture } from "../../codec/capture/mod.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { readRepoFile } from "../support/read_file.ts";
 
 export function timeAt(
   seconds: number,
@@ -177,4 +180,15 @@ export function metadataRecord(
   overrides: Partial<LogRecord> = {},
 ): LogRecord {
   return record({ metadata: { type: 2, version: 0, name, data }, ...overrides });
+}
+
+/** Returns the events of a capture that was recorded against Kafka 4.4. */
+export async function decodeRecording(
+  name: string,
+  options: CaptureOptions = {},
+): Promise<CaptureEvent[]> {
+  const bytes = await readRepoFile(`test/fixtures/captures/broker-4.4/${name}`);
+  const events: CaptureEvent[] = [];
+  for await (const event of decodeCapture(bytes, registry, options)) events.push(event);
+  return events;
 }

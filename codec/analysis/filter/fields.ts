@@ -16,6 +16,7 @@ import type { KnownConnection } from "../connection_table.ts";
 import {
   countErrorCodes,
   findPartitions,
+  findTopicIds,
   findTopics,
   getBodies,
   isStruct,
@@ -176,7 +177,7 @@ export const FIELDS: readonly FieldDefinition[] = [
     name: "topic",
     description: "name or ID of any topic in the message",
     type: "string",
-    read: (event) => [...findTopics(event)],
+    read: (event) => [...findTopics(event), ...findTopicIds(event)],
   },
   {
     name: "partition",

@@ -28,6 +28,7 @@ import {
 } from "./header.ts";
 import { readRecordSets } from "./record_sets.ts";
 import { redactClientId, redactFrame, redactMessage } from "./redaction.ts";
+import { RequestSubjects } from "./request_subjects.ts";
 import { TopicNames } from "./topic_names.ts";
 
 /** A frame and its origin in the capture. */
@@ -66,6 +67,7 @@ export class FrameDecoder {
   readonly #keepRaw: NonNullable<CaptureOptions["keepRaw"]>;
   readonly #redact: boolean;
   readonly #topics: TopicNames;
+  readonly #subjects = new RequestSubjects();
   readonly #codecCache = new Map<number, ReturnType<Registry["api"]>>();
 
   constructor(registry: Registry, options: CaptureOptions) {
@@ -91,16 +93,20 @@ export class FrameDecoder {
     });
     const isSuspect = event.kind === "undecodable" || event.flags.includes("trailing-bytes");
     if (this.#redact && isSuspect) redactClientId(header);
+    if (event.kind === "message" && event.message) {
+      this.#subjects.add(header, event.message as Struct, event.topicNames);
+    }
     return { event, body, header };
   }
 
   /** Decodes a response with the API and version of its request. */
   decodeResponse(
     frame: Frame,
-    { apiKey, apiVersion, clientId }: Pick<ApiHeader, "apiKey" | "apiVersion" | "clientId">,
+    requestHeader: Pick<ApiHeader, "apiKey" | "apiVersion" | "clientId">,
     latencyMs: number | undefined,
     flag?: FrameFlag,
   ): DecodedFrame {
+    const { apiKey, apiVersion, clientId } = requestHeader;
     const { headerVersion, bodyStart } = readResponseHeader(frame.bytes, apiKey, apiVersion);
     const correlationId = readResponseCorrelationId(frame.bytes);
     const header: Mutable<ApiHeader> = { apiKey, apiVersion, correlationId, headerVersion };
@@ -111,7 +117,10 @@ export class FrameDecoder {
     if (isFallback) flags.push("fallback");
     const version = isFallback ? 0 : apiVersion;
     const info: FrameInfo = { direction: "response", header, version, bodyStart, flags, latencyMs };
-    return this.#decodeFrame(frame, info);
+    const decoded = this.#decodeFrame(frame, info);
+    const subject = this.#subjects.take(requestHeader);
+    if (subject) (decoded.event as Mutable<FrameDraft>).request = subject;
+    return decoded;
   }
 
   /** Returns the event for a response whose API is unknown. */

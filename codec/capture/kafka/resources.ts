@@ -1,0 +1,99 @@
+// Finds the topics and groups that a message of any API refers to, by field name.
+
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
+import type { Struct } from "./fields.ts";
+
+/** Bounds recursion. Kafka's messages nest at most five structs deep. */
+export const MAX_DEPTH = 16;
+
+/** Kafka's `ResourceType` (for ACLs) and `ConfigResource.Type` agree only on topics. */
+const ResourceType = { TOPIC: 2, ACL_GROUP: 3, CONFIG_GROUP: 32 } as const;
+
+/** Kafka's `FindCoordinatorRequest.CoordinatorType`. */
+export const CoordinatorType = { GROUP: 0, TRANSACTION: 1 } as const;
+
+const TOPIC_LIST_FIELD = /(?:^t|T)opic(?:Names|s)$/;
+const GROUP_LIST_FIELDS = ["groups", "groupIds", "groupsNames"];
+
+/** Returns whether a value is an object other than an array or bytes. */
+export function isStruct(value: unknown): value is Struct {
+  return typeof value === "object" && value !== null && !Array.isArray(value) &&
+    !ArrayBuffer.isView(value);
+}
+
+/** Returns a value if it is a non-empty string. A field that a version lacks is empty or null. */
+export function toName(value: unknown): string | undefined {
+  return typeof value === "string" && value !== "" ? value : undefined;
+}
+
+/**
+ * Returns the name of the topic that a struct describes, if it has one.
+ *
+ * @param parent The name of the field that holds the struct.
+ */
+export function getTopicName(struct: Struct, parent: string): string | undefined {
+  const name = toName(struct["name"]);
+  if (name === undefined) {
+    if (struct["resourceType"] === ResourceType.TOPIC) return toName(struct["resourceName"]);
+    return toName(struct["topic"] ?? struct["topicName"] ?? struct["sinkTopic"]);
+  }
+  // Many structs have a `name`. The surrounding fields show whether it is a topic name.
+  const isTopic = "topicId" in struct || "partitions" in struct ||
+    /topic(?!Configs)/i.test(parent) ||
+    (parent === "results" && "errorMessage" in struct); // CreatePartitions
+  return isTopic ? name : toName(struct["sinkTopic"]);
+}
+
+/** Returns the ID of the topic that a struct describes, if it has one. */
+export function getTopicId({ topicId }: Struct): string | undefined {
+  return topicId === ZERO_UUID ? undefined : toName(topicId);
+}
+
+/** Returns the ID of the group that a struct describes, if it has one. */
+export function getGroup(struct: Struct): string | undefined {
+  const { resourceType } = struct;
+  if (resourceType === ResourceType.ACL_GROUP || resourceType === ResourceType.CONFIG_GROUP) {
+    return toName(struct["resourceName"]);
+  }
+  if (struct["keyType"] === CoordinatorType.GROUP) return toName(struct["key"]);
+  return toName(struct["groupId"] ?? struct["group"]);
+}
+
+/** Calls `visit` for each mention of a topic, with its name, its ID or both. */
+export function visitTopics(
+  struct: Struct,
+  visit: (name: string | undefined, id: string | undefined) => void,
+  parent = "",
+  depth = 0,
+): void {
+  const name = getTopicName(struct, parent);
+  const id = getTopicId(struct);
+  if (name !== undefined || id !== undefined) return visit(name, id);
+  if (depth === MAX_DEPTH) return;
+  for (const field in struct) {
+    const value = struct[field];
+    if (isStruct(value)) visitTopics(value, visit, field, depth + 1);
+    if (!Array.isArray(value)) continue;
+    if (typeof value[0] === "string" && TOPIC_LIST_FIELD.test(field)) {
+      for (const topic of value) visit(topic, undefined);
+    } else if (isStruct(value[0])) {
+      for (const element of value) visitTopics(element, visit, field, depth + 1);
+    }
+  }
+}
+
+/** Returns the group IDs in a message. No message has them below its top-level arrays. */
+export function listGroups(message: Struct): string[] {
+  const groups = [getGroup(message)];
+  for (const field in message) {
+    const value = message[field];
+    if (!Array.isArray(value)) continue;
+    const isGroupList = GROUP_LIST_FIELDS.includes(field) ||
+      (field === "coordinatorKeys" && message["keyType"] === CoordinatorType.GROUP);
+    for (const element of value) {
+      if (isStruct(element)) groups.push(getGroup(element));
+      else if (isGroupList) groups.push(toName(element));
+    }
+  }
+  return groups.filter((group) => group !== undefined);
+}
