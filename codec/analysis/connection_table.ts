@@ -1,4 +1,4 @@
-import type { CaptureEvent } from "../capture/event.ts";
+import type { CaptureEvent, TcpConnectionEvent } from "../capture/event.ts";
 import type { TcpEndpoint } from "../capture/packet.ts";
 
 /** The endpoints and client ID of a connection, as reported by its events so far. */
@@ -7,6 +7,11 @@ export interface KnownConnection {
   server?: TcpEndpoint;
   /** The client ID in the most recent request header. */
   clientId?: string | null;
+}
+
+/** Returns whether a connection in this state has no further events. */
+export function isFinalState(state: TcpConnectionEvent["state"]): boolean {
+  return state !== "open" && state !== "midstream" && state !== "not-kafka";
 }
 
 /** Matches the default of the capture decoder's `limits.connections`. */
@@ -27,7 +32,7 @@ export class ConnectionTable {
       const { client, server, state, connection } = event;
       if (client) info.client = client;
       if (server) info.server = server;
-      if (state === "closed" || state === "reset") this.#connections.delete(connection);
+      if (isFinalState(state)) this.#connections.delete(connection);
     } else if ("header" in event && event.header.clientId !== undefined) {
       info.clientId = event.header.clientId;
     }

@@ -253,12 +253,46 @@ export interface SaslEvent extends ConnectionEventBase {
   readonly packets: readonly number[];
 }
 
-/** The start or end of a connection, or the discovery that it carries another protocol. */
+/**
+ * The start or end of a connection, a failed attempt to connect, or the discovery that a connection
+ * carries another protocol.
+ *
+ * `time` is when it happened: the first SYN of a failed attempt, and the first FIN or RST of a
+ * close. The outcome may be known only later, so `time` can be earlier than that of the previous
+ * event. `closed`, `reset`, `refused` and `unanswered` are always a connection's last event.
+ *
+ * Failed attempts and connections without data are events if a broker may use the server's port: it
+ * is a common Kafka port, is in the options `ports` or `servers`, or serves Kafka or is advertised
+ * anywhere in the capture. If the capture has no Kafka traffic, all failed attempts are events. The
+ * others are counted in {@linkcode CaptureStatistics.skipped}.
+ */
 export interface TcpConnectionEvent extends ConnectionEventBase {
   /** The type of the event. */
   readonly kind: "connection";
-  /** The new state. `midstream` replaces `open` if the start of the connection was not captured. */
-  readonly state: "open" | "midstream" | "closed" | "reset" | "not-kafka";
+  /**
+   * The new state.
+   *
+   * - `open`: the connection was accepted.
+   * - `midstream`: it was opened before the capture started.
+   * - `closed`: it ended with a FIN, even if an RST followed, or for the cause in `detail`.
+   * - `reset`: it ended with an RST.
+   * - `refused`: the server or a firewall rejected the SYN with an RST or an ICMP error.
+   * - `unanswered`: the SYN got no response for at least a second, or a router reported the host as
+   *   unreachable. Retransmitted SYNs are one attempt.
+   * - `not-kafka`: it carries another protocol.
+   */
+  readonly state:
+    | "open"
+    | "midstream"
+    | "closed"
+    | "reset"
+    | "refused"
+    | "unanswered"
+    | "not-kafka";
+  /** For `closed` and `reset`, the side that sent the first FIN or RST, if one was captured. */
+  readonly closedBy?: "client" | "server";
+  /** For `unanswered`, the milliseconds of capture time for which no response was seen. */
+  readonly waitedMs?: number;
   /** The client's address, if it is known. */
   readonly client?: TcpEndpoint;
   /** The broker's address, if it is known. */
@@ -268,6 +302,7 @@ export interface TcpConnectionEvent extends ConnectionEventBase {
    *
    * - `open`: a PROXY protocol header, such as `proxy-v2 203.0.113.7:4711`.
    * - `closed` and `reset`: the cause, such as `fin by client`, `idle` or `end of capture`.
+   * - `refused` and `unanswered`: the evidence, such as `ICMP port unreachable`.
    * - `not-kafka`: the protocol, such as `tls 1.3, SNI broker.example`, `http` or `unknown`.
    */
   readonly detail?: string;
@@ -333,6 +368,36 @@ export interface CaptureStatistics {
   readonly bytes: number;
   /** The number of packets that the capture tool reported as dropped. */
   readonly lostPackets: number;
-  /** The number of connections, including those that carried no data and so have no events. */
+  /** The number of connections and connection attempts, including those that have no events. */
   readonly connections: number;
+  /** The time of the first packet. Absent if the source has no timestamps. */
+  readonly start?: CaptureTime;
+  /** The latest time of any packet so far. Absent if the source has no timestamps. */
+  readonly end?: CaptureTime;
+  /** What was read but is not part of any event, by reason. */
+  readonly skipped: SkippedCounts;
+}
+
+/** The packets, connections and bytes of a capture that were not decoded, by reason. */
+export interface SkippedCounts {
+  /** Packets of a link type that is not supported. */
+  readonly unsupportedLinkPackets: number;
+  /** Packets whose link, IP or TCP headers are invalid or incomplete. */
+  readonly unreadablePackets: number;
+  /** Packets that do not contain IP, such as ARP. */
+  readonly nonIpPackets: number;
+  /** IP packets that do not contain TCP, such as DNS or an encrypted tunnel. */
+  readonly nonTcpPackets: number;
+  /** Failed attempts and connections without data, to ports that no broker is known to use. */
+  readonly otherPortConnections: number;
+  /** Connections that neither opened, closed nor carried data during the capture. */
+  readonly idleConnections: number;
+  /** Attempts whose outcome is unknown, because the capture ends or has only one direction. */
+  readonly undecidedAttempts: number;
+  /** The payload of connections with another protocol, including TLS that was not decrypted. */
+  readonly otherProtocolBytes: number;
+  /** TCP payload that was retransmitted or captured twice, as with `tcpdump -i any`. */
+  readonly duplicateBytes: number;
+  /** TCP payload from before the first captured byte of its connection, or after its end. */
+  readonly outOfStreamBytes: number;
 }

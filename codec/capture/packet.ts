@@ -86,6 +86,29 @@ export interface Segment {
   readonly fileOffset?: number;
 }
 
+/** An ICMP "destination unreachable" error that quotes a TCP segment. */
+export interface Unreachable {
+  readonly kind: "unreachable";
+  /** The flow of the quoted segment. */
+  readonly flow: Flow;
+  /** The sequence number of the quoted segment. */
+  readonly seq: number;
+  /** `port` and `prohibited` are rejections. The others mean that the packet could not be routed. */
+  readonly cause: "network" | "host" | "port" | "prohibited";
+}
+
+/** A connection attempt that was not accepted. */
+export interface FailedAttempt {
+  /** `undecided` if the capture cannot show whether there was a response. */
+  readonly outcome: "refused" | "unanswered" | "undecided";
+  /** The number of times that the SYN was sent. */
+  readonly syns: number;
+  /** The time from the first SYN until the attempt was given up. */
+  readonly waitedMs: number;
+  /** The ICMP error that ended the attempt, if any. */
+  readonly icmp?: Unreachable["cause"];
+}
+
 /** Application data without TCP headers, from Wireshark's PDU export or a user-defined link type. */
 export interface Pdu {
   readonly kind: "pdu";
@@ -148,10 +171,10 @@ export type TcpChunk =
   | {
     readonly kind: "close";
     readonly connection: TcpConnection;
-    /** The time of the connection's last packet. */
+    /** The time of the first FIN or RST, of a failed attempt's SYN, or else of the last packet. */
     readonly t?: CaptureTime;
     /**
-     * - `fin`: both sides sent a FIN, or one did and the file ended.
+     * - `fin`: one side sent a FIN, whatever happened afterwards.
      * - `reset`: one side sent an RST.
      * - `idle`: it exceeded `limits.idleMs`.
      * - `reused`: a new connection has the same endpoints.
@@ -163,5 +186,7 @@ export type TcpChunk =
     readonly found?: CaptureTime;
     /** The side that sent the first FIN or RST. */
     readonly by?: Side;
+    /** Present if the connection was never established. */
+    readonly attempt?: FailedAttempt;
   }
   | (CaptureProblem & { readonly connection: TcpConnection });

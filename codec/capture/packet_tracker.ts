@@ -4,7 +4,16 @@ import type { CaptureEvent } from "./event.ts";
 import type { KafkaTracker } from "./kafka/kafka_tracker.ts";
 import { SegmentReader } from "./link/segment_reader.ts";
 import { captureLimits, type CaptureOptions } from "./options.ts";
-import type { CaptureNote, CaptureProblem, Packet, Pdu, Segment } from "./packet.ts";
+import type {
+  CaptureNote,
+  CaptureProblem,
+  CaptureTime,
+  Packet,
+  Pdu,
+  Segment,
+  Unreachable,
+} from "./packet.ts";
+import { recordTime, type StatisticsCounters } from "./statistics.ts";
 import { TcpTracker } from "./tcp/tcp_tracker.ts";
 
 /** Exported PDUs have no TCP stream number, so their connections are numbered from here. */
@@ -12,6 +21,7 @@ const FIRST_PDU_CONNECTION = 1_000_000;
 
 export class PacketTracker {
   readonly #kafka: KafkaTracker;
+  readonly #statistics: StatisticsCounters;
   readonly #segments: SegmentReader;
   readonly #tcp: TcpTracker;
   readonly #maxConnections: number;
@@ -21,8 +31,9 @@ export class PacketTracker {
 
   constructor(kafka: KafkaTracker, options: CaptureOptions) {
     this.#kafka = kafka;
-    this.#segments = new SegmentReader(options);
-    this.#tcp = new TcpTracker(options);
+    this.#segments = new SegmentReader(options, kafka.counters.skipped);
+    this.#tcp = new TcpTracker(options, kafka.counters.skipped);
+    this.#statistics = kafka.counters;
     this.#maxConnections = captureLimits(options.limits).connections;
   }
 
@@ -30,33 +41,42 @@ export class PacketTracker {
   push(item: Packet | CaptureNote | CaptureProblem): readonly CaptureEvent[] {
     if (item.kind === "problem") return this.#dispatch(item);
     if (item.kind === "note") {
-      if (item.note === "lost") this.#kafka.countPackets(0, 0, item.count);
+      if (item.note === "lost") this.#statistics.lostPackets += item.count;
       else this.#kafka.noteTlsKeys();
       return [];
     }
-    this.#kafka.countPackets(1, item.data.length, item.lost ?? 0);
+    const statistics = this.#statistics;
+    statistics.packets++;
+    statistics.bytes += item.data.length;
+    statistics.lostPackets += item.lost ?? 0;
+    if (item.t) recordTime(statistics, item.t);
     const parts = this.#segments.push(item);
     // Nearly every packet has exactly one part, so avoid the cost of flatMap().
-    if (parts.length === 1) return this.#dispatch(parts[0]!);
-    return parts.flatMap((part) => this.#dispatch(part));
+    if (parts.length === 1) return this.#dispatch(parts[0]!, item.t);
+    return parts.flatMap((part) => this.#dispatch(part, item.t));
   }
 
   /** Ends the capture, and returns the remaining events. */
   end(): readonly CaptureEvent[] {
     return [
       ...this.#segments.end().flatMap((problem) => this.#dispatch(problem)),
-      ...this.#tcp.end().flatMap((chunk) => this.#kafka.pushTcp(chunk)),
+      ...this.#tcp.end(this.#statistics.end).flatMap((chunk) => this.#kafka.pushTcp(chunk)),
       ...this.#kafka.end(),
     ];
   }
 
-  #dispatch(part: Segment | Pdu | CaptureProblem): readonly CaptureEvent[] {
+  #dispatch(
+    part: Segment | Unreachable | Pdu | CaptureProblem,
+    t?: CaptureTime,
+  ): readonly CaptureEvent[] {
     if (part.kind === "pdu") return this.#pushPdu(part);
     if (part.kind === "problem") {
       const { kind: _, ...warning } = part;
       return this.#kafka.warn(warning);
     }
-    const chunks = this.#tcp.push(part);
+    const chunks = part.kind === "segment"
+      ? this.#tcp.push(part)
+      : this.#tcp.pushUnreachable(part, t);
     if (chunks.length === 1) return this.#kafka.pushTcp(chunks[0]!);
     return chunks.flatMap((chunk) => this.#kafka.pushTcp(chunk));
   }

@@ -1,3 +1,4 @@
+import { createStatistics } from "../../codec/capture/statistics.ts";
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent, MessageEvent } from "../../codec/capture/event.ts";
 import { decodeCapture } from "../../codec/capture/mod.ts";
@@ -18,7 +19,7 @@ import {
 
 /** Feeds events to a summary and numbers them consecutively. */
 class Recorder {
-  readonly statistics = { packets: 0, bytes: 0, lostPackets: 0, connections: 0 };
+  readonly statistics = createStatistics();
   readonly summary = new Summary({ statistics: this.statistics, observe() {} });
   #id = 0;
 
@@ -86,7 +87,7 @@ describe("Summary", () => {
       bytes: 0,
       lostPackets: 0,
       skippedLinkTypes: [],
-      connections: { total: 0, kafka: 0, notKafka: [] },
+      connections: { total: 0, kafka: 0, refused: 0, unanswered: 0, notKafka: [] },
       apis: [],
       otherFrames: 0,
       unanswered: { requests: 0, longest: [] },
@@ -141,6 +142,8 @@ describe("Summary", () => {
     recorder.add(sasl({ connection: 5 }));
     expect(recorder.summary.read().connections).toEqual({
       total: 7,
+      refused: 0,
+      unanswered: 0,
       kafka: 2,
       notKafka: [{ protocol: "tls", connections: 2 }, { protocol: "http", connections: 1 }],
     });
@@ -153,6 +156,8 @@ describe("Summary", () => {
     recorder.add(connectionEvent({ connection: 1, state: "closed" }));
     expect(recorder.summary.read().connections).toEqual({
       total: 2,
+      refused: 0,
+      unanswered: 0,
       kafka: 0,
       notKafka: [{ protocol: "unknown", connections: 1 }],
     });

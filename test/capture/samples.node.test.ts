@@ -158,7 +158,11 @@ if (samples !== undefined) {
           for await (const event of reading) {
             kinds.push(event.kind === "connection" ? event.state : event.kind);
           }
-          expect(kinds.filter((kind) => kind !== "warning" && kind !== "not-kafka")).toEqual([]);
+          expect(
+            kinds.filter((kind) =>
+              kind !== "warning" && kind !== "refused" && kind !== "not-kafka"
+            ),
+          ).toEqual([]);
           expect(summary.read().connections.kafka).toBe(0);
         }
       });

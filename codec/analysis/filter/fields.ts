@@ -75,6 +75,8 @@ const STATES = listMembers<TcpConnectionEvent["state"]>({
   midstream: true,
   closed: true,
   reset: true,
+  refused: true,
+  unanswered: true,
   "not-kafka": true,
 });
 const REASONS = listMembers<UndecodableEvent["reason"] | GapEvent["cause"]>({

@@ -34,6 +34,7 @@ export class ConnectionStatistics {
   readonly #otherProtocols = new Map<string, number>();
   #total = 0;
   #kafka = 0;
+  readonly #failed = { refused: 0, unanswered: 0 };
   #pendingCount = 0;
   /** The longest waits on connections that have ended. */
   #longestWaits: UnansweredRequest[] = [];
@@ -48,6 +49,9 @@ export class ConnectionStatistics {
       const connection = this.#getOrAdd(id);
       if (client) connection.clientAddress = client.address;
       if (server) connection.server = formatEndpoint(server);
+    } else if (state === "refused" || state === "unanswered") {
+      this.#total++;
+      this.#failed[state]++;
     } else if (state === "not-kafka") {
       if (!this.#open.delete(id)) this.#total++;
       const protocol = (detail ?? "unknown").split(/[ ,]/, 1)[0]!;
@@ -102,7 +106,12 @@ export class ConnectionStatistics {
   read(captured: number): CaptureSummary["connections"] {
     const notKafka = sortByCount(this.#otherProtocols)
       .map(([protocol, connections]) => ({ protocol, connections }));
-    return { total: Math.max(captured, this.#total), kafka: this.#kafka, notKafka };
+    return {
+      total: Math.max(captured, this.#total),
+      kafka: this.#kafka,
+      ...this.#failed,
+      notKafka,
+    };
   }
 
   /**
@@ -123,7 +132,7 @@ export class ConnectionStatistics {
       for (const request of pending.values()) {
         waits.push({
           ...request,
-          ...(until && request.time && { waitedMs: elapsedMs(request.time, until) }),
+          ...(until && request.time && { waitedMs: Math.max(0, elapsedMs(request.time, until)) }),
           ...(ended !== undefined && { ended }),
         });
       }

@@ -60,6 +60,8 @@ export function formatTotals(summary: CaptureSummary): string[] {
   if (connections.total > 0) {
     lines.push([
       `${formatCount(connections.total, "connection")}: ${formatNumber(connections.kafka)} Kafka`,
+      ...ifNonZero(connections.refused, "refused"),
+      ...ifNonZero(connections.unanswered, "unanswered"),
       ...connections.notKafka.flatMap(({ protocol, connections }) =>
         ifNonZero(connections, protocol)
       ),

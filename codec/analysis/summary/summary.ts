@@ -85,6 +85,7 @@ export class Summary {
   /** Returns the statistics for the events so far. It can be called at any time. */
   read(): CaptureSummary {
     const { packets = 0, bytes = 0, lostPackets = 0, connections = 0 } = this.#statistics ?? {};
+    const { start: from = this.#from, end: to = this.#to } = this.#statistics ?? {};
     const apis = [...this.#apis].sort(([a], [b]) => a - b).map(([, api]) => api.read());
     return {
       packets,
@@ -92,14 +93,14 @@ export class Summary {
       lostPackets,
       skippedLinkTypes: sortByCount(this.#skippedLinkTypes)
         .map(([linkType, packets]) => ({ linkType, packets })),
-      ...(this.#from && { from: this.#from }),
-      ...(this.#to && { to: this.#to }),
+      ...(from && { from }),
+      ...(to && { to }),
       connections: this.#connections.read(connections),
       apis,
       otherFrames: this.#otherFrames,
       unanswered: {
         requests: apis.reduce((sum, { unanswered }) => sum + unanswered, 0),
-        longest: this.#connections.readLongestWaits(this.#to),
+        longest: this.#connections.readLongestWaits(to),
       },
       clients: [...this.#clients].map(([clientId, client]) => ({ clientId, ...client.read() }))
         .sort((a, b) => b.requests - a.requests),

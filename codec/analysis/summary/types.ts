@@ -11,9 +11,9 @@ export interface CaptureSummary {
   readonly lostPackets: number;
   /** Packets that were skipped because their link type is not supported, most frequent first. */
   readonly skippedLinkTypes: readonly { readonly linkType: number; readonly packets: number }[];
-  /** The time of the earliest event. */
+  /** The time of the first packet, or without packets, of the earliest event. */
   readonly from?: CaptureTime;
-  /** The time of the latest event. */
+  /** The time of the latest packet or event. */
   readonly to?: CaptureTime;
   /** Connection counts. */
   readonly connections: {
@@ -21,6 +21,10 @@ export interface CaptureSummary {
     readonly total: number;
     /** Connections with at least one Kafka frame. */
     readonly kafka: number;
+    /** Connection attempts that were refused. */
+    readonly refused: number;
+    /** Connection attempts that got no response. */
+    readonly unanswered: number;
     /**
      * Connections with another protocol, such as `tls`, `http` or `unknown`, most frequent first.
      */

@@ -1,9 +1,21 @@
-import type { CaptureEvent, Direction, GapEvent, TcpConnectionEvent } from "../../capture/event.ts";
+import type {
+  CaptureEvent,
+  CaptureStatistics,
+  Direction,
+  GapEvent,
+  TcpConnectionEvent,
+} from "../../capture/event.ts";
 import { formatEndpoint, formatNumber } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { findShape } from "../../protocol/catalog/shapes.ts";
 import type { StructShape } from "../../protocol/json/shape.ts";
-import { aFunction, aNumber, oneOf, validateOptions } from "../../protocol/options/validate.ts";
+import {
+  aFunction,
+  anObject,
+  aNumber,
+  oneOf,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
 import { ConnectionTable, type KnownConnection } from "../connection_table.ts";
 import { formatPayload } from "./bytes.ts";
 import { formatFrame } from "./frames.ts";
@@ -23,6 +35,11 @@ export interface EventFormatterOptions {
   readonly details?: "none" | "errors" | "all";
   /** Whether times are seconds since the first event (the default) or since the Unix epoch. */
   readonly time?: "relative" | "absolute";
+  /**
+   * The `statistics` of the capture. Relative times then count from its first packet, as in
+   * Wireshark, instead of from the first event.
+   */
+  readonly statistics?: Pick<CaptureStatistics, "start">;
   /**
    * Returns the shape of a message such as `"MetadataResponse"`. The shape is used to omit fields
    * that are at their default or absent from the version. Defaults to the built-in messages; set it
@@ -47,6 +64,8 @@ export const CONNECTION_STATES: Readonly<Record<TcpConnectionEvent["state"], str
   "midstream": "opened before the capture started",
   "closed": "closed",
   "reset": "reset",
+  "refused": "refused",
+  "unanswered": "unanswered",
   "not-kafka": "not Kafka",
 };
 
@@ -75,6 +94,7 @@ export class EventFormatter {
   readonly #log: LogFormatter;
   readonly #connections = new ConnectionTable();
   readonly #isAbsoluteTime: boolean;
+  readonly #statistics: EventFormatterOptions["statistics"];
   #firstTime: CaptureTime | undefined;
   #lastAdvice: string | undefined;
 
@@ -89,10 +109,12 @@ export class EventFormatter {
       details: oneOf("none", "errors", "all"),
       time: oneOf("relative", "absolute"),
       findShape: aFunction,
+      statistics: anObject(),
     });
     const { width = 120, details = "errors" } = options;
     this.#settings = { width, details, findShape: options.findShape ?? findShape };
     this.#log = new LogFormatter(this.#settings);
+    this.#statistics = options.statistics;
     this.#isAbsoluteTime = options.time === "absolute";
   }
 
@@ -160,7 +182,7 @@ export class EventFormatter {
 
   /** Returns the time column in seconds, truncated to microseconds. Some sources have no times. */
   #formatTime(time: CaptureTime | undefined): string {
-    this.#firstTime ??= time;
+    this.#firstTime ??= this.#statistics?.start ?? time;
     if (this.#firstTime === undefined) return "";
     if (time === undefined) return " ".repeat(1 + TIME_COLUMN_WIDTH);
     const origin = this.#isAbsoluteTime ? { seconds: 0, nanoseconds: 0 } : this.#firstTime;

@@ -128,7 +128,7 @@ export class Conversation {
     if (!oldest) return;
     const { apiKey, apiVersion, correlationId } = oldest.header;
     const waitedMs = elapsedMsIfKnown(oldest.t, t);
-    const waited = waitedMs === undefined ? "" : ` after ${formatSeconds(waitedMs)}`;
+    const waited = waitedMs === undefined ? "" : ` after ${formatSeconds(Math.max(0, waitedMs))}`;
     events.add({
       seq,
       event: {

@@ -1,16 +1,25 @@
 import { invalidOption, throwOnErrors } from "../../protocol/options/validate.ts";
 import type { Registry } from "../../protocol/wire/mod.ts";
-import type { CaptureEvent, CaptureStatistics, Direction, WarningEvent } from "../event.ts";
+import type {
+  CaptureEvent,
+  CaptureStatistics,
+  Direction,
+  TcpConnectionEvent,
+  WarningEvent,
+} from "../event.ts";
+import { countItems } from "../files/problem_limiter.ts";
 import { formatEndpoint } from "../format.ts";
 import { captureLimits, type CaptureOptions, validateCaptureOptions } from "../options.ts";
-import type { CaptureTime, Side, TcpChunk, TcpEndpoint } from "../packet.ts";
+import type { CaptureTime, FailedAttempt, Side, TcpChunk, TcpEndpoint } from "../packet.ts";
+import { createStatistics, recordTime, type StatisticsCounters } from "../statistics.ts";
 import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
+import { BrokerPorts, COMMON_BROKER_PORTS, type ConnectionDrafts } from "./broker_ports.ts";
 import { BufferBudget, maxOverhead } from "./buffer_budget.ts";
 import { type Chunk, CHUNK_OVERHEAD, skipBytes } from "./chunk.ts";
 import type { CaptureContext } from "./context.ts";
 import { Conversation } from "./conversation.ts";
 import { BrokerHint, type KafkaDetection, ProtocolDetector } from "./detector.ts";
-import { type Barrier, EventQueue } from "./event_queue.ts";
+import { type Barrier, type Draft, EventQueue } from "./event_queue.ts";
 import { FrameDecoder } from "./frame_decoder.ts";
 import type { Mutable } from "./header.ts";
 import { RequestHistory } from "./inference.ts";
@@ -41,7 +50,10 @@ interface Connection {
   /** Present once the connection is known to carry Kafka and has data. */
   conversation?: Conversation;
   isOtherProtocol?: boolean;
+  /** For another protocol, whether the server has sent anything. */
+  hasServerData?: boolean;
   isWholeInput?: boolean;
+  openedAt?: CaptureTime | undefined;
   lastActivity?: CaptureTime;
 }
 
@@ -55,10 +67,12 @@ const CLOSE_TEXTS = {
   end: { detail: "end of capture", reason: undefined },
 } as const;
 
-const COMMON_BROKER_PORTS: ReadonlySet<number> = /* @__PURE__ */ new Set([
-  ...[9091, 9092, 9093, 9094, 9095, 9096, 9097, 9098],
-  ...[19091, 19092, 19093, 19094, 29091, 29092, 29093, 29094, 39092, 39093],
-]);
+const ICMP_ERRORS = {
+  network: "ICMP network unreachable",
+  host: "ICMP host unreachable",
+  port: "ICMP port unreachable",
+  prohibited: "ICMP administratively prohibited",
+} as const;
 
 /** The maximum number of delayed events. Above it, the tracker stops waiting and emits them. */
 const MAX_DELAYED_EVENTS = 10_000;
@@ -85,7 +99,8 @@ const MAX_DELAYED_EVENTS = 10_000;
 export class KafkaTracker {
   readonly #context: CaptureContext;
   readonly #connections = new Map<number, Connection>();
-  readonly #statistics = { packets: 0, bytes: 0, lostPackets: 0, connections: 0 };
+  readonly #statistics = createStatistics();
+  readonly #ports: BrokerPorts;
   readonly #brokerPorts: ReadonlySet<number>;
   /** The addresses from the `servers` option, and the endpoints that have served Kafka. */
   readonly #brokers: Set<string>;
@@ -121,6 +136,8 @@ export class KafkaTracker {
       history: new RequestHistory(),
       earlyResponses: [],
     };
+    this.#ports = new BrokerPorts(options, this.#statistics.skipped);
+    this.observe((event) => this.#ports.observe(event));
   }
 
   /** Totals that the events do not carry. The object is updated in place. */
@@ -218,7 +235,9 @@ export class KafkaTracker {
   /** Ends all connections, and returns the remaining events. */
   end(): readonly CaptureEvent[] {
     for (const state of this.#connections.values()) this.#closeConnection(state, "end");
-    return this.#flush(undefined);
+    this.#emit(this.#ports.release(true));
+    // The last events may advertise further ports.
+    return [...this.#flush(undefined), ...this.#flush(undefined)];
   }
 
   /**
@@ -244,15 +263,20 @@ export class KafkaTracker {
     }
     const { t } = input;
     if (input.kind === "open") {
-      this.#addUndetected(number, ends, opener);
+      this.#addUndetected(number, ends, opener).openedAt = t;
       return this.#flush(t);
     }
     const state = this.#connections.get(number);
     if (state?.detector && opener !== undefined) state.opener = opener;
     if (input.kind === "close") {
+      const { how, by, found = t, attempt } = input;
       // The last packet counts as activity even if it had no payload.
       if (state && t) state.lastActivity = t;
-      return this.close(number, input.found ?? t, input.how, input.by);
+      this.#advanceTime(found);
+      // A SYN can carry data (RFC 7413), which makes it an ordinary connection.
+      if (state?.detector?.bytes === 0 && attempt) this.#failAttempt(state, attempt, t);
+      else if (state) this.#closeConnection(state, how, by, by === undefined ? undefined : t);
+      return this.#flush(found);
     }
     if (input.kind === "hole") return this.hole(number, input.side, t, input.bytes, input.cause);
     const { bytes, packet, fileOffset, retransmitted } = input;
@@ -297,14 +321,12 @@ export class KafkaTracker {
   }
 
   /**
-   * Adds to the packet statistics.
+   * The writable form of `statistics`, for the lower layers.
    *
    * @internal
    */
-  countPackets(packets: number, bytes: number, lostPackets: number): void {
-    this.#statistics.packets += packets;
-    this.#statistics.bytes += bytes;
-    this.#statistics.lostPackets += lostPackets;
+  get counters(): StatisticsCounters {
+    return this.#statistics;
   }
 
   /**
@@ -359,6 +381,7 @@ export class KafkaTracker {
     // Expire first, so that a request that comes too late is not paired with an early response.
     this.#advanceTime(t);
     this.#expire();
+    if (state.isOtherProtocol) this.#skipOtherProtocol(state, toSide(direction), chunk);
     if (state.isOtherProtocol || chunk.length === 0) return this.#flush(t);
 
     const { events, budget } = this.#context;
@@ -380,6 +403,11 @@ export class KafkaTracker {
     return this.#flush(t);
   }
 
+  #skipOtherProtocol(state: Connection, side: Side, { length }: Chunk): void {
+    this.#statistics.skipped.otherProtocolBytes += length;
+    if (side !== state.clientSide) state.hasServerData = true;
+  }
+
   /** Runs the detector. Once it has decided, replays the data that it buffered. */
   #detect(state: Connection, detector: ProtocolDetector, atEnd: boolean): void {
     const { limits: { totalPendingBytes }, events } = this.#context;
@@ -398,7 +426,8 @@ export class KafkaTracker {
     this.#undetectedChunks -= received.length;
     if (detection.kind === "other") {
       state.isOtherProtocol = true;
-      const clientSide = opener ?? (broker[0] > broker[1] ? 1 : 0);
+      const clientSide = state.clientSide = opener ?? (broker[0] > broker[1] ? 1 : 0);
+      for (const [side, chunk] of received) this.#skipOtherProtocol(state, side, chunk);
       const { detail } = detection;
       events.add({
         seq: firstSeq,
@@ -443,6 +472,7 @@ export class KafkaTracker {
     const endpoints = nameEndpoints(state.endpoints, client);
     const length = proxy?.length ?? 0;
     if (endpoints.server) this.#brokers.add(formatEndpoint(endpoints.server));
+    this.#ports.addServer(endpoints.server?.port);
     this.#context.events.add({
       seq,
       event: {
@@ -459,44 +489,117 @@ export class KafkaTracker {
     return state.conversation = new Conversation(this.#context, number, start);
   }
 
-  #closeConnection(state: Connection, how: keyof typeof CLOSE_TEXTS, by?: Direction | Side): void {
+  /** @param at The time of the close, if it is not the current time. */
+  #closeConnection(
+    state: Connection,
+    how: keyof typeof CLOSE_TEXTS,
+    by?: Direction | Side,
+    at?: CaptureTime,
+  ): void {
     const seq = ++this.#seq;
-    const t = this.#now;
+    const t = at ?? this.#now;
     this.#connections.delete(state.number);
     if (state.detector) this.#detect(state, state.detector, true);
-    const { conversation } = state;
-    if (!conversation) return;
+    const { conversation, isOtherProtocol } = state;
+    const isEmpty = !conversation && !isOtherProtocol;
+    if (isEmpty) state.clientSide = this.#guessClientSide(state);
 
     const { detail, reason } = CLOSE_TEXTS[how];
-    const closer = by === undefined ? "" : toSide(by) === state.clientSide ? "client" : "server";
-    let suffix = closer && ` by the ${closer}`;
-    if (how === "idle") {
-      const idleMs = elapsedMsIfKnown(state.lastActivity, t);
-      suffix = idleMs === undefined ? "" : ` for ${formatSeconds(idleMs)}`;
+    const closedBy = by === undefined
+      ? undefined
+      : toSide(by) === state.clientSide
+      ? "client"
+      : "server";
+    const event: Draft<TcpConnectionEvent> = {
+      kind: "connection",
+      connection: state.number,
+      ...(t && { time: t }),
+      state: how === "reset" ? "reset" : "closed",
+      ...nameEndpoints(state.endpoints, state.clientSide),
+      ...(closedBy && { closedBy }),
+      detail: (closedBy ? `${detail} by ${closedBy}` : detail) + (isEmpty ? ", no data" : ""),
+    };
+    if (conversation) {
+      let suffix = closedBy ? ` by the ${closedBy}` : "";
+      if (how === "idle") {
+        const idleMs = elapsedMsIfKnown(state.lastActivity, t);
+        suffix = idleMs === undefined ? "" : ` for ${formatSeconds(idleMs)}`;
+      }
+      conversation.close(t, seq, reason && reason + suffix);
+      this.#context.events.add({ seq, event });
+    } else if (isEmpty) this.#closeEmptyConnection(state, event);
+    else if (closedBy === "server" && !state.hasServerData && this.#ports.has(event.server?.port)) {
+      // This is how a plaintext listener responds to TLS.
+      this.#context.events.add({ seq, event });
     }
-    conversation.close(t, seq, reason && reason + suffix);
-    this.#context.events.add({
-      seq,
-      event: {
-        kind: "connection",
-        connection: state.number,
-        ...(t && { time: t }),
-        state: how === "reset" ? "reset" : "closed",
-        ...conversation.endpoints,
-        detail: closer ? `${detail} by ${closer}` : detail,
-      },
-    });
+  }
+
+  #closeEmptyConnection(state: Connection, close: Draft<TcpConnectionEvent>): void {
+    const { number, midstream, openedAt, endpoints, clientSide } = state;
+    if (!close.server || midstream && !close.closedBy) {
+      this.#statistics.skipped.idleConnections++;
+      return;
+    }
+    this.#reportByPort([{
+      kind: "connection",
+      connection: number,
+      ...(openedAt && { time: openedAt }),
+      state: midstream ? "midstream" : "open",
+      ...nameEndpoints(endpoints, clientSide),
+    }, close]);
+  }
+
+  #failAttempt(state: Connection, attempt: FailedAttempt, t: CaptureTime | undefined): void {
+    const { outcome, syns, waitedMs, icmp } = attempt;
+    this.#connections.delete(state.number);
+    if (outcome === "undecided") {
+      this.#statistics.skipped.undecidedAttempts++;
+      return;
+    }
+    const silence = `no response to ${countItems(syns, "SYN")} in ${formatSeconds(waitedMs)}`;
+    const detail = icmp ? ICMP_ERRORS[icmp] : outcome === "unanswered" && silence;
+    this.#reportByPort([{
+      kind: "connection",
+      connection: state.number,
+      ...(t && { time: t }),
+      state: outcome,
+      ...nameEndpoints(state.endpoints, 0),
+      ...(outcome === "unanswered" && { waitedMs }),
+      ...(detail && { detail }),
+    }]);
+  }
+
+  /** Emits the events of a connection without data, once its server is known to be a broker. */
+  #reportByPort(events: ConnectionDrafts): void {
+    const { port, address } = events[0]!.server!;
+    if (this.#ports.has(port) || this.#brokers.has(address)) this.#emit(events);
+    else this.#ports.hold(events);
+  }
+
+  #emit(events: ConnectionDrafts): void {
+    for (const event of events) this.#context.events.add({ seq: ++this.#seq, event });
+  }
+
+  /** Without the SYN or any data, the server is the side with a broker's port or the lower port. */
+  #guessClientSide({ opener, endpoints }: Connection): Side {
+    const [first = 0, second = 0] = endpoints.map((endpoint) => endpoint?.port);
+    if (opener !== undefined) return opener;
+    if (this.#ports.has(first) !== this.#ports.has(second)) return this.#ports.has(first) ? 1 : 0;
+    return first < second ? 1 : 0;
   }
 
   /** Advances the clock, and returns the events that are ready. */
   #flush(t: CaptureTime | undefined): readonly CaptureEvent[] {
     this.#advanceTime(t);
     this.#expire();
+    this.#emit(this.#ports.release(false));
     return this.#context.events.drain();
   }
 
   #advanceTime(t: CaptureTime | undefined): void {
-    if (t && (elapsedMsIfKnown(this.#now, t) ?? 0) >= 0) this.#now = t;
+    if (!t || t === this.#now || (elapsedMsIfKnown(this.#now, t) ?? 0) < 0) return;
+    this.#now = t;
+    recordTime(this.#statistics, t);
   }
 
   /** Stops waiting for the early responses and undetected connections that have taken too long. */

@@ -2,9 +2,11 @@
 
 import { countItems, type Fault, ProblemLimiter } from "../files/problem_limiter.ts";
 import { captureLimits, type CaptureOptions } from "../options.ts";
-import type { CaptureProblem, Flow, Packet, Pdu, Segment } from "../packet.ts";
+import type { CaptureProblem, Flow, Packet, Pdu, Segment, Unreachable } from "../packet.ts";
+import { createSkipCounters, type SkipCounters } from "../statistics.ts";
 import { FlowTable } from "./flow_table.ts";
 import { FragmentReassembler, INCOMPLETE } from "./fragments.ts";
+import { enterUnreachable } from "./icmp.ts";
 import { enterIp, isExtension, skipExtensions } from "./ip.ts";
 import { enterLink, formatLinkType, UNSUPPORTED_LINK } from "./link_layer.ts";
 import { PacketCursor, packetFault, readUint32 } from "./packet_cursor.ts";
@@ -26,14 +28,14 @@ const NEEDS_FRAGMENTS = packetFault("more fragments are expected");
 const NONE: readonly never[] = [];
 const NO_BYTES = /* @__PURE__ */ new Uint8Array(0);
 
-type SegmentItem = Segment | Pdu | CaptureProblem;
+type SegmentItem = Segment | Unreachable | Pdu | CaptureProblem;
 
 /** The capture options that apply to this layer. */
 export type SegmentOptions = Pick<CaptureOptions, "decap" | "userLinkTypes" | "limits">;
 
 /**
- * Parses link-layer, IP and TCP headers and reassembles IP fragments. It ignores packets without
- * TCP. Checksums are not verified, because offloading leaves them wrong in outgoing packets.
+ * Parses link-layer, IP and TCP headers and reassembles IP fragments. It counts packets without
+ * TCP as skipped. Checksums are not verified, because offloading leaves them wrong in outgoing packets.
  */
 export class SegmentReader {
   readonly #userLinkTypes: readonly number[];
@@ -42,11 +44,13 @@ export class SegmentReader {
   readonly #faults: ProblemLimiter;
   readonly #flows: FlowTable = new FlowTable(4);
   readonly #flows6: FlowTable = new FlowTable(16);
-  readonly #skipped = new Map<number, number>(); // Packet counts by unsupported link type.
+  readonly #skipped: SkipCounters;
+  readonly #unsupportedLinks = new Map<number, number>(); // Packet counts by unsupported link type.
   readonly #cursor: PacketCursor = new PacketCursor();
   #problems: CaptureProblem[] = []; // The problems that have not been returned to the caller yet.
 
-  constructor(options: SegmentOptions = {}) {
+  constructor(options: SegmentOptions = {}, skipped: SkipCounters = createSkipCounters()) {
+    this.#skipped = skipped;
     const limits = captureLimits(options.limits);
     this.#userLinkTypes = options.userLinkTypes ?? [];
     this.#tunnels = new Tunnels(options.decap);
@@ -62,7 +66,7 @@ export class SegmentReader {
     return this.#problems.length > 0 ? [...this.#takeProblems(), item] : [item];
   }
 
-  #read(packet: Packet): Segment | Pdu | Fault | undefined {
+  #read(packet: Packet): Segment | Unreachable | Pdu | Fault | undefined {
     const { linkType } = packet;
     if (linkType === EXPORTED_PDU) return readExportedPdu(packet, this.#flows, this.#flows6);
     if (this.#userLinkTypes.includes(linkType)) return toPdu(packet);
@@ -71,19 +75,28 @@ export class SegmentReader {
   }
 
   /** Finds the TCP segment in an IP packet, entering the tunnels that are enabled. */
-  #readIp(packet: Packet): Segment | Fault | undefined {
+  #readIp(packet: Packet): Segment | Unreachable | Fault | undefined {
     const cursor = this.#cursor;
+    if (!cursor.isIp) return void this.#skipped.nonIpPackets++;
     for (let layers = 0; cursor.isIp; layers++) {
       if (layers === MAX_IP_LAYERS) return TOO_DEEP;
       let fault = enterIp(cursor);
       while (fault === undefined && cursor.isFragment) fault = this.#reassemble(packet);
       if (fault !== undefined) return fault === NEEDS_FRAGMENTS ? undefined : fault;
       if (cursor.protocol === TCP) return this.#readTcp(packet);
-      if (!this.#tunnels.mayCarryTunnel(cursor.protocol)) return undefined;
+      if (!this.#tunnels.mayCarryTunnel(cursor.protocol)) return this.#readIcmp();
       fault = this.#tunnels.enter(cursor);
       if (fault !== undefined) return fault;
     }
-    return undefined;
+    return void this.#skipped.nonTcpPackets++;
+  }
+
+  #readIcmp(): Unreachable | undefined {
+    const cause = enterUnreachable(this.#cursor);
+    if (cause === undefined) return void this.#skipped.nonTcpPackets++;
+    const { data, at } = this.#cursor;
+    const flow = this.#findFlow(data, at);
+    return { kind: "unreachable", flow, seq: readUint32(data, at + 4), cause };
   }
 
   /** Adds a fragment to its datagram. Returns `undefined` if the datagram is now complete. */
@@ -92,7 +105,10 @@ export class SegmentReader {
     const { protocol, addressSize } = cursor;
     const isWanted = protocol === TCP || this.#tunnels.mayCarryTunnel(protocol) ||
       addressSize === 16 && isExtension(protocol);
-    if (!isWanted) return NEEDS_FRAGMENTS;
+    if (!isWanted) {
+      this.#skipped.nonTcpPackets++;
+      return NEEDS_FRAGMENTS;
+    }
     const result = this.#fragments.add(cursor, packet);
     this.#reportAbandoned();
     if (result === true) return skipExtensions(cursor);
@@ -148,13 +164,18 @@ export class SegmentReader {
 
   #reject(fault: Fault, { linkType, number, fileOffset }: Packet): readonly SegmentItem[] {
     if (fault === UNSUPPORTED_LINK) {
-      this.#skipped.set(linkType, (this.#skipped.get(linkType) ?? 0) + 1);
-    } else this.#report(this.#faults.add(fault, `packet ${number}`, fileOffset));
+      this.#skipped.unsupportedLinkPackets++;
+      this.#unsupportedLinks.set(linkType, (this.#unsupportedLinks.get(linkType) ?? 0) + 1);
+    } else {
+      this.#skipped.unreadablePackets++;
+      this.#report(this.#faults.add(fault, `packet ${number}`, fileOffset));
+    }
     return this.#takeProblems();
   }
 
   #reportAbandoned(): void {
     for (const { packet } of this.#fragments.takeAbandoned()) {
+      this.#skipped.unreadablePackets++;
       this.#report(this.#faults.add(INCOMPLETE, `the datagram that starts in packet ${packet}`));
     }
   }
@@ -178,7 +199,7 @@ export class SegmentReader {
   }
 
   #summarizeSkipped(): CaptureProblem[] {
-    return [...this.#skipped].map(([linkType, count]) => {
+    return [...this.#unsupportedLinks].map(([linkType, count]) => {
       const text = `Skipped ${countItems(count, "packet")} of unsupported link type ${
         formatLinkType(linkType)
       }`;

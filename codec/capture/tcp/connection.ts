@@ -1,7 +1,17 @@
 // Tracks one TCP connection: which segments belong to it, and when it closes.
 
-import type { CaptureTime, Flow, Segment, Side, TcpChunk, TcpConnection } from "../packet.ts";
+import type {
+  CaptureTime,
+  FailedAttempt,
+  Flow,
+  Segment,
+  Side,
+  TcpChunk,
+  TcpConnection,
+  Unreachable,
+} from "../packet.ts";
 import { elapsedMs } from "../time.ts";
+import { Attempt } from "./attempt.ts";
 import type { LruNode } from "./lru_list.ts";
 import { ACK, FIN, RST, type Span, SYN } from "./sequence.ts";
 import {
@@ -32,12 +42,14 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
   last: CaptureTime | undefined;
   /** Whether the `close` chunk has been emitted. */
   isClosed: boolean = false;
+  /** Present until anything but a SYN from side 0 is seen. */
+  attempt: Attempt | undefined;
   readonly #context: ReassemblyContext;
   readonly #onClose: (connection: TrackedConnection) => void;
-  /** The side that sent the first FIN or RST. */
-  #closedBy: Side | undefined;
+  /** The first FIN or RST. */
+  #firstClose: { how: "fin" | "reset"; by: Side; t: CaptureTime | undefined } | undefined;
   /** The problem codes already reported. Each is reported once per connection. */
-  readonly #reported: string[] = [];
+  #reported: string[] | undefined;
 
   constructor(
     context: ReassemblyContext,
@@ -67,6 +79,7 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
   /** The fast path of `take`, for a segment that passed `stream.isNext`. */
   takeNext(segment: Segment, stream: TcpStream): TcpChunk {
     this.packets++;
+    this.#trackHandshake(segment, stream.side);
     if ((segment.flags & ACK) !== 0) this.#opposite(stream.side).acknowledge(segment.ack);
     return stream.takeNext(segment);
   }
@@ -84,6 +97,7 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
   /** Processes a segment that belongs to this connection. */
   take(segment: Segment, side: Side): void {
     this.packets++;
+    this.#trackHandshake(segment, side);
     this.#skipOverdueGaps();
     if ((segment.flags & RST) !== 0) this.#takeReset(segment, side);
     else if (this.isClosed) this.streams[side].takeLate(segment);
@@ -91,21 +105,32 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
   }
 
   /** Flushes the buffered data, with holes for any gaps, and emits the `close` chunk. */
-  close(how: CloseReason): void {
+  close(cause: CloseReason, rejection?: FailedAttempt): void {
     for (const stream of this.streams) stream.skipAllGaps();
     if (this.isClosed) return; // Flushing may have reached both FINs.
     this.isClosed = true;
     this.#onClose(this);
-    const { now, chunks } = this.#context;
+    const { now, chunks, isOneWay } = this.#context;
+    const { how = cause, by, t: closedAt = this.last } = this.#firstClose ?? {};
+    const t = this.attempt?.start ?? closedAt;
+    const attempt = rejection ?? this.attempt?.abandon(now, isOneWay);
+    this.attempt = undefined;
     const isInferred = how === "idle" || how === "reused" || how === "evicted";
     chunks.push({
       kind: "close",
       connection: this.info,
-      ...(this.last && { t: this.last }),
-      how: how === "end" && this.streams.some((stream) => stream.isEnded) ? "fin" : how,
+      ...(t && { t }),
+      how,
       ...(isInferred && now && { found: now }),
-      ...(this.#closedBy !== undefined && { by: this.#closedBy }),
+      ...(by !== undefined && { by }),
+      ...(attempt && { attempt }),
     });
+  }
+
+  /** Ends a connection attempt with an ICMP error. Established connections ignore these. */
+  takeUnreachable({ seq, cause }: Unreachable): void {
+    if (!this.attempt || seq !== this.streams[0].synSeq) return;
+    this.close("reset", this.attempt.reject(this.#context.now, cause));
   }
 
   /** Closes the connection once both directions have reached their FIN. */
@@ -143,6 +168,21 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
     return isSynAck ? isJustAfter(ack, synSeq) : stream.mayBeginWith(seq);
   }
 
+  #trackHandshake({ flags }: Segment, side: Side): void {
+    const context = this.#context;
+    if (side === 1) context.hasTwoWayTraffic = true;
+    if ((flags & RST) !== 0) return;
+    if (side === 1 || (flags & (SYN | ACK)) !== SYN) {
+      context.hasEstablishedTraffic = true;
+      this.attempt = undefined;
+    } else if (this.packets === 1) this.attempt = new Attempt(context.now);
+    else this.attempt?.repeatSyn(context.now);
+  }
+
+  #noteClose(how: "fin" | "reset", by: Side): void {
+    this.#firstClose ??= { how, by, t: this.#context.now };
+  }
+
   #skipOverdueGaps(): void {
     for (const stream of this.streams) if (stream.isWaiting) stream.skipOverdueGaps();
   }
@@ -155,7 +195,9 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
     if ((flags & ACK) !== 0) other.acknowledge(ack);
     if (other.isWaiting) other.skipAcknowledgedGaps();
     stream.take(segment);
-    if ((flags & FIN) !== 0 && stream.hasEnd) this.#closedBy ??= side;
+    // Later data can show that a FIN belonged to an earlier connection.
+    if (this.#firstClose?.by === side && !stream.hasEnd) this.#firstClose = undefined;
+    if ((flags & FIN) !== 0 && stream.hasEnd) this.#noteClose("fin", side);
     if (stream.isWaiting) stream.skipAcknowledgedGaps();
   }
 
@@ -169,14 +211,14 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
     const stream = this.streams[side];
     const seq = getFirstDataSeq(segment);
     if (!stream.mayResetAt(seq)) return;
-    this.#closedBy ??= side;
-    this.close("reset");
+    this.#noteClose("reset", side);
+    this.close("reset", side === 1 ? this.attempt?.reject(this.#context.now) : undefined);
     stream.endAt(seq);
   }
 
   #report(code: string, text: string, fileOffset?: number): void {
-    if (this.#reported.includes(code)) return;
-    this.#reported.push(code);
+    if (this.#reported?.includes(code)) return;
+    (this.#reported ??= []).push(code);
     this.#context.chunks.push({
       kind: "problem",
       code,

@@ -2,6 +2,7 @@
 
 import type { CaptureLimits } from "../options.ts";
 import type { CaptureTime, Flow, Segment, Side, TcpChunk, TcpConnection } from "../packet.ts";
+import type { SkipCounters } from "../statistics.ts";
 import { type ByteRange, findFirstDifference, RecentBytes } from "./recent_bytes.ts";
 import { type Moment, ReorderBuffer } from "./reorder_buffer.ts";
 import {
@@ -110,7 +111,10 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
   takeLate({ seq, payload, hole, packet }: Segment): void {
     const length = payload.length + hole;
     const end = toPosition(seq, this.#next) + length;
-    if (length === 0 || end <= this.#next) return;
+    const unseen = Math.max(0, Math.min(length, end - this.#next));
+    this.#context.skipped.duplicateBytes += length - unseen;
+    this.#context.skipped.outOfStreamBytes += unseen;
+    if (unseen === 0) return;
     this.#next = end;
     this.owner.reportDropped(packet, "after");
   }
@@ -195,6 +199,7 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
     if (isFin) this.#end = fin;
     const span = createSpan(segment, position, isFin);
     if (this.#end === undefined || fin <= this.#end || fin === position) return span;
+    this.#context.skipped.outOfStreamBytes += fin - Math.max(position, this.#end);
     this.owner.reportDropped(packet, "after");
     return sliceSpan(span, position, Math.max(position, this.#end), false);
   }
@@ -241,7 +246,11 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
 
   /** Checks a span that overlaps data that was already emitted. */
   #checkRetransmission(span: Span): void {
-    const { position, bytes, packet } = span;
+    const { position, bytes, hole, packet } = span;
+    const countBefore = (limit: number) =>
+      Math.max(0, Math.min(bytes.length + hole, limit - position));
+    this.#context.skipped.outOfStreamBytes += countBefore(this.#start);
+    this.#context.skipped.duplicateBytes += countBefore(this.#next) - countBefore(this.#start);
     if (position < this.#start && bytes.length > 0) this.owner.reportDropped(packet, "before");
     this.#compare(span, this.#context.recent.findDifference(this, span));
   }
@@ -259,7 +268,10 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
   #addParts(span: Span): void {
     const onOverlap = (buffered: ByteRange, copy: Span) =>
       this.#compare(copy, findFirstDifference(buffered, copy));
+    const { skipped } = this.#context;
+    skipped.duplicateBytes += span.bytes.length + span.hole;
     for (const part of this.#pending?.findUnseenParts(span, onOverlap) ?? [span]) {
+      skipped.duplicateBytes -= part.bytes.length + part.hole;
       if (part.position === this.#next) {
         this.#emit(part);
         this.#drain();
@@ -372,9 +384,20 @@ export class ReassemblyContext {
   /** The spans buffered in all streams. */
   pendingSpans: number = 0;
   readonly recent: RecentBytes = new RecentBytes();
+  readonly skipped: SkipCounters;
+  /** Whether any connection has had packets from both sides. */
+  hasTwoWayTraffic: boolean = false;
+  /** Whether any connection has got past its SYN. */
+  hasEstablishedTraffic: boolean = false;
 
-  constructor(limits: CaptureLimits) {
+  constructor(limits: CaptureLimits, skipped: SkipCounters) {
     this.limits = limits;
+    this.skipped = skipped;
+  }
+
+  /** Whether the capture seems to have only one direction, as with `tcpdump dst port 9092`. */
+  get isOneWay(): boolean {
+    return this.hasEstablishedTraffic && !this.hasTwoWayTraffic;
   }
 
   /** Whether the buffered data exceeds the total limit, by size or by object overhead. */

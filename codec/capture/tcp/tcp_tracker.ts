@@ -1,7 +1,8 @@
 // TCP reassembly for all the connections of a capture.
 
 import { captureLimits, type CaptureOptions } from "../options.ts";
-import type { Flow, Segment, TcpChunk } from "../packet.ts";
+import type { CaptureTime, Flow, Segment, TcpChunk, Unreachable } from "../packet.ts";
+import { createSkipCounters, type SkipCounters } from "../statistics.ts";
 import { type CloseReason, TrackedConnection } from "./connection.ts";
 import { LruList } from "./lru_list.ts";
 import { ReassemblyContext, type TcpStream } from "./stream.ts";
@@ -24,12 +25,13 @@ const NO_CHUNKS: readonly TcpChunk[] = Object.freeze([]);
  *   acknowledgment shows that the capture lost the missing data.
  * - Without a SYN, a stream starts at its first data. Earlier data, and data after a reset, is
  *   dropped with one `data-left-out` problem.
+ * - The first FIN or RST determines how and when a connection closed.
  * - A connection times out only when a packet of another connection advances the clock.
  * - The same endpoints start a new connection on a SYN with a new sequence number, on data after
  *   the end of the old connection, or on a jump of more than 1 GiB.
  *
  * A chunk has the time of its segment, a hole that of the segment after it, and a close that of the
- * connection's last packet. A packet without a timestamp inherits the previous one.
+ * first FIN or RST. A packet without a timestamp inherits the previous one.
  */
 export class TcpTracker {
   readonly #context: ReassemblyContext;
@@ -40,11 +42,19 @@ export class TcpTracker {
   readonly #onClose = (tracked: TrackedConnection): void => {
     this.#open.remove(tracked);
     this.#closed.add(tracked);
+    this.#attempts.delete(tracked);
   };
+  /** The connections that began with a SYN. Those that got a response are removed lazily. */
+  readonly #attempts = new Set<TrackedConnection>();
+  /** The second of capture time in which the attempts were last checked. */
+  #attemptsCheckedAt = -Infinity;
   #count = 0;
 
-  constructor(options: Pick<CaptureOptions, "limits"> = {}) {
-    this.#context = new ReassemblyContext(captureLimits(options.limits));
+  constructor(
+    options: Pick<CaptureOptions, "limits"> = {},
+    skipped: SkipCounters = createSkipCounters(),
+  ) {
+    this.#context = new ReassemblyContext(captureLimits(options.limits), skipped);
   }
 
   /** Processes the next segment and returns the chunks that are now complete. */
@@ -57,31 +67,49 @@ export class TcpTracker {
       known.owner.last = context.now;
       (known.owner.isClosed ? this.#closed : this.#open).touch(known.owner);
     }
-    this.#expire();
+    this.#expire(known?.owner);
     if (known?.isNext(segment) && context.chunks.length === 0) {
       return [known.owner.takeNext(segment, known)];
     }
     const { owner, side } = known ?? this.#openConnection(segment);
     owner.take(segment, side);
+    if (owner.attempt) this.#attempts.add(owner);
+    return this.#takeChunks();
+  }
+
+  /** Processes an ICMP error, which may end a connection attempt. */
+  pushUnreachable(error: Unreachable, t: CaptureTime | undefined): readonly TcpChunk[] {
+    if (t) this.#context.now = t;
+    this.#lookUp(error.flow)?.owner.takeUnreachable(error);
     return this.#takeChunks();
   }
 
   /** Flushes the buffered data and closes all connections at the end of the capture. */
-  end(): readonly TcpChunk[] {
+  end(t?: CaptureTime): readonly TcpChunk[] {
+    if (t) this.#context.now = t;
     for (let next; (next = this.#open.oldest);) this.#closeAndForget(next, "end");
     for (let next; (next = this.#closed.oldest);) this.#forget(next);
     return this.#takeChunks();
   }
 
-  /** Expires old gaps and idle connections. */
-  #expire(): void {
+  /** Expires old gaps, abandoned attempts and idle connections. */
+  #expire(current: TrackedConnection | undefined): void {
     const { now, limits: { idleMs }, waiting } = this.#context;
     if (!now) return;
     if (waiting.size > 0) {
       for (const stream of waiting) if (!stream.skipOverdueGaps()) break;
     }
+    if (now.seconds > this.#attemptsCheckedAt) this.#expireAttempts(now, current);
     while (this.#open.oldest?.isIdle(now, idleMs)) this.#closeAndForget(this.#open.oldest, "idle");
     while (this.#closed.oldest?.isIdle(now, idleMs)) this.#forget(this.#closed.oldest);
+  }
+
+  #expireAttempts(now: CaptureTime, current: TrackedConnection | undefined): void {
+    this.#attemptsCheckedAt = now.seconds;
+    for (const tracked of this.#attempts) {
+      if (!tracked.attempt) this.#attempts.delete(tracked);
+      else if (tracked !== current && tracked.attempt.isAbandoned(now)) tracked.close("idle");
+    }
   }
 
   /** Returns the stream that a segment belongs to, or `undefined` if it starts a new connection. */

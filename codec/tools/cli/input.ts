@@ -1,17 +1,9 @@
 import { Decompress } from "fzstd";
-import { Summary } from "../../analysis/summary/summary.ts";
 import { escapeControls, formatCount } from "../../analysis/text/strings.ts";
-import { decodeCapture, decodeStreams } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
-import {
-  detectCaptureFormat,
-  MAGIC_BYTES,
-  UNRECOGNIZED,
-} from "../../capture/files/capture_format.ts";
+import { UNRECOGNIZED } from "../../capture/files/capture_format.ts";
 import { formatNumber } from "../../capture/format.ts";
-import type { CaptureOptions } from "../../capture/options.ts";
 import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
-import { registry } from "../../protocol/catalog/registry.ts";
 import { readChunks } from "../../protocol/records/byte_source.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
 import { createZstdDecompressor } from "../../protocol/records/mod.ts";
@@ -41,11 +33,12 @@ const UNRECOGNIZED_FORMAT = "unrecognized format. Expected a pcap or pcapng file
 
 type Warning = Extract<CaptureEvent, { kind: "warning" }>;
 
-/** The input of a command: one file, or two files with the two directions of a connection. */
+/** The files of a command, with their progress, warnings and read errors. */
 export class Input {
   /** The name of the first file, for messages. */
   readonly name: string;
-  readonly #names: readonly string[];
+  /** The names of all files, for messages. */
+  readonly names: readonly string[];
   readonly #files: readonly InputFile[];
   readonly #output: Output;
   readonly #warnings = new Map<string, { printed: number; suppressed: number }>();
@@ -53,8 +46,8 @@ export class Input {
   #eventCount = 0;
 
   private constructor(names: readonly string[], files: readonly InputFile[], output: Output) {
-    this.#names = names.map(describeFile);
-    this.name = this.#names[0]!;
+    this.names = names.map(describeFile);
+    this.name = this.names[0]!;
     this.#files = files;
     this.#output = output;
   }
@@ -82,18 +75,40 @@ export class Input {
   }
 
   /**
-   * Calls `consume` with the first `peekLength` bytes and the whole contents of the first file.
+   * Calls `consume` with the first 4 KiB and the whole contents of the first file.
    *
    * @throws {CliError} If the file is empty or cannot be read, or `consume` cannot decode it.
    */
-  async read<Result>(
+  read<Result>(
     consume: (first: Uint8Array, all: AsyncIterable<Uint8Array>) => Promise<Result>,
-    peekLength: number = SNIFF_BYTES,
   ): Promise<Result> {
-    try {
-      const { first, all } = await peekBytes(this.#readChunks(0), peekLength);
-      if (first.length === 0 && this.#files.length === 1) throw readError(this.name, "it is empty");
+    return this.#run(async () => {
+      const { first, all } = await peekBytes(this.readChunks(0), SNIFF_BYTES);
+      if (first.length === 0) throw readError(this.name, "it is empty");
       return await consume(first, all);
+    });
+  }
+
+  /**
+   * Prints the lines that `format` returns for each of the events decoded from this input.
+   *
+   * @throws {CliError} If the input cannot be read or has an unknown format.
+   */
+  print(
+    events: AsyncIterable<CaptureEvent>,
+    format: (event: CaptureEvent) => readonly string[],
+  ): Promise<void> {
+    return this.#run(async () => {
+      for await (const event of events) {
+        if (++this.#eventCount % EVENTS_PER_PROGRESS_CHECK === 0) this.#showProgress();
+        for (const line of format(event)) if (this.#output.append(line)) await this.#output.flush();
+      }
+    });
+  }
+
+  async #run<Result>(task: () => Promise<Result>): Promise<Result> {
+    try {
+      return await task();
     } catch (error) {
       // Print what was decoded before the failure.
       if (!(error instanceof BrokenPipeError)) await this.#output.flush();
@@ -106,29 +121,6 @@ export class Input {
         this.#output.printError(`Suppressed ${count} with code "${code}".`);
       }
     }
-  }
-
-  /**
-   * Decodes the input, and prints the lines that `format` returns for each event.
-   *
-   * @throws {CliError} If the input is empty, cannot be read, or has an unknown format.
-   */
-  decode(
-    options: CaptureOptions,
-    format: (event: CaptureEvent) => readonly string[],
-  ): Promise<Summary> {
-    return this.read(async (first, all) => {
-      const allOptions = { ...options, decompressors };
-      const events = this.#files.length === 1
-        ? decodeCapture(all, registry, allOptions)
-        : decodeStreams(await this.#pairStreams(first, all), registry, allOptions);
-      const summary = new Summary(events);
-      for await (const event of events) {
-        if (++this.#eventCount % EVENTS_PER_PROGRESS_CHECK === 0) this.#showProgress();
-        for (const line of format(event)) if (this.#output.append(line)) await this.#output.flush();
-      }
-      return summary;
-    }, MAGIC_BYTES);
   }
 
   /**
@@ -153,23 +145,10 @@ export class Input {
     );
   }
 
-  /** Opens the second file as the responses, and checks that both files can be raw byte streams. */
-  async #pairStreams(first: Uint8Array, requests: AsyncIterable<Uint8Array>) {
-    const second = await peekBytes(this.#readChunks(1), MAGIC_BYTES);
-    if (this.#bytesRead === 0) throw readError(this.#names.join(" and "), "both are empty");
-    for (const [index, bytes] of [first, second.first].entries()) {
-      const { format } = detectCaptureFormat(bytes);
-      if (format === undefined) continue;
-      const problem = `it is a ${format} file. Pass one capture at a time; two files must be the ` +
-        "raw requests and responses of one connection.";
-      throw readError(this.#names[index]!, problem);
-    }
-    return { requests, responses: second.all };
-  }
-
-  async *#readChunks(index: number): AsyncGenerator<Uint8Array> {
+  /** Yields the contents of a file, and shows the progress. */
+  async *readChunks(index: number): AsyncGenerator<Uint8Array> {
     const { source, size } = this.#files[index]!;
-    for await (const chunk of withSystemErrors(readChunks(source), this.#names[index]!)) {
+    for await (const chunk of withSystemErrors(readChunks(source), this.names[index]!)) {
       this.#bytesRead += chunk.length;
       this.#showProgress();
       yield chunk;

@@ -1,3 +1,4 @@
+import { isFinalState } from "../../analysis/connection_table.ts";
 import { type FrameEvent, getClientSoftware } from "../../analysis/event_fields.ts";
 import type { CaptureEvent, TcpConnectionEvent } from "../../capture/event.ts";
 import type { TcpEndpoint } from "../../capture/packet.ts";
@@ -62,7 +63,7 @@ export class RequestLog {
     const { info, unpaired } = this.#getConnection(id);
     if (client) info.client = client;
     if (server) info.server = server;
-    if (state !== "closed" && state !== "reset") return [];
+    if (!isFinalState(state)) return [];
     this.#connections.delete(id);
     return [...unpaired].flatMap((id) => this.#evict(id));
   }

@@ -58,7 +58,7 @@ export function readSegmentItems(
   const reader = new SegmentReader(options);
   const items: (Segment | Pdu | CaptureProblem)[] = [];
   for (const packet of selectPackets(readItems(file))) {
-    for (const item of reader.push(packet)) items.push(item);
+    for (const item of reader.push(packet)) if (item.kind !== "unreachable") items.push(item);
   }
   return [...items, ...reader.end()];
 }

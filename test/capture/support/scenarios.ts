@@ -90,7 +90,7 @@ export function stripOrigin(events: readonly CaptureEvent[]): unknown[] {
     const rest: Record<string, unknown> = { ...event };
     for (const key of ["time", "latencyMs", "packets", "client", "server"]) delete rest[key];
     if (event.kind === "connection" && event.state === "closed") {
-      delete rest["detail"], delete rest["id"];
+      delete rest["detail"], delete rest["closedBy"], delete rest["id"];
     }
     if ("range" in event && event.range) rest["range"] = { ...event.range, file: [] };
     return rest;

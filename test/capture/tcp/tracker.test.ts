@@ -201,7 +201,7 @@ describe("TcpTracker with reused endpoints", () => {
     ]);
     expect(track([...half, { seq: 2, data: "x" }])).toEqual([
       "#0 open",
-      "#0 close reused by 0",
+      "#0 close fin by 0",
       "#1 open",
       "#1.0 x",
       "#1 close end",
@@ -309,7 +309,7 @@ describe("TcpTracker at the end of a connection", () => {
     expect(tracked.chunks.at(-1)).toEqual({
       kind: "close",
       connection: tracked.chunks[0]!.connection,
-      t: { seconds: 1_700_000_001, nanoseconds: 400e6 },
+      t: timeAt(300),
       how: "fin",
       by: 0,
     });
@@ -339,7 +339,7 @@ describe("TcpTracker at the end of a connection", () => {
       flags: "S",
       data: "a",
     }] as const;
-    expect(track(early)).toEqual(["#0 open", "#0.0 a", "#0 close end by 0"]);
+    expect(track(early)).toEqual(["#0 open", "#0.0 a", "#0 close end"]);
     const seqDistance = { seq: 5, data: "ef" };
     expect(track([...handshake(), seqDistance, { seq: 3, flags: "F" }, { seq: 1, data: "abcd" }]))
       .toEqual(

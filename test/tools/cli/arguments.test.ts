@@ -63,7 +63,6 @@ describe("CLI usage errors", () => {
     ["decode a --summary --filter x", "--filter cannot be used with --summary."],
     ["decode a --ndjson --details all", "--details cannot be used with --ndjson."],
     ["registrations", "Missing input file."],
-    ["versions a b", "Too many files: expected at most 1, found 2."],
     ["pods a b", "Too many files: expected at most 1, found 2."],
     ["pods a --canary-interval x", `${interval} x.`],
     ["pods a --canary-interval -1", `${interval} -1.`],

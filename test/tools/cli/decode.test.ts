@@ -15,11 +15,11 @@ describe("kafka-wire decode text output", () => {
     const lines = await decodeExample();
     expect(lines.length).toBe(58);
     expect(lines.slice(0, 5).map((line) => line.slice(0, 74).trimEnd())).toEqual([
-      "   1    0.000000  c0   127.0.0.1:56172 → 127.0.0.1:19103  opened",
-      "   2    0.000000  c0 → ApiVersions v5           #13      46 B  client 1",
-      "   3    0.001808  c0 ← ApiVersions v5           #13     477 B  1.808 ms",
-      "   4    0.003322  c0 → BrokerRegistration v4    #12     279 B  client 1",
-      "   5    0.203372  c0 ← BrokerRegistration v4    #12      24 B  200.050 ms",
+      "   1    0.000866  c0   127.0.0.1:56172 → 127.0.0.1:19103  opened",
+      "   2    0.000866  c0 → ApiVersions v5           #13      46 B  client 1",
+      "   3    0.002674  c0 ← ApiVersions v5           #13     477 B  1.808 ms",
+      "   4    0.004188  c0 → BrokerRegistration v4    #12     279 B  client 1",
+      "   5    0.204238  c0 ← BrokerRegistration v4    #12      24 B  200.050 ms",
     ]);
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(120);
   });
@@ -61,8 +61,8 @@ describe("kafka-wire decode --filter", () => {
     const all = await decodeExample();
     const some = await decodeExample("--filter", "api==Metadata || error");
     expect(some.map((line) => line.slice(0, 40).trimEnd())).toEqual([
-      "  42   25.943125  c2 → Metadata v13",
-      "  43   25.949607  c2 ← Metadata v13",
+      "  42   25.943991  c2 → Metadata v13",
+      "  43   25.950473  c2 ← Metadata v13",
     ]);
     expect(some.filter((line) => !all.includes(line))).toEqual([]);
   });
@@ -169,7 +169,7 @@ describe("kafka-wire decode --summary", () => {
     expect(status).toBe(0);
     expect(err).toMatch(/^Warning: .*link type 105 \(IEEE 802\.11\).* \(×92\)\n$/);
     expect(splitLines(out)).toEqual([
-      "92 packets, 42,502 bytes",
+      "92 packets, 42,502 bytes, 26.3 s from 2026-11-29 23:49:15 UTC",
       "92 packets skipped: unsupported link type 105",
       "",
       "Warnings",
@@ -181,7 +181,7 @@ describe("kafka-wire decode --summary", () => {
     expect(others).toEqual([]);
     expect(JSON.parse(line!)).toMatchObject({
       packets: 92,
-      from: "1795996155.857178000",
+      from: "1795996155.856312000",
       connections: { total: 3, kafka: 3, notKafka: [] },
       gaps: { count: 0 },
       cut: false,

@@ -5,14 +5,14 @@ import {
   formatEventAsJson,
   formatSummary,
   parseFilter,
-  type Summary,
+  Summary,
 } from "../../../analysis/mod.ts";
-import type { CaptureEvent } from "../../../capture/event.ts";
+import type { CaptureEvent, CaptureStatistics } from "../../../capture/event.ts";
 import type { Arguments } from "../arguments.ts";
-import { BROKER_HINT_OPTIONS, type Command, parseBrokerHints } from "../command.ts";
+import { CAPTURE_OPTIONS, CaptureInput, MAX_CAPTURE_FILES } from "../capture_input.ts";
+import type { Command } from "../command.ts";
 import { ExitStatus } from "../errors.ts";
 import { formatDefinitions, wrapText } from "../help.ts";
-import { Input } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
 import type { Output } from "../output.ts";
@@ -73,10 +73,10 @@ Examples:
       name: "no-redact",
       description: "Show everything that is masked as «n bytes», including passwords and tokens.",
     },
-    ...BROKER_HINT_OPTIONS,
+    ...CAPTURE_OPTIONS,
   ],
   epilogue: `Output:
-  Each line shows the event number, seconds since the first event, connection, direction (→ request,
+  Each line shows the event number, seconds into the capture, connection, direction (→ request,
   ← response), API and version, correlation ID, size, client ID or latency, and message fields.
   Fields with default values are omitted. Warnings start with ! and also go to standard error.
 
@@ -95,7 +95,7 @@ ${formatDefinitions(filterFields.map(({ name, description }) => [name, descripti
 
 Filter keywords:
 ${wrapText("  ", filterKeywords.join(" "))}`,
-  maxFiles: 2,
+  maxFiles: MAX_CAPTURE_FILES,
   run: runDecode,
 };
 
@@ -112,11 +112,13 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   args.rejectCombination("request-log", "ndjson", "summary");
   args.rejectCombination("filter", "summary");
   args.rejectCombination("details", ...NON_TEXT_FORMATS);
-  const outputFormat = createOutputFormat(args, io.columns);
+  const details = args.get("details") ?? "errors";
+  if (details !== "none" && details !== "errors" && details !== "all") {
+    throw args.invalidValue("details", details, "none, errors or all");
+  }
   const matchesFilter = parseFilter(args.get("filter") ?? "");
   const topic = args.files.length === 1 ? inferTopic(args.files[0]!) : undefined;
   const options = {
-    ...parseBrokerHints(args),
     ...(topic !== undefined && { topic }),
     decode: args.has("headers") ? "headers" : "all",
     redact: !args.has("no-redact"),
@@ -126,8 +128,10 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   // If the text output and standard error share a terminal, a warning is not printed to both.
   const isText = !NON_TEXT_FORMATS.some((name) => args.has(name));
   const sharesTerminal = isText && io.isTerminal.output && io.isTerminal.error;
-  const input = await Input.open(args.files, io, output);
-  const summary = await input.decode(options, (event) => {
+  const input = await CaptureInput.open(args, io, output, options);
+  const outputFormat = createOutputFormat(args, details, io.columns, input.reading.statistics);
+  const summary = new Summary(input.reading);
+  await input.print((event) => {
     const matches = matchesFilter(event);
     if (event.kind === "warning" && !(sharesTerminal && matches)) input.warn(event);
     return outputFormat.format(event, matches);
@@ -136,7 +140,12 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   return ExitStatus.SUCCESS;
 }
 
-function createOutputFormat(args: Arguments, columns: number | undefined): OutputFormat {
+function createOutputFormat(
+  args: Arguments,
+  details: "none" | "errors" | "all",
+  columns: number | undefined,
+  statistics: CaptureStatistics,
+): OutputFormat {
   if (args.has("request-log")) return new RequestLog();
   if (args.has("summary")) {
     return {
@@ -152,12 +161,8 @@ function createOutputFormat(args: Arguments, columns: number | undefined): Outpu
     };
   }
 
-  const details = args.get("details") ?? "errors";
-  if (details !== "none" && details !== "errors" && details !== "all") {
-    throw args.invalidValue("details", details, "none, errors or all");
-  }
   const width = columns === undefined ? {} : { width: Math.max(columns, MIN_TEXT_WIDTH) };
-  const formatter = new EventFormatter({ details, ...width });
+  const formatter = new EventFormatter({ details, statistics, ...width });
   return {
     format(event, matches) {
       // The formatter needs every connection event, even one that is not printed.

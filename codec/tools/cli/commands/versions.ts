@@ -3,14 +3,15 @@ import {
   formatClientName,
   formatSoftware,
 } from "../../../analysis/summary/format_summary.ts";
+import { Summary } from "../../../analysis/summary/summary.ts";
 import type { CaptureSummary, ClientSummary } from "../../../analysis/summary/types.ts";
 import { escapeControls, formatCount, formatFirst } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
 import { formatNumber } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
-import { BROKER_HINT_OPTIONS, type Command, parseBrokerHints } from "../command.ts";
+import { CAPTURE_OPTIONS, CaptureInput, MAX_CAPTURE_FILES } from "../capture_input.ts";
+import type { Command } from "../command.ts";
 import { ExitStatus } from "../errors.ts";
-import { Input } from "../input.ts";
 import { formatJsonLine } from "../json_line.ts";
 
 type Client = Omit<ClientSummary, "clientId">;
@@ -30,20 +31,19 @@ Kafka 4 removed (KIP-896) or that the broker does not support.
 FILE is any capture that "kafka-wire decode" accepts.`,
   options: [
     { name: "ndjson", description: "Print one JSON object per client." },
-    ...BROKER_HINT_OPTIONS,
+    ...CAPTURE_OPTIONS,
   ],
-  maxFiles: 1,
+  maxFiles: MAX_CAPTURE_FILES,
 
   async run(args, io, output) {
-    const hints = parseBrokerHints(args);
-    const input = await Input.open(args.files, io, output);
-    const summary = await input.decode({
-      ...hints,
+    const input = await CaptureInput.open(args, io, output, {
       // Only ApiVersions needs its body, for the client software and the broker's versions.
       decode: ({ apiKey }) => apiKey === ApiKey.ApiVersions,
       orphans: "header",
       records: "batches",
-    }, (event) => {
+    });
+    const summary = new Summary(input.reading);
+    await input.print((event) => {
       if (event.kind === "warning") input.warn(event);
       return [];
     });

@@ -1,3 +1,4 @@
+import { isFinalState } from "../../../analysis/connection_table.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import {
   applyPodObservations,
@@ -55,7 +56,7 @@ export class ClusterCollector {
   addEvent(event: CaptureEvent): void {
     if (event.kind === "connection") {
       const { connection, state, server } = event;
-      if (state === "closed" || state === "reset") this.#connections.delete(connection);
+      if (isFinalState(state)) this.#connections.delete(connection);
       else if (server) {
         this.#connections.set(connection, { server: `${server.address}:${server.port}` });
       }

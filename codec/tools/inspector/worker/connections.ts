@@ -45,6 +45,7 @@ export class ConnectionTracker {
         totals.client ??= event.client;
         totals.server ??= event.server;
         totals.state = CONNECTION_STATES[event.state] + (event.detail ? `: ${event.detail}` : "");
+        if (event.state === "refused" || event.state === "unanswered") totals.problems++;
         totals.advice = event.advice ?? totals.advice;
         break;
       case "message":

@@ -109,7 +109,7 @@ export class EventIndex {
   /** Topic names by topic ID. */
   readonly topicNames = new Map<string, string>();
   length = 0;
-  /** The time of the first event. */
+  /** The time of the first packet, or without packets, of the first event. */
   startTime: CaptureTime | undefined;
   readonly #storesFrames: boolean;
   readonly #extentOffsets = new Float64Column();

@@ -148,7 +148,9 @@ function describeStoredEvent(event: StoredEvent): Partial<EventRow> {
       return {
         title: `connection ${CONNECTION_STATES[state]}`,
         notes: [endpoints, detail, advice].filter(Boolean).join("; "),
-        severity: state === "not-kafka" || state === "reset" ? "warning" : "normal",
+        severity: state === "open" || state === "midstream" || state === "closed"
+          ? "normal"
+          : "warning",
       };
     }
     case "sasl": {

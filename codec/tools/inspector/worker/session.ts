@@ -221,6 +221,7 @@ export class Session implements SessionApi {
     const events = decodeSource(this.#source, { ...this.#options, keepRaw }, this.#onRead);
     this.#summary = new Summary(events);
     for await (const event of events) {
+      this.#index.startTime ??= events.statistics.start;
       this.#index.add(event);
       this.#connections.add(event);
       if (this.#index.length % EVENTS_PER_PROGRESS_CHECK === 0) this.#reportIfDue();
