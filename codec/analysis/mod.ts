@@ -4,6 +4,9 @@
  *
  * @module
  */
+export { Diagnosis } from "./diagnosis/diagnosis.ts";
+export { formatDiagnosis } from "./diagnosis/format_diagnosis.ts";
+export type { ExaminedTraffic, Finding, FindingKind } from "./diagnosis/types.ts";
 export { exportFrame } from "./export/frame.ts";
 export {
   type ConnectionChunk,

@@ -1,0 +1,251 @@
+// What the responses in a capture reveal about the cluster: its brokers, leaders and replicas.
+
+import { formatEndpoint } from "../../capture/format.ts";
+import type { TcpEndpoint } from "../../capture/packet.ts";
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { FindCoordinatorResponse } from "../../protocol/messages/find-coordinator.ts";
+import type { MetadataResponse } from "../../protocol/messages/metadata.ts";
+import type { ProduceResponse } from "../../protocol/messages/produce.ts";
+import { getTopic, type Struct } from "../event_fields.ts";
+import type { MemoryBudget } from "../summary/counting.ts";
+import { type Moment, Table } from "./evidence.ts";
+import type { Connection, Response, Server } from "./traffic.ts";
+import { quote } from "./wording.ts";
+
+const MAX_BROKERS = 1_000;
+const MAX_NAMES = 20_000;
+const MAX_PARTITIONS = 200_000;
+const MAX_HISTORY = 10_000;
+const IPV4_ADDRESS = /^\d{1,3}(?:\.\d{1,3}){3}$/;
+const IPV6_ADDRESS = /^\[?([\da-f.]*:[\da-f.:]*)\]?$/i;
+
+/** A broker's address as Metadata or FindCoordinator reports it. */
+export interface Listener {
+  readonly nodeId: number;
+  /** The escaped host and the port. */
+  readonly name: string;
+  readonly port: number;
+  /** The IP addresses that the host stands for. It is empty for a name that needs DNS. */
+  readonly addresses: readonly string[];
+  /** The first response that advertised it, and the server that sent that response. */
+  readonly advertised: Moment;
+  readonly source: Server;
+}
+
+export interface Partition {
+  /** The node ID of the leader, or -1. */
+  leader: number;
+  epoch: number;
+  inSyncReplicas: number;
+}
+
+/** A partition that lost its leader `from`. `to` is -1 if it has none. */
+export interface LeaderChange extends Moment {
+  readonly partition: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+export class Cluster {
+  readonly listeners: Table<string, Listener>;
+  readonly leaderChanges: LeaderChange[] = [];
+  /** The Metadata responses that no longer listed a broker, which means that it was fenced. */
+  readonly removals: (Moment & { readonly nodeId: number })[] = [];
+  readonly #budget: MemoryBudget;
+  readonly #topics: Table<string, Map<number, Partition>>;
+  /** The node ID of each group's coordinator. */
+  readonly #coordinators: Table<string, { nodeId: number }>;
+  /** The brokers in the latest Metadata response, by cluster ID. */
+  readonly #members: Table<string, { nodeIds: readonly number[] }>;
+  /** The node IDs that servers revealed by acting as a leader, a coordinator or the only broker. */
+  readonly #nodeIds: Table<string, { nodeId: number }>;
+  #partitionCount = 0;
+
+  constructor(budget: MemoryBudget) {
+    this.#budget = budget;
+    this.listeners = new Table(budget, MAX_BROKERS);
+    this.#topics = new Table(budget, MAX_NAMES);
+    this.#coordinators = new Table(budget, MAX_NAMES);
+    this.#members = new Table(budget, 100);
+    this.#nodeIds = new Table(budget, 2 * MAX_BROKERS);
+  }
+
+  /** Returns the partitions of a topic, given its escaped name. */
+  getPartitions(topic: string): ReadonlyMap<number, Partition> | undefined {
+    return this.#topics.get(topic);
+  }
+
+  /** Returns the node ID of the broker at an address, if the capture reveals it. */
+  findNodeId({ name, endpoint }: Pick<Server, "name" | "endpoint">): number | undefined {
+    const learned = this.#nodeIds.get(name);
+    if (learned || !endpoint) return learned?.nodeId;
+    const matches = [...this.listeners.values()].filter((listener) => isAt(listener, endpoint));
+    return new Set(matches.map(({ nodeId }) => nodeId)).size === 1 ? matches[0]!.nodeId : undefined;
+  }
+
+  /** Returns text such as `broker 2 at 10.0.0.2:9092`, with the advertised address if it differs. */
+  describe(server: Pick<Server, "name" | "endpoint">): string {
+    const nodeId = this.findNodeId(server);
+    if (nodeId === undefined) return `broker ${server.name}`;
+    const names = [...this.listeners.values()].filter((listener) => listener.nodeId === nodeId)
+      .map(({ name }) => name);
+    const alias = names.length === 1 && names[0] !== server.name
+      ? ` (advertised as ${names[0]})`
+      : "";
+    return `broker ${nodeId} at ${server.name}${alias}`;
+  }
+
+  /** Returns the listeners of the leaders or coordinators that a response directs its client to. */
+  addResponse({ server }: Connection, response: Response): Listener[] {
+    const { event, body, errors, request } = response;
+    if (body === undefined) return [];
+    if (event.apiKey === ApiKey.Metadata) return this.#addMetadata(server, response);
+    if (event.apiKey === ApiKey.FindCoordinator) return this.#addCoordinators(server, response);
+    if (errors.length > 0) {
+      if (event.apiKey === ApiKey.Produce) this.#addLeaderHints(response);
+    } else if (!this.#nodeIds.has(server.name)) {
+      const nodeId = request?.batches[0]
+        ? this.#findLeader(request.batches[0].topic, request.batches[0].partition)
+        : this.#findResponder(response);
+      if (nodeId !== undefined) this.#nodeIds.getOrAdd(server.name, () => ({ nodeId }));
+    }
+    return [];
+  }
+
+  #addMetadata(server: Server, response: Response): Listener[] {
+    const { id, time, body } = response;
+    const { brokers, topics, clusterId } = body as unknown as MetadataResponse;
+    const listeners = new Map(
+      brokers.slice(0, MAX_BROKERS).map((broker) =>
+        [broker.nodeId, this.#addListener(broker, server, response)] as const
+      ),
+    );
+    if (listeners.size === 0) return [];
+    const members = this.#members.getOrAdd(quote(clusterId ?? ""), () => ({ nodeIds: [] }));
+    for (const nodeId of members.nodeIds) {
+      if (!listeners.has(nodeId)) this.#remember(this.removals, { id, time, nodeId });
+    }
+    members.nodeIds = [...listeners.keys()];
+    if (brokers.length === 1) {
+      this.#nodeIds.getOrAdd(server.name, () => ({ nodeId: brokers[0]!.nodeId }));
+    }
+
+    const leaders = new Set<number>();
+    for (const { name, partitions } of topics) {
+      if (!name || partitions.length === 0) continue;
+      const topic = quote(name);
+      const known = this.#topics.getOrAdd(topic, () => new Map());
+      for (const { partitionIndex: index, leaderId, leaderEpoch, isrNodes } of partitions) {
+        leaders.add(leaderId);
+        if (!known.has(index) && this.#partitionCount++ < MAX_PARTITIONS) {
+          known.set(index, { leader: leaderId, epoch: leaderEpoch, inSyncReplicas: 0 });
+        }
+        const partition = this.#setLeader(topic, index, leaderId, leaderEpoch, response);
+        if (partition) partition.inSyncReplicas = isrNodes.length;
+      }
+    }
+    if (this.#partitionCount > MAX_PARTITIONS) this.#budget.noteOmission();
+    return [...leaders].flatMap((nodeId) => listeners.get(nodeId) ?? []);
+  }
+
+  #addCoordinators(server: Server, response: Response): Listener[] {
+    const body = response.body as unknown as FindCoordinatorResponse;
+    const groups = response.event.request?.groups ?? [];
+    const coordinators = body.coordinators.length > 0
+      ? body.coordinators
+      : [{ ...body, key: groups[0] ?? "" }];
+    return coordinators.filter(({ errorCode, host }) => errorCode === ErrorCode.NONE && host)
+      .map((coordinator) => {
+        const { key, nodeId } = coordinator;
+        if (groups.includes(key)) {
+          this.#coordinators.getOrAdd(quote(key), () => ({ nodeId })).nodeId = nodeId;
+        }
+        return this.#addListener(coordinator, server, response);
+      });
+  }
+
+  /** A broker that is no longer the leader names the new one (KIP-951). */
+  #addLeaderHints(response: Response): void {
+    for (const entry of (response.body as unknown as ProduceResponse).responses) {
+      const topic = quote(getTopic(response.event, { ...entry }, "responses") ?? "");
+      for (const { index, currentLeader: { leaderId, leaderEpoch } } of entry.partitionResponses) {
+        if (leaderId >= 0) this.#setLeader(topic, index, leaderId, leaderEpoch, response);
+      }
+    }
+  }
+
+  /** Returns the partition, unless it is unknown or the information is out of date. */
+  #setLeader(topic: string, index: number, to: number, epoch: number, { id, time }: Moment) {
+    const partition = this.#topics.get(topic)?.get(index);
+    if (partition === undefined || (epoch >= 0 && epoch < partition.epoch)) return undefined;
+    const from = partition.leader;
+    if (from !== to) {
+      this.#remember(this.leaderChanges, { id, time, partition: `${topic}-${index}`, from, to });
+    }
+    partition.leader = to;
+    partition.epoch = epoch;
+    return partition;
+  }
+
+  #findLeader(topic: string, partition: number): number | undefined {
+    const leader = this.#topics.get(topic)?.get(partition)?.leader;
+    return leader === -1 ? undefined : leader;
+  }
+
+  /** Returns the only broker that could have sent this successful response. */
+  #findResponder({ event, body }: Response): number | undefined {
+    switch (event.apiKey) {
+      case ApiKey.Heartbeat:
+      case ApiKey.JoinGroup:
+      case ApiKey.ConsumerGroupHeartbeat:
+        return this.#coordinators.get(quote(event.request?.groups[0] ?? ""))?.nodeId;
+      // Consumers send ListOffsets to the leader, and so their first Fetch too (KIP-392).
+      case ApiKey.ListOffsets:
+      case ApiKey.Fetch: {
+        const [topic] = (body!["topics"] ?? body!["responses"]) as Struct[];
+        const [partition] = (topic?.["partitions"] ?? []) as Struct[];
+        const name = topic && getTopic(event, topic, "topics");
+        return name && partition
+          ? this.#findLeader(quote(name), partition["partitionIndex"] as number)
+          : undefined;
+      }
+      default:
+        return undefined;
+    }
+  }
+
+  #addListener(
+    { nodeId, host, port }: { nodeId: number; host: string; port: number },
+    source: Server,
+    { id, time }: Moment,
+  ): Listener {
+    return this.listeners.getOrAdd(`${nodeId} ${quote(host)} ${port}`, () => {
+      const addresses = resolveHost(host);
+      const name = addresses.length === 1
+        ? formatEndpoint({ address: addresses[0]!, port })
+        : `${quote(host)}:${port}`;
+      return { nodeId, name, port, addresses, advertised: { id, time }, source };
+    });
+  }
+
+  #remember<Entry>(history: Entry[], entry: Entry): void {
+    if (history.length < MAX_HISTORY) history.push(entry);
+    else this.#budget.noteOmission();
+  }
+}
+
+/** Returns whether a client that dials `listener` connects to `endpoint`, without asking DNS. */
+export function isAt({ addresses, port }: Listener, endpoint: TcpEndpoint): boolean {
+  if (port !== endpoint.port) return false;
+  // Operating systems treat the wildcard address as the local host.
+  const local = endpoint.address === "::1" ? "::" : endpoint.address === "127.0.0.1" && "0.0.0.0";
+  return addresses.some((address) => address === endpoint.address || address === local);
+}
+
+/** Returns the IP addresses of a host in the form that events use, if that needs no DNS. */
+function resolveHost(host: string): string[] {
+  if (IPV4_ADDRESS.test(host)) return [host];
+  if (host.toLowerCase() === "localhost") return ["127.0.0.1", "::1"];
+  const url = `http://[${IPV6_ADDRESS.exec(host)?.[1]}]`;
+  return URL.canParse(url) ? [new URL(url).hostname.slice(1, -1)] : [];
+}

@@ -1,0 +1,83 @@
+import { formatCount } from "../text/strings.ts";
+import type { ExaminedTraffic, Finding } from "./types.ts";
+import { formatDuration } from "./wording.ts";
+
+const INDENT = "  ";
+const MAX_FINDINGS_PER_KIND = 5;
+const MAX_EVENTS = 8;
+
+/**
+ * Formats a diagnosis as lines of text, as `kafka-wire diagnose` prints it. It shows at most five
+ * findings of each kind, and ends with a verdict that says how much traffic was examined.
+ *
+ * @param findings The result of {@linkcode Diagnosis.read}.
+ * @param examined The value of {@linkcode Diagnosis.examined}.
+ * @param width The number of columns at which to wrap the text. Defaults to 100.
+ */
+export function formatDiagnosis(
+  findings: readonly Finding[],
+  examined: ExaminedTraffic,
+  width = 100,
+): string[] {
+  const lines: string[] = [];
+  const counts = new Map<string, number>();
+  for (const finding of findings) {
+    const count = (counts.get(finding.kind) ?? 0) + 1;
+    counts.set(finding.kind, count);
+    if (count <= MAX_FINDINGS_PER_KIND) lines.push(...formatFinding(finding, width), "");
+  }
+  for (const [kind, count] of counts) {
+    const omitted = count - MAX_FINDINGS_PER_KIND;
+    if (omitted <= 0) continue;
+    lines.push(`Not shown: ${formatCount(omitted, `more ${kind} finding`)}. --json lists all.`, "");
+  }
+  return [...lines, ...wrap(formatVerdict(findings, examined), "", "", width)];
+}
+
+function formatFinding(finding: Finding, width: number): string[] {
+  const { kind, severity, title, detail, advice, start, end, events } = finding;
+  const [from, to] = [start.toFixed(2), end.toFixed(2)];
+  const ids = events.slice(0, MAX_EVENTS).join(" ") + (events.length > MAX_EVENTS ? " …" : "");
+  const time = from === to ? `at ${from} s` : `${from} s to ${to} s`;
+  const source = events.length === 0 ? kind : `${kind}, ${time}, events ${ids}`;
+  return [
+    ...wrap(`${severity.toUpperCase()}: ${title}`, "", INDENT, width),
+    ...wrap(detail, INDENT, INDENT, width),
+    ...wrap(`What to do: ${advice}`, INDENT, INDENT, width),
+    ...wrap(`(${source})`, INDENT, INDENT, width),
+  ];
+}
+
+function formatVerdict(findings: readonly Finding[], examined: ExaminedTraffic): string {
+  const { seconds, requests, responses, connections, brokers } = examined;
+  const problems = (["error", "warning"] as const).flatMap((severity) => {
+    const { length } = findings.filter((finding) => finding.severity === severity);
+    return length === 0 ? [] : formatCount(length, severity);
+  }).join(" and ");
+  if (requests + responses === 0) {
+    return problems
+      ? `Found ${problems}, but no Kafka messages that could be read.`
+      : "No diagnosis is possible: the input has no Kafka messages that could be read.";
+  }
+  const isPartial = findings.some(({ kind }) => kind === "incomplete-capture");
+  const verdict = problems
+    ? `Found ${problems}.`
+    : isPartial
+    ? "No problems found in the part of the traffic that could be read."
+    : "No problems found.";
+  const duration = seconds > 0 ? ` over ${formatDuration(seconds)}` : "";
+  return `${verdict} Examined ${formatCount(requests, "request")} and ` +
+    `${formatCount(responses, "response")} on ${formatCount(connections, "connection")} to ` +
+    `${formatCount(brokers, "broker address", "es")}${duration}.`;
+}
+
+/** Wraps text at spaces. A number stays with its unit, and a redirect rule stays on one line. */
+function wrap(text: string, firstIndent: string, indent: string, width: number): string[] {
+  const [first, ...words] = text.split(/(?<!=>) (?!=>|m?s\b|%)/);
+  const lines = [firstIndent + first];
+  for (const word of words) {
+    if (lines.at(-1)!.length + 1 + word.length > width) lines.push(indent + word);
+    else lines[lines.length - 1] += ` ${word}`;
+  }
+  return lines;
+}

@@ -1,0 +1,227 @@
+// Turns capture events into what the rules reason about: servers, connections and exchanges.
+
+import type { TcpConnectionEvent } from "../../capture/event.ts";
+import { formatEndpoint } from "../../capture/format.ts";
+import type { TcpEndpoint } from "../../capture/packet.ts";
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import type { ResponseError } from "../../protocol/response/find_errors.ts";
+import { findErrors, type FrameEvent, getFrameBody, type Struct } from "../event_fields.ts";
+import { expectsResponse } from "../summary/api_statistics.ts";
+import type { MemoryBudget } from "../summary/counting.ts";
+import { type Moment, Table } from "./evidence.ts";
+import { quote } from "./wording.ts";
+
+const MAX_CONNECTIONS = 50_000;
+const MAX_SERVERS = 2_000;
+const MAX_PENDING_PER_CONNECTION = 256;
+/** The maximum number of pending requests and of their batches, on all connections. */
+const MAX_PENDING = 100_000;
+
+/** The APIs with which a connection starts. A SASL listener allows no others before the login. */
+export const HANDSHAKE_APIS: ReadonlySet<number | undefined> = new Set([
+  ApiKey.ApiVersions,
+  ApiKey.SaslHandshake,
+  ApiKey.SaslAuthenticate,
+]);
+
+/** The APIs that a client may send to a bootstrap server, without reaching a particular broker. */
+const BOOTSTRAP_APIS: ReadonlySet<number | undefined> = new Set([
+  ...HANDSHAKE_APIS,
+  ApiKey.Metadata,
+  ApiKey.DescribeCluster,
+  ApiKey.FindCoordinator,
+  ApiKey.InitProducerId,
+  ApiKey.GetTelemetrySubscriptions,
+  ApiKey.PushTelemetry,
+]);
+
+/** An address that clients sent Kafka requests to. It may differ from the advertised address. */
+export interface Server {
+  /** The address and port as text. */
+  readonly name: string;
+  readonly endpoint: TcpEndpoint | undefined;
+  /** For each client address, whether it sent more than the requests for bootstrapping. */
+  readonly hosts: Map<string, boolean>;
+  firstResponse?: Moment;
+  lastResponse?: Moment;
+}
+
+/** A connection with Kafka traffic. */
+export interface Connection {
+  readonly server: Server;
+  /** The client's IP address, or `""` if the input has no addresses. */
+  readonly host: string;
+  /** Whether the connection was opened before the capture started. */
+  readonly isMidstream: boolean;
+  /** The escaped client ID, or else the client's address. */
+  client: string;
+  /** The escaped SASL mechanism, once the client has sent SaslHandshake. */
+  mechanism?: string;
+  requests: number;
+  responses: number;
+  /** The requests that wait for a response, oldest first. A broker responds in this order. */
+  readonly pending: Request[];
+}
+
+/** What is kept of a request until its response arrives. */
+export interface Request extends Moment {
+  readonly apiKey: number | undefined;
+  readonly apiName: string;
+  /** Whether the request was meant for this particular broker, unlike Metadata for example. */
+  readonly isWork: boolean;
+  /** The seconds for which the request allows the broker to wait, if it has such a field. */
+  readonly timeout: number | undefined;
+  /** For Produce, the `acks` and what was sent to each partition. */
+  readonly acks: number | undefined;
+  readonly batches: readonly ProducedBatch[];
+}
+
+/** The records that one Produce request has for one partition. */
+export interface ProducedBatch {
+  /** The escaped topic name or ID. */
+  readonly topic: string;
+  readonly partition: number;
+  readonly records: number;
+  readonly bytes: number;
+}
+
+/** A response, with its request if that was captured. */
+export interface Response extends Moment {
+  readonly event: FrameEvent;
+  /** The message, unless it could not be decoded completely. */
+  readonly body: Struct | undefined;
+  readonly errors: readonly ResponseError[];
+  readonly request: Request | undefined;
+}
+
+/** Tracks the open connections, and the requests that are pending on them. */
+export class Traffic {
+  readonly servers: Table<string, Server>;
+  readonly #budget: MemoryBudget;
+  readonly #connections = new Map<number, Connection>();
+  #connectionCount = 0;
+  #pendingCount = 0;
+
+  constructor(budget: MemoryBudget) {
+    this.#budget = budget;
+    this.servers = new Table(budget, MAX_SERVERS);
+  }
+
+  /** The number of connections so far, including closed ones. */
+  get connectionCount(): number {
+    return this.#connectionCount;
+  }
+
+  /** The connections that have not ended. */
+  get connections(): Iterable<Connection> {
+    return this.#connections.values();
+  }
+
+  /** Returns a connection, adding it if it is new. `start` is the event that opened it. */
+  getConnection(id: number, start?: TcpConnectionEvent): Connection {
+    const known = this.#connections.get(id);
+    if (known) return known;
+    if (this.#connections.size >= MAX_CONNECTIONS) {
+      this.remove(this.#connections.keys().next().value!);
+      this.#budget.noteOmission();
+    }
+    const endpoint = start?.server;
+    const name = endpoint ? formatEndpoint(endpoint) : "(unknown address)";
+    const server = this.servers.getOrAdd(name, () => ({ name, endpoint, hosts: new Map() }));
+    const host = start?.client?.address ?? "";
+    if (!server.hosts.has(host) && this.#budget.charge(1)) server.hosts.set(host, false);
+    const connection = {
+      server,
+      host,
+      isMidstream: start?.state !== "open",
+      client: host || "(unknown)",
+      requests: 0,
+      responses: 0,
+      pending: [],
+    };
+    this.#connections.set(id, connection);
+    this.#connectionCount++;
+    return connection;
+  }
+
+  /** Returns a connection if it is open. */
+  findConnection(id: number): Connection | undefined {
+    return this.#connections.get(id);
+  }
+
+  /** Forgets a connection. */
+  remove(id: number): void {
+    const connection = this.#connections.get(id);
+    if (connection) this.dropPending(connection);
+    this.#connections.delete(id);
+  }
+
+  /** Stops waiting for the oldest `count` requests of a connection, and returns them. */
+  dropPending({ pending }: Connection, count: number = pending.length): Request[] {
+    const dropped = pending.splice(0, count);
+    for (const { batches } of dropped) this.#pendingCount -= 1 + batches.length;
+    return dropped;
+  }
+
+  addRequest(connection: Connection, event: FrameEvent, time: number): Request {
+    const { id, apiKey, apiName = "unknown", header: { clientId } } = event;
+    const { maxWaitMs, timeoutMs, rebalanceTimeoutMs, acks, mechanism } = getFrameBody(event) ?? {};
+    const waitMs = apiKey === ApiKey.JoinGroup ? rebalanceTimeoutMs : maxWaitMs ?? timeoutMs;
+    const request = {
+      id,
+      time,
+      apiKey,
+      apiName,
+      isWork: !BOOTSTRAP_APIS.has(apiKey),
+      timeout: typeof waitMs === "number" && waitMs >= 0 ? waitMs / 1_000 : undefined,
+      acks: typeof acks === "number" ? acks : undefined,
+      batches: apiKey === ApiKey.Produce ? listBatches(event) : [],
+    };
+
+    const { server, host, pending } = connection;
+    connection.requests++;
+    if (clientId && clientId !== connection.client) connection.client = quote(clientId);
+    if (apiKey === ApiKey.SaslHandshake) connection.mechanism = quote(`${mechanism ?? "unknown"}`);
+    if (request.isWork && server.hosts.has(host)) server.hosts.set(host, true);
+    const size = 1 + request.batches.length;
+    const fits = pending.length < MAX_PENDING_PER_CONNECTION &&
+      this.#pendingCount + size <= MAX_PENDING;
+    if (fits && event.pairedWith === undefined && expectsResponse(event)) {
+      pending.push(request);
+      this.#pendingCount += size;
+    }
+    return request;
+  }
+
+  addResponse(connection: Connection, event: FrameEvent, time: number): Response {
+    const { id, pairedWith = 0 } = event;
+    // If earlier requests are still pending, their responses were not captured.
+    let count = 0;
+    while ((connection.pending[count]?.id ?? Infinity) <= pairedWith) count++;
+    const last = this.dropPending(connection, count).at(-1);
+    connection.responses++;
+    connection.server.lastResponse = { id, time };
+    connection.server.firstResponse ??= connection.server.lastResponse;
+    // A body that was inferred or is malformed may have any value in any field.
+    const isReliable = event.kind === "message" && !event.flags.includes("inferred") &&
+      !event.flags.includes("trailing-bytes");
+    return {
+      id,
+      time,
+      event,
+      body: isReliable ? getFrameBody(event) : undefined,
+      errors: isReliable ? findErrors(event) : [],
+      request: last?.id === pairedWith ? last : undefined,
+    };
+  }
+}
+
+function listBatches(event: FrameEvent): ProducedBatch[] {
+  if (event.kind !== "message") return [];
+  return (event.records ?? []).map(({ topic = "", partition = -1, batches }) => ({
+    topic: quote(topic),
+    partition,
+    records: batches.reduce((sum, { count }) => sum + Math.max(count ?? 1, 0), 0),
+    bytes: batches.reduce((sum, { size }) => sum + size, 0),
+  }));
+}
