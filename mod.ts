@@ -38,6 +38,7 @@ export {
   type Registry,
   type ServerApi,
   type TaggedField,
+  type TopicList,
   ZERO_UUID,
 } from "./codec/protocol/wire/mod.ts";
 

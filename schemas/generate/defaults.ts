@@ -4,13 +4,15 @@ import type { Default } from "./spec.ts";
 import { canBeNull } from "./types.ts";
 import { contains, formatVersions, trimLikeJava } from "./versions.ts";
 
+type Field = Pick<RawField, "type" | "default" | "versions" | "nullableVersions" | "source">;
+
 /**
  * Parses the default of a field, following `FieldSpec.fieldDefault` in Kafka's generator.
  *
  * Only the string `"null"` makes null the default. JSON `null` means that the key is absent, so the
  * field gets the default of its type even if it is nullable.
  */
-export function readDefault(field: RawField): Default {
+export function readDefault(field: Field): Default {
   if (field.type.kind === "records") return { kind: "null" };
   if (field.default === "null" && canBeNull(field.type)) return readNull(field);
   const text = field.default ?? "";
@@ -34,19 +36,19 @@ export function readDefault(field: RawField): Default {
   }
 }
 
-function readNull(field: RawField): Default {
+function readNull(field: Field): Default {
   const { versions, nullableVersions, source } = field;
   if (contains(nullableVersions, versions)) return { kind: "null" };
   const problem = `default "null" requires nullableVersions to include ${formatVersions(versions)}`;
   throw source.error("default", `${problem}, found ${formatVersions(nullableVersions)}`);
 }
 
-function readEmpty(field: RawField, text: string): Default {
+function readEmpty(field: Field, text: string): Default {
   if (text === "") return { kind: "empty" };
   throw createDefaultError(field, '"" or "null"', text);
 }
 
-function readBool(field: RawField, text: string): boolean {
+function readBool(field: Field, text: string): boolean {
   if (/^true$/i.test(text)) return true;
   if (/^false$/i.test(text)) return false;
   throw createDefaultError(field, '"true" or "false"', text);
@@ -64,7 +66,7 @@ const INTEGERS = {
 /** Rejects leading zeros. Kafka accepts them, but its generated Java reads `010` as octal. */
 const INTEGER = /^(?:[+-]?(?:0|[1-9][0-9]*)|0x[0-9a-fA-F]+)$/;
 
-function readInteger(field: RawField, text: string, kind: keyof typeof INTEGERS): bigint {
+function readInteger(field: Field, text: string, kind: keyof typeof INTEGERS): bigint {
   const [lowest, highest] = INTEGERS[kind];
   const value = INTEGER.test(text) ? BigInt(text) : null;
   if (value !== null && lowest <= value && value <= highest) return value;
@@ -76,7 +78,7 @@ const FLOAT = /^([+-]?(?:NaN|Infinity|(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0
 const HEX_FLOAT =
   /^([+-]?)0[xX](?=\.?[0-9a-fA-F])([0-9a-fA-F]*)\.?([0-9a-fA-F]*)[pP]([+-]?[0-9]+)[fFdD]?$/;
 
-function readFloat(field: RawField, text: string): number {
+function readFloat(field: Field, text: string): number {
   const decimal = FLOAT.exec(text)?.[1];
   if (decimal !== undefined) return Number(decimal.replace(/^[+-]NaN$/, "NaN"));
   const hex = HEX_FLOAT.exec(text);
@@ -101,7 +103,7 @@ export const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
 const BASE64URL = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /** Stricter than Kafka, which accepts longer text and ignores everything after 16 bytes. */
-function readUuid(field: RawField, text: string): string {
+function readUuid(field: Field, text: string): string {
   if (!/^[A-Za-z0-9_-]{22}(?:==)?$/.test(text)) {
     throw createDefaultError(field, "16 bytes in base64url", text);
   }
@@ -110,6 +112,6 @@ function readUuid(field: RawField, text: string): string {
   return text.slice(0, 21) + last;
 }
 
-function createDefaultError(field: RawField, expected: string, text: string): Error {
+function createDefaultError(field: Field, expected: string, text: string): Error {
   return field.source.mismatch("default", expected, quote(text));
 }

@@ -3,6 +3,7 @@
 import { compare, Imports } from "./code.ts";
 import { emitReaders } from "./emit_read.ts";
 import { emitShapes } from "./emit_shape.ts";
+import { emitTopicIds } from "./emit_topic_ids.ts";
 import { emitDefaultFactory, emitTypes } from "./emit_types.ts";
 import { emitWriters } from "./emit_write.ts";
 import { createMessageError } from "./errors.ts";
@@ -203,17 +204,13 @@ function emitApiConstants(out: Lines, file: MessageFile, imports: Imports): void
     `flexibleFrom: ${flexibleFrom(request)},`,
   ];
   const client = `${name}: ${imports.type("Api")}<${request.name}Init, ${response.name}>`;
-  emitConstant(
-    out,
-    `The ${name} API for clients: encodes requests and decodes responses.`,
-    client,
-    [
-      ...common,
-      ...throttlesFrom === null ? [] : [`throttlesFrom: ${throttlesFrom},`],
-      `encodeRequest: encode${request.name},`,
-      `decodeResponse: decode${response.name},`,
-    ],
-  );
+  out.doc(`The ${name} API for clients: encodes requests and decodes responses.`);
+  out.block(`export const ${client} = {`, "};", () => {
+    out.add(...common);
+    if (throttlesFrom !== null) out.add(`throttlesFrom: ${throttlesFrom},`);
+    emitTopicIds(out, request, response);
+    out.add(`encodeRequest: encode${request.name},`, `decodeResponse: decode${response.name},`);
+  }).add("");
   const server = `${name}Server: ${
     imports.type("ServerApi")
   }<${request.name}, ${response.name}Init>`;

@@ -2,6 +2,7 @@
 
 import { type Imports, literal } from "./code.ts";
 import { ZERO_UUID } from "./defaults.ts";
+import { isRequired } from "./emit_types.ts";
 import type { Lines } from "./lines.ts";
 import { buildStructModels, type StructModel } from "./model.ts";
 import { fieldName } from "./names.ts";
@@ -36,7 +37,11 @@ function emitShape(out: Lines, struct: StructModel, structs: readonly StructMode
     }
     out.block("fields: [", "],", () => {
       for (const field of spec.fields) {
-        out.add(`{ ${formatProperties(field, structs).join(", ")} },`);
+        const properties = formatProperties(field, structs);
+        if (message.type === "request" && isRequired(struct, field)) {
+          properties.push("required: true");
+        }
+        out.add(`{ ${properties.join(", ")} },`);
       }
     });
   });

@@ -2,7 +2,7 @@ import { bind, formatDefault, formatTsType, type Imports, mapTypeNames } from ".
 import type { Lines } from "./lines.ts";
 import { isFlexible, type StructModel, versionsIn } from "./model.ts";
 import { fieldName } from "./names.ts";
-import type { FieldSpec, MessageSpec } from "./spec.ts";
+import type { Default, FieldSpec, MessageSpec } from "./spec.ts";
 import { formatType } from "./types.ts";
 import { contains, formatVersions, isEmpty } from "./versions.ts";
 import { WIDTH } from "./wrap.ts";
@@ -56,7 +56,8 @@ function emitInit(
     for (const field of struct.spec.fields) {
       const name = fieldName(field.name);
       const type = formatTsType(field, names, "Init");
-      out.doc(`See {@linkcode ${struct.type}.${name}}.`);
+      const fallback = field.whenOmitted ? ` Default: ${describeDefault(field.whenOmitted)}.` : "";
+      out.doc(`See {@linkcode ${struct.type}.${name}}.${fallback}`);
       out.add(isRequired(struct, field) ? `${name}: ${type};` : `${name}?: ${type} | undefined;`);
     }
     if (hasTags(struct)) {
@@ -76,7 +77,8 @@ function emitInit(
  * Returns whether callers must set a field: it exists in all versions and has no default or tag.
  */
 export function isRequired({ lifetime }: StructModel, field: FieldSpec): boolean {
-  return contains(field.versions, lifetime) && !field.hasDefault && field.tag === null;
+  return contains(field.versions, lifetime) && !field.hasDefault && !field.whenOmitted &&
+    field.tag === null;
 }
 
 /** Returns whether the struct is flexible in any version. */
@@ -111,7 +113,9 @@ export function formatBindings(
   const fields = struct.spec.fields.map((field) =>
     isRequired(struct, field)
       ? bind(field)
-      : `${bind(field)} = ${formatDefault(field, names, imports)}`
+      : `${bind(field)} = ${
+        formatDefault({ ...field, default: field.whenOmitted ?? field.default }, names, imports)
+      }`
   );
   return [...fields, "unknownTaggedFields"];
 }
@@ -169,14 +173,14 @@ function formatFieldDetails(field: FieldSpec): string {
   if (field.tag !== null) {
     details.push(`tag ${field.tag} in ${formatVersions(field.taggedVersions)}`);
   }
-  if (field.hasDefault) details.push(`default ${describeDefault(field)}`);
+  if (field.hasDefault) details.push(`default ${describeDefault(field.default)}`);
   if (field.ignorable) details.push("ignorable");
   if (field.entityType !== "unknown") details.push(`entity type ${field.entityType}`);
   if (field.secret) details.push("secret");
   return details.join(", ");
 }
 
-function describeDefault({ default: given }: FieldSpec): string {
+function describeDefault(given: Default): string {
   if (given.kind === "value") {
     return typeof given.value === "string" ? JSON.stringify(given.value) : String(given.value);
   }

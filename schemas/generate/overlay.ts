@@ -1,8 +1,9 @@
+import { readDefault } from "./defaults.ts";
 import { type Location, quote, SchemaError } from "./errors.ts";
 import { type JsonObject, type JsonValue, parseJson } from "./json.ts";
 import { describe, SchemaObject } from "./schema_object.ts";
 import { type RawField, type RawMessage, readFields } from "./raw.ts";
-import type { FieldSpec, MessageSpec, StructSpec } from "./spec.ts";
+import type { Default, FieldSpec, MessageSpec, StructSpec } from "./spec.ts";
 import { formatType, getElementType, structName } from "./types.ts";
 
 /** A file in `schemas/overlays`, which extends Kafka's schemas without modifying them. */
@@ -11,6 +12,7 @@ export interface Overlay {
   readonly additions: readonly Addition[];
   readonly secrets: readonly SecretMark[];
   readonly repeating: readonly Mark[];
+  readonly optional: readonly OptionalMark[];
 }
 
 /** Fields to append to a struct. */
@@ -43,12 +45,19 @@ export interface SecretMark extends Mark {
   readonly when: string | null;
 }
 
+/** Lets callers omit a field that has no default in Kafka's schema. */
+interface OptionalMark extends Mark {
+  readonly source: SchemaObject;
+}
+
 /**
- * Parses overlay files, each of which has one of three forms:
+ * Parses overlay files, each of which has one of four forms:
  *
  * - `{ "message", "struct", "fields" }` appends fields.
  * - `{ "secrets": [{ "path", "when" }] }` marks fields whose values must be masked.
  * - `{ "repeating": ["Message.Field"] }` marks strings whose values recur.
+ * - `{ "optional": [{ "path", "default" }] }` lets callers omit fields. `default` is written as in
+ *   a schema, and without it the default of the type applies.
  */
 export function parseOverlays(files: readonly OverlaySource[]): Overlay[] {
   return files.map(({ file, text }) => parseOverlay(file, parseJson(file, text)));
@@ -61,8 +70,9 @@ export interface OverlaySource {
 }
 
 function parseOverlay(file: string, object: JsonObject): Overlay {
-  const nothing = { file, additions: [], secrets: [], repeating: [] };
+  const nothing = { file, additions: [], secrets: [], repeating: [], optional: [] };
   if (object.members.has("secrets")) return { ...nothing, secrets: readSecrets(file, object) };
+  if (object.members.has("optional")) return { ...nothing, optional: readOptional(file, object) };
   if (object.members.has("repeating")) {
     return { ...nothing, repeating: readRepeating(file, object) };
   }
@@ -92,6 +102,14 @@ function readSecret(file: string, value: JsonValue): SecretMark {
     ...readPath(source.locate("path"), source.requiredText("path")),
     when: source.text("when"),
   };
+}
+
+function readOptional(file: string, object: JsonObject): OptionalMark[] {
+  const list = new SchemaObject(file, "overlay", object, ["optional"]).list("optional") ?? [];
+  return checkUnique(list.map((value) => {
+    const source = new SchemaObject(file, "optional field", value, ["path", "default"]);
+    return { ...readPath(source.locate("path"), source.requiredText("path")), source };
+  }));
 }
 
 function readRepeating(file: string, object: JsonObject): Mark[] {
@@ -149,7 +167,7 @@ function findInlineFields(fields: readonly RawField[], struct: string): RawField
   return null;
 }
 
-/** Returns the message with `secret` and `repeating` set on the fields that the overlays list. */
+/** Returns the message with the annotations of the overlays set on its fields. */
 export function markFields(spec: MessageSpec, overlays: readonly Overlay[]): MessageSpec {
   const secret = resolveMarks(spec, overlays.flatMap((overlay) => overlay.secrets), checkSecret);
   checkAllPathsMarked(spec, overlays);
@@ -158,11 +176,18 @@ export function markFields(spec: MessageSpec, overlays: readonly Overlay[]): Mes
     overlays.flatMap((overlay) => overlay.repeating),
     (mark, field) => checkRepeating(mark, field, secret),
   );
-  if (secret.size + repeating.size === 0) return spec;
+  const whenOmitted = new Map<FieldSpec, Default>();
+  resolveMarks(spec, overlays.flatMap((overlay) => overlay.optional), (mark, field) => {
+    if (field.hasDefault) throw createMarkError(mark, "the schema already has a default for it");
+    const { source } = mark;
+    whenOmitted.set(field, readDefault({ ...field, default: source.text("default"), source }));
+  });
+  if (secret.size + repeating.size + whenOmitted.size === 0) return spec;
   const mark = (field: FieldSpec): FieldSpec => ({
     ...field,
     secret: secret.has(field),
     repeating: repeating.has(field),
+    whenOmitted: whenOmitted.get(field) ?? null,
   });
   const structs = [...spec.structs].map(([name, struct]): [string, StructSpec] => [
     name,
@@ -258,10 +283,11 @@ export function secretPaths(
 /** Throws if an overlay refers to a message that does not exist. */
 export function checkOverlays(specs: readonly MessageSpec[], overlays: readonly Overlay[]): void {
   const names = new Set(specs.map((spec) => spec.name));
-  const places = overlays.flatMap(({ additions, secrets, repeating }) => [
+  const places = overlays.flatMap(({ additions, secrets, repeating, optional }) => [
     ...additions.map(({ message, source }) => ({ message, location: source.locate("message") })),
     ...secrets,
     ...repeating,
+    ...optional,
   ]);
   for (const { message, location } of places) {
     if (names.has(message)) continue;

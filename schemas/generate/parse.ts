@@ -99,5 +99,6 @@ function buildField(message: RawMessage, field: RawField): FieldSpec {
     overlay: field.overlay,
     secret: false,
     repeating: false,
+    whenOmitted: null,
   };
 }

@@ -65,6 +65,7 @@ describe("parseMessage()", () => {
       overlay: "",
       secret: false,
       repeating: false,
+      whenOmitted: null,
     }]);
   });
 

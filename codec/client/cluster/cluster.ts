@@ -26,6 +26,7 @@ import { throwOnErrors } from "../../protocol/options/validate.ts";
 import type { ConnectionEffect, ResponseEvent } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
 import { findConflicts } from "../connection/settings.ts";
+import { addTopicNames } from "../connection/topic_ids.ts";
 import { OK } from "../machine/engine.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
@@ -303,6 +304,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         if (call) return this.#handleResponse(connection, call, effect);
         return this.#updater.handleResponse(connection, effect);
       }
+      case "completed":
+        return this.#dispatcher.handleFlushed(this.#queue.takeRequest(effect.id)!);
       case "requestFailed": {
         const call = this.#queue.takeRequest(effect.id);
         if (!call) return this.#updater.handleRequestFailure(effect.id);
@@ -332,6 +335,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     let response;
     try {
       response = call.api.decodeResponse(event.body, event.apiVersion);
+      addTopicNames(call.api, call.sentMessage, response, (id) => this.#cache.findTopicName(id));
     } catch (error) {
       return this.#dispatcher.handleDecodeError(call, error);
     }

@@ -1,6 +1,7 @@
 import type { Api } from "../../protocol/wire/mod.ts";
 import { createSendCommand } from "../connection/calls.ts";
 import { Connection } from "../connection/connection.ts";
+import type { SendCommand } from "../connection/inputs.ts";
 import type { RedirectInput, Redirector } from "../redirect/decision.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
@@ -147,7 +148,7 @@ export class ConnectionPool {
   }
 
   /**
-   * Sends a request on a connection that can accept one. Returns the ID of the request, or
+   * Sends a request on a connection that can accept one. Returns its `send` command, or
    * `undefined` if it is too large for a frame. Throws what the API's encoder throws.
    */
   send<Request>(
@@ -155,15 +156,14 @@ export class ConnectionPool {
     api: Api<Request, unknown>,
     message: Request,
     timeoutMs: number = this.#settings.requestTimeoutMs,
-  ): number | undefined {
-    const id = this.#nextRequestId++;
+  ): SendCommand | undefined {
     const command = createSendCommand(api, {
-      id,
+      id: this.#nextRequestId++,
       message,
       versions: connection.versions,
       timeoutMs,
     });
-    return connection.handle(command).ok ? id : undefined;
+    return connection.handle(command).ok ? command : undefined;
   }
 
   /** Updates the connections after a metadata update, and returns those that it retired. */

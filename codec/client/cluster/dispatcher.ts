@@ -1,17 +1,18 @@
-import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
   FindCoordinator,
   type FindCoordinatorResponse,
 } from "../../protocol/messages/find-coordinator.ts";
-import { findCommonVersion } from "../connection/calls.ts";
+import { findCommonVersion, hasResponse } from "../connection/calls.ts";
 import type { RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
+import { addTopicIds, listRequiredLookups } from "../connection/topic_ids.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { CallFailedEvent } from "./effects.ts";
 import type { ClusterEngine } from "./engine.ts";
-import { isRetriableResponse } from "./error_codes.ts";
+import { isRetriableResponse, isTopicIdError } from "./error_codes.ts";
 import type { CallCommand } from "./inputs.ts";
 import type { CoordinatorRoute, MetadataCache } from "./metadata_cache.ts";
 import type { NodeConnection } from "./node_connection.ts";
@@ -20,6 +21,7 @@ import type { RefreshSchedule } from "./refresh_schedule.ts";
 import type { Backlog, Call, RequestQueue } from "./request_queue.ts";
 import { describeRoute, isRoleRoute, listGroupNodes, resolveRoute } from "./routes.ts";
 import type { ClusterSettings } from "./settings.ts";
+import { aTopicName } from "./validate_input.ts";
 
 /** The parts of a cluster that the dispatcher and the metadata updater operate on. */
 export interface ClusterParts {
@@ -85,6 +87,9 @@ export class Dispatcher {
       retryCount: 0,
       backoffUntilMs: nowMs,
       minRefreshCount: 0,
+      sentMessage: undefined,
+      sentVersion: -1,
+      topicLookupGeneration: undefined,
       sent: "no",
       nodeId: typeof route === "object" && "node" in route ? route.node : undefined,
       cause: undefined,
@@ -93,9 +98,6 @@ export class Dispatcher {
     };
     this.#queue.add(call);
     this.#engine.wakeBy("callDeadline", call.deadlineMs);
-    if (api.key === ApiKey.Produce && Object(message).acks === 0) {
-      this.fail(call, "ENCODE", "Produce with acks=0 has no response; use acks=1 or acks=-1");
-    }
   }
 
   /** Moves every unrouted call to the queue for its destination. */
@@ -212,21 +214,45 @@ export class Dispatcher {
         : `${node} does not support ${api.name}`;
       return this.fail(call, "UNSUPPORTED_VERSION", detail);
     }
-    const message = lookup ? createLookupRequest(lookup, version) : call.message;
     let timeoutMs = this.#settings.requestTimeoutMs;
     if (call.extendsRequestTimeout) {
       // One extra millisecond lets the call fail as CALL_TIMEOUT before the connection is closed.
       const remainingMs = Math.ceil(call.deadlineMs - this.#engine.nowMs) + 1;
       timeoutMs = Math.min(Math.max(timeoutMs, remainingMs), MAX_REQUEST_TIMEOUT_MS);
     }
-    let requestId;
+    let command;
     try {
-      requestId = this.#pool.send(connection, api, message, timeoutMs);
+      if (!lookup && !this.#addTopicIds(call, connection)) return;
+      const message = lookup ? createLookupRequest(lookup, version) : call.sentMessage;
+      command = this.#pool.send(connection, api, message, timeoutMs);
     } catch (error) {
       return this.fail(call, "ENCODE", describeError(error), { error });
     }
-    if (requestId !== undefined) this.#queue.markInFlight(call, requestId);
-    else this.fail(call, "FRAME_TOO_LARGE", "the request is larger than receiveMaxFrameBytes");
+    if (!command) {
+      return this.fail(call, "FRAME_TOO_LARGE", "the request is larger than receiveMaxFrameBytes");
+    }
+    call.sentVersion = command.apiVersion;
+    this.#queue.markInFlight(call, command.id);
+  }
+
+  /** Sets `sentMessage`. Returns `false` if the call must first wait for the IDs of its topics. */
+  #addTopicIds(call: Call, { versions }: NodeConnection): boolean {
+    const { api, message } = call;
+    // Without a response, a stale ID would go unnoticed, so such a request prefers names.
+    const usesIds = hasResponse(api, message) ||
+      listRequiredLookups(api, message, versions).length > 0;
+    call.sentMessage = usesIds
+      ? addTopicIds(api, message, (name) => this.#cache.findTopicId(name))
+      : message;
+    const missing = listRequiredLookups(api, call.sentMessage, versions).filter(aTopicName.test);
+    if (missing.length === 0 || this.#settings.usesControllers) return true;
+    // If newer metadata still lacks a topic, encoding fails and names it.
+    call.topicLookupGeneration ??= this.#cache.generation;
+    if (this.#cache.generation > call.topicLookupGeneration) return true;
+    for (const topic of missing) this.#schedule.touchTopic(topic);
+    call.minRefreshCount = this.#schedule.nextEndedCount;
+    this.#queue.reroute(call);
+    return false;
   }
 
   // Waiting for a connection
@@ -319,7 +345,7 @@ export class Dispatcher {
     response: unknown,
     errorCodes: readonly number[],
   ): void {
-    const { apiKey, apiVersion, body } = event;
+    const { apiVersion, body } = event;
     if (isRetriableResponse(call, errorCodes, this.#settings.usesControllers)) {
       return this.#retryAfterError(call, errorCodes[0]!);
     }
@@ -328,13 +354,22 @@ export class Dispatcher {
       const coordinator = apiVersion >= BATCHED_LOOKUP_VERSION ? found.coordinators[0] : found;
       return this.#handleLookupResult(call, call.lookup, coordinator);
     }
+    this.#complete(call, response, body);
+  }
+
+  /** Completes a call whose request has no response. */
+  handleFlushed(call: Call): void {
+    if (this.#queue.isPending(call)) this.#complete(call, undefined, new Uint8Array(0));
+  }
+
+  #complete(call: Call, response: unknown, body: Uint8Array): void {
     this.#queue.remove(call);
     this.#effects.emit({
       type: "callCompleted",
       id: call.id,
       nodeId: call.nodeId! < 0 ? null : call.nodeId!,
-      apiKey,
-      apiVersion,
+      apiKey: call.api.key,
+      apiVersion: call.sentVersion,
       response,
       body,
       latencyMs: this.#engine.nowMs - call.startMs,
@@ -405,7 +440,10 @@ export class Dispatcher {
     const { nowMs, random } = this.#engine;
     call.backoffUntilMs = nowMs +
       exponentialBackoff(call.retryCount++, retryBackoffMs, retryBackoffMaxMs, random);
-    if (isRoleRoute(call.route) && call.errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
+    call.topicLookupGeneration = undefined;
+    const mayHaveMoved = isRoleRoute(call.route) &&
+      call.errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
+    if (mayHaveMoved || isTopicIdError(call.errorCode)) {
       call.minRefreshCount = this.#schedule.nextEndedCount;
       this.#schedule.requestRefresh();
     }

@@ -20,7 +20,10 @@ export type ClusterConnectionEvent =
   & Exclude<ConnectionEvent, { readonly type: "response" | "completed" | "requestFailed" | "hint" }>
   & { readonly connection: string };
 
-/** A call has received its response. The response can still contain Kafka error codes. */
+/**
+ * A call has received its response, which can still contain Kafka error codes. Produce with
+ * `acks: 0` completes when it has been flushed, with an undefined `response` and an empty `body`.
+ */
 export interface CallCompletedEvent {
   /** The type of this event. */
   readonly type: "callCompleted";

@@ -29,6 +29,10 @@ export function isStaleMetadataError(code: number): boolean {
   return INVALID_METADATA.includes(code) || code === ErrorCode.NOT_CONTROLLER;
 }
 
+export function isTopicIdError(code: number | undefined): boolean {
+  return code === ErrorCode.UNKNOWN_TOPIC_ID || code === ErrorCode.INCONSISTENT_TOPIC_ID;
+}
+
 /** Returns the throttle time that the client must apply. Before KIP-219 the broker applied it. */
 export function getThrottleMs(
   api: Pick<Api<never, unknown>, "throttlesFrom">,
@@ -62,14 +66,20 @@ export function collectErrorCodes(value: unknown, codes: number[] = []): number[
  * every part of it to have failed, because a retry would repeat the parts that succeeded.
  */
 export function isRetriableResponse(
-  call: Pick<CallCommand, "api" | "route" | "idempotent"> & { readonly retryCount: number },
+  call: Pick<CallCommand, "api" | "route" | "idempotent"> & {
+    readonly retryCount: number;
+    readonly message?: unknown;
+    readonly sentMessage?: unknown;
+  },
   codes: readonly number[],
   usesControllers: boolean,
 ): boolean {
   return codes.length > 0 && codes.every((code) => {
-    const isTopicIdError = code === ErrorCode.UNKNOWN_TOPIC_ID ||
-      code === ErrorCode.INCONSISTENT_TOPIC_ID;
-    if (isTopicIdError && call.retryCount >= MAX_TOPIC_ID_RETRIES) return false;
+    if (isTopicIdError(code)) {
+      if (call.retryCount >= MAX_TOPIC_ID_RETRIES) return false;
+      // The IDs came from the cache, and the topic may have been recreated since.
+      if (call.sentMessage !== call.message) return true;
+    }
     return isRoutingError(code, call.route) &&
       (call.idempotent || !mayHaveSucceeded(code, call.api.key, usesControllers));
   });

@@ -30,7 +30,10 @@ export interface CallCommand {
   /** The API to call, such as `ListOffsets` from `kafka-wire/messages/list-offsets`. */
   // deno-lint-ignore no-explicit-any
   readonly api: Api<any, any>;
-  /** The request. It is encoded each time it is sent, so do not modify it until the call ends. */
+  /**
+   * The request. It is encoded each time it is sent, so do not modify it until the call ends. Topics
+   * need only their names: the cluster adds IDs to a copy, and names to the response.
+   */
   readonly message: unknown;
   /** The node to send the request to. */
   readonly route: Route;

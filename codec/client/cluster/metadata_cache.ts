@@ -32,6 +32,8 @@ export class MetadataCache {
   readonly #topics = new Map<string, TopicMetadata>();
   /** Topics that now return an error, kept so that their leader epochs cannot go back. */
   readonly #failedTopics = new Map<string, TopicMetadata>();
+  /** The names in `#topics` by topic ID, computed on first use. */
+  #topicNames: ReadonlyMap<string, string> | undefined;
   /** Node IDs by coordinator key, oldest first. */
   readonly #coordinators = new Map<string, number>();
 
@@ -51,6 +53,7 @@ export class MetadataCache {
     this.#nodes = [];
     this.#nodesById = new Map();
     this.#topics.clear();
+    this.#topicNames = undefined;
     this.#failedTopics.clear();
     this.#coordinators.clear();
   }
@@ -99,6 +102,14 @@ export class MetadataCache {
 
   hasTopic(name: string): boolean {
     return this.#topics.has(name);
+  }
+
+  findTopicId(name: string): string | undefined {
+    return this.#topics.get(name)?.topicId;
+  }
+
+  findTopicName(topicId: string): string | undefined {
+    return (this.#topicNames ??= indexTopicNames(this.#topics)).get(topicId);
   }
 
   findPartition(topic: string, partition: number): ClusterPartition | undefined {
@@ -168,6 +179,7 @@ export class MetadataCache {
    */
   updateTopics({ topics, failedTopics }: MetadataUpdate, isFull: boolean): boolean {
     let hasChanged = false;
+    this.#topicNames = undefined;
     for (const topic of topics) {
       const known = this.#topics.get(topic.name) ?? this.#failedTopics.get(topic.name);
       this.#failedTopics.delete(topic.name);
@@ -241,6 +253,7 @@ export class MetadataCache {
       this.#nodes.map(({ id, pod, podConfidence }) => [id, { pod, confidence: podConfidence }]),
     );
     const topics = new Map(this.#topics);
+    let names: ReadonlyMap<string, string> | undefined;
     const partitionsOf = (topic: string) => topics.get(topic)?.partitions ?? [];
     return {
       clusterId: this.#clusterId,
@@ -249,6 +262,7 @@ export class MetadataCache {
       nodes,
       topics: [...topics.keys()].sort(),
       topicIdOf: (topic) => topics.get(topic)?.topicId,
+      topicNameOf: (topicId) => (names ??= indexTopicNames(topics)).get(topicId),
       partitionsOf,
       nodesByPod: () => groupByPod(nodes.map(({ pod, nodeId }) => [pod, nodeId])),
       podOf: (nodeId) => pods.get(nodeId) ?? { pod: null, confidence: "none" },
@@ -265,6 +279,12 @@ export class MetadataCache {
 
 export function toCoordinatorKey({ coordinator, key }: CoordinatorRoute): string {
   return `${coordinator} ${key}`;
+}
+
+function indexTopicNames(topics: ReadonlyMap<string, TopicMetadata>): Map<string, string> {
+  const names = new Map([...topics.values()].map(({ topicId, name }) => [topicId, name]));
+  names.delete(ZERO_UUID); // Brokers before Kafka 2.8 have no topic IDs.
+  return names;
 }
 
 /** Uses binary search, because a response need not list every partition index. */

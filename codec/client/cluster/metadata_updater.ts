@@ -111,9 +111,9 @@ export class MetadataUpdater {
       );
       this.#cache.pruneFailedTopics((topic) => schedule.isInUse(topic));
     }
-    const requestId = this.#pool.send(connection, this.#api, schedule.listTopics(isFull));
-    if (requestId === undefined) this.#failRefresh();
-    else schedule.recordSent(requestId, isFull);
+    const command = this.#pool.send(connection, this.#api, schedule.listTopics(isFull));
+    if (command) schedule.recordSent(command.id, isFull);
+    else this.#failRefresh();
   }
 
   /** Fails a bootstrap connection whose peer turns out not to support the metadata API. */

@@ -21,6 +21,11 @@ export interface Call
   backoffUntilMs: number;
   /** The call is not routed until this many metadata refreshes have ended. */
   minRefreshCount: number;
+  /** The request of the latest attempt. It is a copy of `message` if topic IDs were added. */
+  sentMessage: unknown;
+  sentVersion: number;
+  /** The metadata generation when the call began to wait for topic IDs, if it has. */
+  topicLookupGeneration: number | undefined;
   /** Whether an earlier attempt may have reached a broker. */
   sent: "no" | "maybe";
   /** The details of the latest attempt, for `callFailed`. */

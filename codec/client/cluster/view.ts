@@ -40,6 +40,8 @@ export interface ClusterView {
   readonly topics: readonly string[];
   /** Returns the topic ID (KIP-516), or `undefined` if the topic is unknown. */
   topicIdOf(topic: string): string | undefined;
+  /** Returns the name of the topic with this ID, or `undefined` if it is not among `topics`. */
+  topicNameOf(topicId: string): string | undefined;
   /** Returns the partitions of a topic in order, or an empty array if the topic is unknown. */
   partitionsOf(topic: string): readonly ClusterPartition[];
   /** Groups the node IDs by pod. Nodes without a pod are listed under `null`. */

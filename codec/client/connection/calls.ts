@@ -1,10 +1,13 @@
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { type Api, DecodeError, EncodeError } from "../../protocol/wire/mod.ts";
 import type { VersionTable } from "./effects.ts";
 import type { SendCommand } from "./inputs.ts";
+import { selectVersion } from "./topic_ids.ts";
 
 /**
  * Encodes a request as a `send` command, at the highest version that both the library and the
- * broker support.
+ * broker support. If that version needs a topic ID that the message lacks, it uses the highest one
+ * that has topic names.
  *
  * @param api An API constant, such as `Metadata` from `kafka-wire/messages/metadata`.
  * @param request `id` identifies the request in events, `versions` comes from the `ready` event,
@@ -28,15 +31,16 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   readonly timeoutMs?: number;
 }): SendCommand {
   const { id, message, versions, timeoutMs } = request;
-  const apiVersion = findCommonVersion(api, versions);
-  if (apiVersion === undefined) {
-    const range = versions[api.key];
+  const range = versions[api.key];
+  const highest = findCommonVersion(api, versions);
+  if (highest === undefined) {
     const problem = range
       ? `the broker supports versions ${range.min} to ${range.max}, ` +
         `but this client supports ${api.minVersion} to ${api.maxVersion}`
       : `the broker does not support this API (key ${api.key})`;
     throw new EncodeError(`${api.name}Request`, [], problem);
   }
+  const apiVersion = selectVersion(api, message, Math.max(api.minVersion, range!.min), highest);
   return {
     type: "send",
     id,
@@ -44,8 +48,14 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
     apiVersion,
     flexible: api.flexibleFrom !== null && apiVersion >= api.flexibleFrom,
     body: api.encodeRequest(message, apiVersion),
+    ...(!hasResponse(api, message) && { expectResponse: false }),
     ...(timeoutMs !== undefined && { timeoutMs }),
   };
+}
+
+/** Returns whether a broker responds to a request, which it does unless it is Produce with acks=0. */
+export function hasResponse(api: { readonly key: number }, message: unknown): boolean {
+  return api.key !== ApiKey.Produce || Object(message).acks !== 0;
 }
 
 /** Returns the highest version of `api` that the broker also supports, if there is one. */

@@ -107,6 +107,10 @@ export class InFlightRequests {
     if (id !== null && header.length + body.length > options.receiveMaxFrameBytes) return undefined;
     const writeSeq = this.write(header, body, id === null && apiKey === ApiKey.SaslAuthenticate);
     const timeoutMs = request.timeoutMs ?? options.requestTimeoutMs;
+    // A response cannot overtake an earlier one, such as that of a JoinGroup that takes minutes.
+    // Only a timeout that the application has shortened can expire before those ahead of it.
+    const ahead = timeoutMs < options.requestTimeoutMs ? [] : this.queue;
+    const deadlineMs = Math.max(nowMs + timeoutMs, ...ahead.map(({ deadlineMs }) => deadlineMs));
     this.queue.push({
       id,
       apiKey,
@@ -117,7 +121,7 @@ export class InFlightRequests {
       writeSeq,
       sentMs: nowMs,
       timeoutMs,
-      deadlineMs: nowMs + timeoutMs,
+      deadlineMs,
     });
     this.nextCorrelationId = correlationId + 1 < MIN_RESERVED_CORRELATION_ID
       ? correlationId + 1

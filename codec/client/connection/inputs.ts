@@ -61,7 +61,7 @@ export interface SendCommand {
   readonly body: Uint8Array;
   /** Set to `false` for Produce with `acks=0`, to which the broker sends no response. */
   readonly expectResponse?: boolean;
-  /** Overrides `requestTimeoutMs` for this request. */
+  /** Overrides `requestTimeoutMs`. A longer one also covers the requests that wait behind this one. */
   readonly timeoutMs?: number;
 }
 

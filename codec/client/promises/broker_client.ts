@@ -1,4 +1,5 @@
-import type { Api } from "../../protocol/wire/mod.ts";
+import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
+import { ClientError } from "../client_error.ts";
 import { createSendCommand } from "../connection/calls.ts";
 import { Connection } from "../connection/connection.ts";
 import type {
@@ -11,6 +12,7 @@ import { isRetriable } from "../connection/failure.ts";
 import type { ConnectionInput, SendCommand } from "../connection/inputs.ts";
 import type { ConnectionOptions } from "../connection/options.ts";
 import { CONNECTION_OPTIONS, CONNECTION_SETTINGS } from "../connection/settings.ts";
+import { addTopicIds, addTopicNames, listRequiredLookups } from "../connection/topic_ids.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { applyDefaults } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/decision.ts";
@@ -18,11 +20,11 @@ import { CallQueue } from "./call_queue.ts";
 import { BaseClient, type Client, CLOSED, MAX_PENDING_CALLS } from "./client.ts";
 import { type Failure, rejectOperation, withLastFailure } from "./errors.ts";
 import { Call, type Operation } from "./operation.ts";
-import { type CallOptions, type ClientConfig, type ClientOptions, configure } from "./options.ts";
+import { type ClientConfig, type ClientOptions, configure } from "./options.ts";
 
 /** The options of `connectBroker`. Only `host` and `port` are required. */
 export interface BrokerOptions
-  extends Omit<ConnectionOptions, "seed" | "transport">, ClientOptions {}
+  extends Omit<ConnectionOptions, keyof ClientOptions | "transport">, ClientOptions {}
 
 /**
  * A client for one broker. It keeps one connection, and reconnects when a call needs it.
@@ -32,13 +34,6 @@ export interface BrokerOptions
  * connection is lost, the calls in flight fail and the queued ones use the next connection.
  */
 export interface BrokerClient extends Client<ConnectionEvent> {
-  /**
-   * Sends a Produce request with `acks: 0`, which has no response. Resolves when the socket has
-   * accepted the bytes, and otherwise fails like `call`.
-   *
-   * @throws {TypeError} For any other request.
-   */
-  send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void>;
   /** The API versions that the broker reported on the most recent connection, by API key. */
   readonly versions: VersionTable;
 }
@@ -80,6 +75,9 @@ export async function connectBroker(
 type EventOf<Type> = Extract<ConnectionEvent, { readonly type: Type }>;
 
 const MAX_QUEUED_BYTES = 64 << 20;
+const MAX_TOPIC_NAMES = 10_000;
+/** Lets a request be validated and measured before the IDs of its topics are known. */
+const PLACEHOLDER_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
 
 /** The states in which a connection is being opened or used, with their names in errors. */
 const PHASES: { readonly [State in ConnectionState]?: ConnectionPhase } = {
@@ -101,6 +99,11 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   readonly #inFlight = new Map<number, Call>();
   /** Deferred until the `disconnected` event that follows them, which has the details. */
   readonly #failedRequests: EventOf<"requestFailed">[] = [];
+  /** The requests of the calls whose topic IDs have been looked up, with those IDs. */
+  readonly #messagesWithIds = new WeakMap<Call, unknown>();
+  /** Names by topic ID, because responses in a fetch session list topics that requests omit. */
+  readonly #topicNames = new Map<string, string>();
+  #isLookingUpTopics = false;
   #connecting: Operation | undefined;
   #state: ConnectionState = "idle";
   #lastPhase: ConnectionPhase | undefined;
@@ -121,10 +124,6 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
     return this.#versions;
   }
 
-  send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void> {
-    return this.request(api, message, options, false) as Promise<void>;
-  }
-
   protected override startConnecting(operation: Operation): void {
     this.#connecting = operation;
     operation.onSettled(() => this.#connecting = undefined);
@@ -134,7 +133,11 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
     this.deadlines.add(call, this.config.clock.nowMs(), timeoutMs);
     if (!this.#queue.first && this.#trySend(call)) return;
     // Encode now, so that an invalid message fails at once and the queue knows the size.
-    const { body } = this.#createCommand(call);
+    const { api, message } = call;
+    const sample = listRequiredLookups(api, message, this.#versions).length > 0
+      ? addTopicIds(api, message, () => PLACEHOLDER_TOPIC_ID)
+      : message;
+    const { body } = this.#createCommand(call, sample);
     if (
       this.#queue.size < MAX_PENDING_CALLS && this.#queue.bytes + body.length <= MAX_QUEUED_BYTES
     ) {
@@ -163,14 +166,14 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
     return this.#state === "idle" && (this.#connecting ?? this.#queue.first) !== undefined;
   }
 
-  #createCommand(call: Call): SendCommand {
-    const { id, api, message, expectResponse } = call;
+  #createCommand(call: Call, message: unknown): SendCommand {
+    const { id, api } = call;
     const command = createSendCommand(api, { id, message, versions: this.#versions });
     // A request timeout closes the connection, so a call can extend it but not shorten it.
     const timeoutMs = (call.options.timeoutMs ?? 0) > this.#requestTimeoutMs
       ? Math.max(Math.ceil(this.#getRemainingMs(call)), this.#requestTimeoutMs)
       : this.#requestTimeoutMs;
-    return { ...command, expectResponse, timeoutMs };
+    return { ...command, timeoutMs };
   }
 
   #getRemainingMs(call: Call): number {
@@ -182,7 +185,13 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   #trySend(call: Call): boolean {
     if (this.#state !== "ready") return false;
     try {
-      const command = this.#createCommand(call);
+      const withIds = this.#messagesWithIds.get(call);
+      const names = withIds ? [] : listRequiredLookups(call.api, call.message, this.#versions);
+      if (names.length > 0) {
+        this.#lookUpTopics(call, names);
+        return false;
+      }
+      const command = this.#createCommand(call, withIds ?? call.message);
       this.#inFlight.set(call.id, call); // The write can abort the call before `handle` returns.
       const result = this.driver.handle(command);
       if (result.ok) return true;
@@ -194,6 +203,35 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
       call.reject(error);
     }
     return true;
+  }
+
+  /**
+   * Fetches the topic IDs for the first call in the queue. They are not reused for later calls,
+   * because this client could not retry a request whose topic has been recreated since.
+   */
+  #lookUpTopics(call: Call, names: readonly string[]): void {
+    if (this.#isLookingUpTopics) return;
+    const message = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
+    const lookup = new Call(-1 - call.id, Metadata, message, {}, true);
+    if (!this.#trySend(lookup)) return;
+    this.#isLookingUpTopics = true;
+    lookup.promise.then((response) => {
+      const ids = new Map<string | null, string>();
+      if (this.#topicNames.size > MAX_TOPIC_NAMES) this.#topicNames.clear();
+      for (const { name, topicId } of (response as MetadataResponse).topics) {
+        ids.set(name, topicId);
+        this.#topicNames.set(topicId, name ?? "");
+      }
+      this.#messagesWithIds.set(call, addTopicIds(call.api, call.message, (name) => ids.get(name)));
+    }).catch((error) => {
+      // After a connection failure, the call stays queued and the next connection tries again.
+      if (error instanceof ClientError && error.reason !== "FRAME_TOO_LARGE") return;
+      this.#queue.remove(call);
+      call.reject(error);
+    }).finally(() => {
+      this.#isLookingUpTopics = false;
+      this.update();
+    });
   }
 
   protected override handleEvent(event: ConnectionEvent): void {
@@ -240,6 +278,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
     const call = this.#takeInFlight(id)!;
     try {
       const response = call.api.decodeResponse(body, apiVersion);
+      addTopicNames(call.api, call.message, response, (id) => this.#topicNames.get(id));
       call.resolve(response);
       if (apiVersion < (call.api.throttlesFrom ?? Infinity)) return;
       const throttleMs = Object(response).throttleTimeMs;

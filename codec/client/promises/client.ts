@@ -1,3 +1,4 @@
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import type { ConnectionAction } from "../connection/effects.ts";
@@ -18,15 +19,25 @@ export interface Client<Event = unknown> extends AsyncDisposal {
   /**
    * Sends a request and returns the response. Do not modify `message` until the call has settled.
    *
+   * Topics need only their names, also in versions that identify them by ID (KIP-516). The client
+   * adds the IDs to a copy of `message`, or uses a version that has names.
+   *
    * Kafka's error codes are not thrown. Check the `errorCode` fields of the response.
    *
    * @throws {ClientError} If no response arrives. `sent` is whether a broker may have the request.
    * @throws {EncodeError} If `message` is invalid, or the broker supports no suitable API version.
    * @throws {DecodeError} If the response cannot be decoded.
    * @throws {OptionsError} If an option is unknown or invalid.
-   * @throws {TypeError} For Produce with `acks: 0`, which has no response.
+   * @throws {TypeError} For Produce with `acks: 0`, which has no response. Use `send`.
    */
   call<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<Res>;
+  /**
+   * Sends a Produce request with `acks: 0`, which has no response. Resolves when the socket has
+   * accepted the bytes, and otherwise fails like `call`.
+   *
+   * @throws {TypeError} For any other request.
+   */
+  send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void>;
   /**
    * Returns the client's events from now until it is closed. A reader that falls behind by more than
    * 1,000 events or 64 MiB of responses loses the oldest ones, which shows as a gap in `seq`.
@@ -52,6 +63,16 @@ type CommonInput = Tick | { readonly type: "close" } | {
 export const MAX_PENDING_CALLS = 10_000;
 
 export const CLOSED: Failure = { reason: "CLOSED", why: "the client is closed" };
+
+/** What the Java consumer adds to the rebalance timeout when it waits for a JoinGroup response. */
+const JOIN_GROUP_MARGIN_MS = 5_000;
+
+/** The coordinator delays its JoinGroup response until the rebalance ends. */
+function getJoinTimeoutMs(message: unknown, defaultMs: number): number {
+  const { rebalanceTimeoutMs, sessionTimeoutMs } = Object(message);
+  const delayMs = [rebalanceTimeoutMs, sessionTimeoutMs].find(aNumber(0).test) ?? 0;
+  return Math.min(Math.max(delayMs + JOIN_GROUP_MARGIN_MS, defaultMs), MAX_TIMEOUT_MS);
+}
 
 /**
  * Turns a state machine into promises. This class validates calls and handles their timeouts, abort
@@ -119,7 +140,11 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
   }
 
   call<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<Res> {
-    return this.request(api, message, options, true) as Promise<Res>;
+    return this.#request(api, message, options, true) as Promise<Res>;
+  }
+
+  send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void> {
+    return this.#request(api, message, options, false) as Promise<void>;
   }
 
   events(): AsyncIterableIterator<Event> {
@@ -141,7 +166,7 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
     return this.#closing;
   }
 
-  protected request(
+  #request(
     api: Api<unknown, unknown>,
     message: unknown,
     options: CallOptions | undefined,
@@ -149,7 +174,11 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
   ): Promise<unknown> {
     try {
       if (options !== undefined) validateOptions(options, CALL_OPTIONS);
-      const call = new Call(this.#nextId++, api, message, { ...options }, expectResponse);
+      const completed = { ...options };
+      if (completed.timeoutMs === undefined && api?.key === ApiKey.JoinGroup) {
+        completed.timeoutMs = getJoinTimeoutMs(message, this.config.defaultApiTimeoutMs);
+      }
+      const call = new Call(this.#nextId++, api, message, completed, expectResponse);
       const { signal, timeoutMs = this.config.defaultApiTimeoutMs } = call.options;
       return this.#start(call, signal, () => this.startCall(call, timeoutMs));
     } catch (error) {

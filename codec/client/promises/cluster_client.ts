@@ -26,6 +26,7 @@ import {
   type ClientOptions,
   configure,
   findMissingDecide,
+  toRedirector,
 } from "./options.ts";
 
 /** The options of `connectCluster`. It requires `bootstrapServers` or `bootstrapControllers`. */
@@ -67,7 +68,7 @@ export interface ClusterClient extends Client<ClusterClientEvent> {
    * @throws {OptionsError} If `redirector` is invalid, the dialer cannot apply the rules, or
    *   `decide` is missing.
    */
-  setRedirector(redirector: ClusterOptions["redirector"]): void;
+  setRedirector(redirector: ClientOptions["redirector"]): void;
 }
 
 /**
@@ -138,7 +139,8 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
     this.driver.handle({ type: "useTopics", topics });
   }
 
-  setRedirector(redirector: ClusterOptions["redirector"] = null): void {
+  setRedirector(option: ClientOptions["redirector"] = null): void {
+    const redirector = toRedirector(option);
     validateOptions({ redirector }, { redirector: aRedirector });
     throwOnErrors(findMissingDecide({ ...this.config, redirector }));
     this.driver.handle({ type: "setRedirector", redirector });

@@ -1,7 +1,7 @@
 // The promises that a client has returned, with their timeouts and abort signals.
 
-import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { type Api, isBytes } from "../../protocol/wire/mod.ts";
+import { hasResponse } from "../connection/calls.ts";
 import { STALL_GRACE_MS, STALL_THRESHOLD_MS } from "../machine/engine.ts";
 import type { CallOptions } from "./options.ts";
 
@@ -52,12 +52,11 @@ export class Operation {
 
 /** One request and its eventual response. */
 export class Call extends Operation {
-  /** The caller's API, limited to the requested version and encoding at most once per version. */
+  /** The caller's API, limited to the requested version and reusing its latest encoding. */
   readonly api: Api<unknown, unknown>;
   readonly message: unknown;
   readonly options: CallOptions;
-  readonly expectResponse: boolean;
-  #encoded: { readonly version: number; readonly body: Uint8Array } | undefined;
+  #encoded: { message: unknown; version: number; body: Uint8Array } | undefined;
 
   /** @throws {TypeError} If `api` is not an API, or `expectResponse` is wrong for the request. */
   constructor(
@@ -71,7 +70,6 @@ export class Call extends Operation {
     super(id, `call ${api.name}`);
     this.message = message;
     this.options = options;
-    this.expectResponse = expectResponse;
     this.api = {
       name: api.name,
       key: api.key,
@@ -79,7 +77,9 @@ export class Call extends Operation {
       maxVersion: options.version ?? api.maxVersion,
       flexibleFrom: api.flexibleFrom,
       ...(api.throttlesFrom !== undefined && { throttlesFrom: api.throttlesFrom }),
-      encodeRequest: (_, version) => this.#encode(api, version),
+      ...(api.topicIds && { topicIds: api.topicIds }),
+      // Only a message with topic IDs can differ from the caller's, which need not be an object.
+      encodeRequest: (sent, version) => this.#encode(api, api.topicIds ? sent : message, version),
       decodeResponse: (body, version) => api.decodeResponse(body, version),
     };
   }
@@ -89,13 +89,13 @@ export class Call extends Operation {
     return this.#encoded !== undefined;
   }
 
-  #encode(api: Api<unknown, unknown>, version: number): Uint8Array {
-    if (this.#encoded?.version !== version) {
-      const body = api.encodeRequest(this.message, version);
+  #encode(api: Api<unknown, unknown>, message: unknown, version: number): Uint8Array {
+    if (this.#encoded?.version !== version || this.#encoded.message !== message) {
+      const body = api.encodeRequest(message, version);
       if (!isBytes(body)) {
         throw new TypeError(`Cannot ${this.action}: encodeRequest() must return a Uint8Array.`);
       }
-      this.#encoded = { version, body };
+      this.#encoded = { message, version, body };
     }
     // An encoder is application code and may have aborted the call. Throwing prevents the send.
     if (this.isSettled) throw new Error(`Cannot ${this.action}: the call has already ended.`);
@@ -110,12 +110,11 @@ function checkRequest(api: Api<unknown, unknown>, message: unknown, expectRespon
       'Cannot call: the first argument must be an API, such as Metadata from "kafka-wire/messages/metadata".',
     );
   }
-  const hasResponse = api.key !== ApiKey.Produce || Object(message).acks !== 0;
-  if (hasResponse === expectResponse) return;
+  if (hasResponse(api, message) === expectResponse) return;
   throw new TypeError(
-    hasResponse
+    !expectResponse
       ? `Cannot send ${api.name}: send() is only for Produce with acks=0. Use call() instead.`
-      : "Cannot call Produce with acks=0: the broker sends no response. Use BrokerClient.send() instead.",
+      : "Cannot call Produce with acks=0: the broker sends no response. Use send() instead.",
   );
 }
 

@@ -19,7 +19,8 @@ import { aRoute } from "../cluster/validate_input.ts";
 import type { ConnectionOptions } from "../connection/options.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { settingError } from "../machine/settings.ts";
-import type { RedirectDecision, RedirectInput } from "../redirect/decision.ts";
+import type { RedirectDecision, RedirectInput, Redirector } from "../redirect/decision.ts";
+import { parseRedirector } from "../redirect/parse.ts";
 import type { SaslAuthenticator } from "../sasl/authenticator.ts";
 import { aClock, type Clock, systemClock } from "./clock.ts";
 
@@ -32,6 +33,11 @@ export interface ClientOptions {
   readonly defaultApiTimeoutMs?: number;
   /** A SASL mechanism other than PLAIN, such as the result of `scram()`. It replaces `sasl`. */
   readonly authenticator?: SaslAuthenticator;
+  /**
+   * Rewrites advertised addresses (`broker.redirector`). It is a function, the result of
+   * `parseRedirector`, or rules for it: `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`.
+   */
+  readonly redirector?: Redirector | string | { readonly [from: string]: string } | null;
   /** An asynchronous redirector. It requires `redirector: "ask-driver"`. */
   readonly decide?: (input: RedirectInput) => Promise<RedirectDecision | null | undefined>;
   /**
@@ -57,7 +63,8 @@ export interface CallOptions {
    * When it expires, the call fails with `CALL_TIMEOUT`. Defaults to `defaultApiTimeoutMs`.
    *
    * Independently, a connection is closed when a request gets no response within
-   * `requestTimeoutMs`. A larger `timeoutMs` extends that wait, as JoinGroup needs.
+   * `requestTimeoutMs`. A larger `timeoutMs` extends that wait, as a long Fetch needs. For
+   * JoinGroup, the default is at least the request's rebalance timeout plus 5 seconds.
    */
   readonly timeoutMs?: number;
   /** Aborts the call. An unsent request is dropped, and a late response is ignored. */
@@ -101,6 +108,7 @@ const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
       typeof Object(value).mechanism === "string" && aFunction.test(Object(value).start),
     secret: true,
   },
+  redirector: anyValue, // The machine validates it.
   decide: aFunction,
   retry: aBoolean,
   signal: aSignal,
@@ -111,7 +119,7 @@ const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
 /** The machine options that the client needs to read. */
 type CommonOptions =
   & ClientOptions
-  & Pick<ConnectionOptions, "redirector" | "requestTimeoutMs" | "sasl" | "securityProtocol">;
+  & Pick<ConnectionOptions, "requestTimeoutMs" | "sasl" | "securityProtocol">;
 
 /** Validated options with defaults filled in. */
 export interface ClientConfig extends ClientOptions {
@@ -157,6 +165,7 @@ export function configure<MachineOptions, Machine>(
     Math.max(DEFAULT_API_TIMEOUT_MS, anInteger(1).test(requestTimeoutMs) ? requestTimeoutMs : 0);
   const completed = {
     ...options,
+    redirector: toRedirector(options.redirector ?? null),
     defaultApiTimeoutMs,
     seed: options.seed ?? randomSeed(),
     sasl: options.sasl ?? (authenticator ? { mechanism: `${authenticator.mechanism}` } : undefined),
@@ -178,6 +187,20 @@ export function configure<MachineOptions, Machine>(
     issues.push(...error.issues.filter(({ setting }) => !reported.has(setting)));
   }
   throw new OptionsError(issues);
+}
+
+/**
+ * Parses rules that are given as text or as a map, and returns any other value unchanged.
+ *
+ * @throws {OptionsError} If a rule is invalid.
+ */
+export function toRedirector(
+  option: Exclude<ClientOptions["redirector"], undefined>,
+): Redirector | null {
+  const isRules = typeof option === "string"
+    ? option !== "ask-driver"
+    : typeof option === "object" && option !== null && typeof option.evaluate !== "function";
+  return isRules ? parseRedirector(option as string) : option as Redirector | null;
 }
 
 export function randomSeed(): number {

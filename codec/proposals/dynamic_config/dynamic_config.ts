@@ -47,14 +47,7 @@ type State = "new" | "off" | "probing" | "active" | "disabled" | "closed";
  * import { DynamicConfig } from "kafka-wire/dynamic-config";
  *
  * const machine = new DynamicConfig({ seed: 1, clientId: "shop" });
- * const config = {
- *   acks: 1,
- *   acksLocked: { effective: false, explicit: false },
- *   sessionTimeoutMs: 45_000,
- *   heartbeatIntervalMs: 3_000,
- *   groupProtocol: "classic",
- * } as const;
- * machine.handle({ type: "start", role: "producer", config }, 0);
+ * machine.handle({ type: "start", role: "producer", config: { acks: 1 } }, 0);
  * machine.handle({ type: "nodeReady" }, 5);
  * assert.equal(machine.poll()?.type, "describe");
  *

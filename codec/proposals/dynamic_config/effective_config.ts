@@ -10,7 +10,7 @@ import {
   SOURCE_CLIENT,
   SOURCE_CLIENT_DEFAULT,
 } from "./keys.ts";
-import type { DynamicConfigOptions } from "./options.ts";
+import { completeStaticConfig, type DynamicConfigOptions } from "./options.ts";
 
 type ConfigOrigin = EventOf<"applied">["changes"][number]["source"];
 type IgnoreReason = EventOf<"ignored">["reason"];
@@ -46,10 +46,11 @@ export class EffectiveConfig {
   private lastResponse: Values | null = null;
   private lastIgnored: ReadonlyMap<string, IgnoreReason> = new Map();
 
-  constructor({ role, config }: StartCommand, acksLock: AcksLock, engine: Emitter) {
+  constructor(command: StartCommand, acksLock: AcksLock, engine: Emitter) {
+    const config = completeStaticConfig(command.config);
     const source = "static";
     this.engine = engine;
-    this.staticValues = this.current = role === "producer"
+    this.staticValues = this.current = command.role === "producer"
       ? { acks: { value: config.acks, source } }
       : {
         [SESSION_TIMEOUT]: { value: config.sessionTimeoutMs, source },
@@ -170,7 +171,7 @@ export class EffectiveConfig {
 
 /** Throws a `RangeError` if the static config breaks a rule that dynamic values must follow. */
 export function validateStaticConfig({ role, config }: StartCommand, acksLock: AcksLock): void {
-  const { acks, acksLocked, sessionTimeoutMs, heartbeatIntervalMs } = config;
+  const { acks, acksLocked, sessionTimeoutMs, heartbeatIntervalMs } = completeStaticConfig(config);
   if (role === "producer" && acksLocked[acksLock] && acks !== -1) {
     throw new RangeError(`Invalid acks ${acks}: it must be -1 (all) when acksLocked is set`);
   }

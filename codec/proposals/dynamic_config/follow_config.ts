@@ -12,7 +12,13 @@ import type { DynamicConfigEffect, DynamicConfigEvent } from "./effects.ts";
 import type { DynamicConfigInput } from "./inputs.ts";
 import { HEARTBEAT_INTERVAL, SESSION_TIMEOUT } from "./keys.ts";
 import { createDescribeRequest, toDescribedReport } from "./messages.ts";
-import { type DynamicConfigOptions, SETTINGS, START_CHECKS, type StaticConfig } from "./options.ts";
+import {
+  completeStaticConfig,
+  type DynamicConfigOptions,
+  SETTINGS,
+  START_CHECKS,
+  type StaticConfig,
+} from "./options.ts";
 
 /** The options of {@linkcode followConfig}. */
 export interface FollowConfigOptions extends Omit<DynamicConfigOptions, "seed"> {
@@ -29,7 +35,9 @@ export interface FollowConfigOptions extends Omit<DynamicConfigOptions, "seed"> 
 /** Tracks a client's dynamic configuration. Returned by {@linkcode followConfig}. */
 export interface ConfigFollower {
   /** The values in effect now. */
-  readonly values: Pick<StaticConfig, "acks" | "sessionTimeoutMs" | "heartbeatIntervalMs">;
+  readonly values: Required<
+    Pick<StaticConfig, "acks" | "sessionTimeoutMs" | "heartbeatIntervalMs">
+  >;
   /**
    * Resolves when a consumer may send its first JoinGroup, or on `stop()`. For a producer, it
    * resolves immediately.
@@ -104,7 +112,7 @@ class Follower implements ConfigFollower {
 
   constructor(client: ConfigClient, options: FollowConfigOptions) {
     const { clock = systemClock, role, config, seed = randomSeed(), ...machineOptions } = options;
-    const { acks, sessionTimeoutMs, heartbeatIntervalMs } = config;
+    const { acks, sessionTimeoutMs, heartbeatIntervalMs } = completeStaticConfig(config);
     this.#client = client;
     this.#clock = clock;
     this.#staticValues = this.#values = { acks, sessionTimeoutMs, heartbeatIntervalMs };

@@ -57,7 +57,7 @@ export interface DescribedReport {
 export type ConfigEntry = DescribedReport["entries"][number];
 export type StartCommand = Extract<DynamicConfigInput, { readonly type: "start" }>;
 
-/** The checks for the fields of an object. Every field is required, and extra ones are ignored. */
+/** The checks for the fields of an object. Only nested ones can be optional. Extra ones are ignored. */
 type Fields = { readonly [name: string]: Check };
 
 const INPUT_FIELDS: ReadonlyMap<string, Fields> = /* @__PURE__ */ (() => {
@@ -103,6 +103,7 @@ function findInvalidField(
   for (const name in fields) {
     const check = fields[name]!;
     const value = (object as Record<string, unknown> | null)?.[name];
+    if (value === undefined && prefix !== "" && !check.required) continue;
     if (!check.test(value)) return invalidOption(prefix + name, check.expected, value);
     const nested = check.fields && findInvalidField(value, check.fields, `${prefix}${name}.`);
     if (nested) return nested;

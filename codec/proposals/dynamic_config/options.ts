@@ -51,21 +51,39 @@ export interface DynamicConfigOptions {
   readonly retryBackoffMaxMs?: number;
 }
 
-/** The application's own configuration. It applies wherever the cluster sets no value. */
+/**
+ * The application's own configuration. It applies wherever the cluster sets no value. A producer
+ * needs only `acks` and `acksLocked`, and a consumer only the other settings.
+ */
 export interface StaticConfig {
-  /** `acks`, where -1 means `all`. */
-  readonly acks: -1 | 0 | 1;
+  /** `acks`, where -1 means `all`. Defaults to -1. */
+  readonly acks?: -1 | 0 | 1;
   /**
    * Whether idempotence or transactions require `acks=all`. `effective` is whether they are in use,
-   * even by default; `explicit` is whether the application enabled them itself.
+   * even by default; `explicit` is whether the application enabled them itself. Both default
+   * to `false`.
    */
-  readonly acksLocked: { readonly effective: boolean; readonly explicit: boolean };
-  /** `session.timeout.ms`. */
-  readonly sessionTimeoutMs: number;
-  /** `heartbeat.interval.ms`, which must be positive and less than the session timeout. */
-  readonly heartbeatIntervalMs: number;
-  /** `group.protocol`. With `consumer` (KIP-848), the broker controls both times. */
-  readonly groupProtocol: "classic" | "consumer";
+  readonly acksLocked?: { readonly effective: boolean; readonly explicit: boolean };
+  /** `session.timeout.ms`. Defaults to 45,000. */
+  readonly sessionTimeoutMs?: number;
+  /** `heartbeat.interval.ms`, which must be below the session timeout. Defaults to 3,000. */
+  readonly heartbeatIntervalMs?: number;
+  /**
+   * `group.protocol`. With `consumer` (KIP-848), the broker controls both times. Defaults to
+   * `classic`.
+   */
+  readonly groupProtocol?: "classic" | "consumer";
+}
+
+/** Fills in the defaults of a static config. */
+export function completeStaticConfig({
+  acks = -1,
+  acksLocked = { effective: false, explicit: false },
+  sessionTimeoutMs = 45_000,
+  heartbeatIntervalMs = 3_000,
+  groupProtocol = "classic",
+}: StaticConfig): Required<StaticConfig> {
+  return { acks, acksLocked, sessionTimeoutMs, heartbeatIntervalMs, groupProtocol };
 }
 
 /** A released broker would report success for these types and describe some other resource. */
@@ -93,15 +111,13 @@ export const SETTINGS: SettingsTable<DynamicConfigOptions> = /* @__PURE__ */ (()
 /** The checks of `role` and `config`, for the `start` command and for `followConfig`. */
 export const START_CHECKS: { readonly role: Check; readonly config: Check } =
   /* @__PURE__ */ (() => {
-    const aTime = required({ expected: "an integer", test: Number.isInteger });
+    const aTime = { expected: "an integer", test: Number.isInteger };
     const config: Checks<StaticConfig> = {
-      acks: required(oneOf(-1, 0, 1)),
-      acksLocked: required(
-        anObject({ effective: required(aBoolean), explicit: required(aBoolean) }),
-      ),
+      acks: oneOf(-1, 0, 1),
+      acksLocked: anObject({ effective: required(aBoolean), explicit: required(aBoolean) }),
       sessionTimeoutMs: aTime,
       heartbeatIntervalMs: aTime,
-      groupProtocol: required(oneOf("classic", "consumer")),
+      groupProtocol: oneOf("classic", "consumer"),
     };
     return { role: required(oneOf("producer", "consumer")), config: required(anObject(config)) };
   })();

@@ -32,6 +32,8 @@ export interface FieldShape {
   readonly default?: boolean | number | bigint | string | null;
   /** Present if encoders silently drop the field's value in versions that lack the field. */
   readonly ignorable?: true;
+  /** Present if the field belongs to a request, and the encoder does not accept its omission. */
+  readonly required?: true;
   /** The fields of the struct, if `type` is `"struct"`. */
   readonly struct?: StructShape;
 }

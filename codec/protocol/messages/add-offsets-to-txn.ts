@@ -308,10 +308,10 @@ export const addOffsetsToTxnRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "transactionalId", type: "string", versions: [0, 32767] },
-    { name: "producerId", type: "int64", versions: [0, 32767] },
-    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "transactionalId", type: "string", versions: [0, 32767], required: true },
+    { name: "producerId", type: "int64", versions: [0, 32767], required: true },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767], required: true },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
   ],
 };
 

@@ -845,16 +845,16 @@ export const AddPartitionsToTxnServer: ServerApi<
 
 const addPartitionsToTxnRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const addPartitionsToTxnRequestTransactionShape: StructShape = {
   fields: [
-    { name: "transactionalId", type: "string", versions: [4, 32767] },
-    { name: "producerId", type: "int64", versions: [4, 32767] },
-    { name: "producerEpoch", type: "int16", versions: [4, 32767] },
+    { name: "transactionalId", type: "string", versions: [4, 32767], required: true },
+    { name: "producerId", type: "int64", versions: [4, 32767], required: true },
+    { name: "producerEpoch", type: "int16", versions: [4, 32767], required: true },
     { name: "verifyOnly", type: "bool", versions: [4, 32767] },
     {
       name: "topics",
@@ -862,6 +862,7 @@ const addPartitionsToTxnRequestTransactionShape: StructShape = {
       array: true,
       versions: [4, 32767],
       struct: addPartitionsToTxnRequestTopicShape,
+      required: true,
     },
   ],
 };

@@ -399,9 +399,9 @@ export const AddRaftVoterServer: ServerApi<AddRaftVoterRequest, AddRaftVoterResp
 
 const addRaftVoterRequestListenerShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "host", type: "string", versions: [0, 32767] },
-    { name: "port", type: "uint16", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "host", type: "string", versions: [0, 32767], required: true },
+    { name: "port", type: "uint16", versions: [0, 32767], required: true },
   ],
 };
 
@@ -411,16 +411,23 @@ export const addRaftVoterRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "clusterId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
-    { name: "timeoutMs", type: "int32", versions: [0, 32767] },
-    { name: "voterId", type: "int32", versions: [0, 32767] },
-    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
+    { name: "timeoutMs", type: "int32", versions: [0, 32767], required: true },
+    { name: "voterId", type: "int32", versions: [0, 32767], required: true },
+    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "listeners",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: addRaftVoterRequestListenerShape,
+      required: true,
     },
     { name: "ackWhenCommitted", type: "bool", versions: [1, 32767], default: true },
   ],

@@ -311,7 +311,7 @@ export const allocateProducerIdsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
   ],
 };

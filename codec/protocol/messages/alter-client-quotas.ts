@@ -168,8 +168,8 @@ export interface AlterClientQuotasRequestOpDataInit {
   key: string;
   /** See {@linkcode AlterClientQuotasRequestOpData.value}. */
   value: number;
-  /** See {@linkcode AlterClientQuotasRequestOpData.remove}. */
-  remove: boolean;
+  /** See {@linkcode AlterClientQuotasRequestOpData.remove}. Default: false. */
+  remove?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -230,8 +230,8 @@ export interface AlterClientQuotasRequest {
 export interface AlterClientQuotasRequestInit {
   /** See {@linkcode AlterClientQuotasRequest.entries}. */
   entries: readonly AlterClientQuotasRequestEntryDataInit[];
-  /** See {@linkcode AlterClientQuotasRequest.validateOnly}. */
-  validateOnly: boolean;
+  /** See {@linkcode AlterClientQuotasRequest.validateOnly}. Default: false. */
+  validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -344,7 +344,7 @@ function writeAlterClientQuotasRequestOpDataList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { key: key_, value, remove, unknownTaggedFields } = m;
+    const { key: key_, value, remove = false, unknownTaggedFields } = m;
     writeString(w, "key", key_, flexible);
     const atValue = w.reserve(9);
     putFloat64(w, atValue, "value", value);
@@ -385,7 +385,7 @@ function writeAlterClientQuotasRequest(
   version: number,
 ): void {
   const flexible = version >= 1;
-  const { entries, validateOnly, unknownTaggedFields } = m;
+  const { entries, validateOnly = false, unknownTaggedFields } = m;
   writeAlterClientQuotasRequestEntryDataList(
     w,
     entries,
@@ -711,15 +711,21 @@ export const AlterClientQuotasServer: ServerApi<
 
 const alterClientQuotasRequestEntityDataShape: StructShape = {
   fields: [
-    { name: "entityType", type: "string", versions: [0, 32767] },
-    { name: "entityName", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "entityType", type: "string", versions: [0, 32767], required: true },
+    {
+      name: "entityName",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
   ],
 };
 
 const alterClientQuotasRequestOpDataShape: StructShape = {
   fields: [
-    { name: "key", type: "string", versions: [0, 32767] },
-    { name: "value", type: "float64", versions: [0, 32767] },
+    { name: "key", type: "string", versions: [0, 32767], required: true },
+    { name: "value", type: "float64", versions: [0, 32767], required: true },
     { name: "remove", type: "bool", versions: [0, 32767] },
   ],
 };
@@ -732,6 +738,7 @@ const alterClientQuotasRequestEntryDataShape: StructShape = {
       array: true,
       versions: [0, 32767],
       struct: alterClientQuotasRequestEntityDataShape,
+      required: true,
     },
     {
       name: "ops",
@@ -739,6 +746,7 @@ const alterClientQuotasRequestEntryDataShape: StructShape = {
       array: true,
       versions: [0, 32767],
       struct: alterClientQuotasRequestOpDataShape,
+      required: true,
     },
   ],
 };
@@ -755,6 +763,7 @@ export const alterClientQuotasRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: alterClientQuotasRequestEntryDataShape,
+      required: true,
     },
     { name: "validateOnly", type: "bool", versions: [0, 32767] },
   ],

@@ -182,8 +182,8 @@ export interface AlterConfigsRequest {
 export interface AlterConfigsRequestInit {
   /** See {@linkcode AlterConfigsRequest.resources}. */
   resources: readonly AlterConfigsRequestResourceInit[];
-  /** See {@linkcode AlterConfigsRequest.validateOnly}. */
-  validateOnly: boolean;
+  /** See {@linkcode AlterConfigsRequest.validateOnly}. Default: false. */
+  validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -293,7 +293,7 @@ function writeAlterConfigsRequestResourceList(
 
 function writeAlterConfigsRequest(w: Writer, m: AlterConfigsRequestInit, version: number): void {
   const flexible = version >= 2;
-  const { resources, validateOnly, unknownTaggedFields } = m;
+  const { resources, validateOnly = false, unknownTaggedFields } = m;
   writeAlterConfigsRequestResourceList(
     w,
     resources,
@@ -527,21 +527,22 @@ export const AlterConfigsServer: ServerApi<AlterConfigsRequest, AlterConfigsResp
 
 const alterConfigsRequestAlterableConfigShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767], required: true },
   ],
 };
 
 const alterConfigsRequestResourceShape: StructShape = {
   fields: [
-    { name: "resourceType", type: "int8", versions: [0, 32767] },
-    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [0, 32767], required: true },
+    { name: "resourceName", type: "string", versions: [0, 32767], required: true },
     {
       name: "configs",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: alterConfigsRequestAlterableConfigShape,
+      required: true,
     },
   ],
 };
@@ -558,6 +559,7 @@ export const alterConfigsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: alterConfigsRequestResourceShape,
+      required: true,
     },
     { name: "validateOnly", type: "bool", versions: [0, 32767] },
   ],

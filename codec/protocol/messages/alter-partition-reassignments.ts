@@ -681,7 +681,7 @@ export const AlterPartitionReassignmentsServer: ServerApi<
 
 const alterPartitionReassignmentsRequestReassignablePartitionShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     {
       name: "replicas",
       type: "int32",
@@ -695,13 +695,14 @@ const alterPartitionReassignmentsRequestReassignablePartitionShape: StructShape 
 
 const alterPartitionReassignmentsRequestReassignableTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: alterPartitionReassignmentsRequestReassignablePartitionShape,
+      required: true,
     },
   ],
 };
@@ -720,6 +721,7 @@ export const alterPartitionReassignmentsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: alterPartitionReassignmentsRequestReassignableTopicShape,
+      required: true,
     },
   ],
 };

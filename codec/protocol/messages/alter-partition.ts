@@ -800,6 +800,15 @@ export const AlterPartition: Api<AlterPartitionRequestInit, AlterPartitionRespon
   maxVersion: 3,
   flexibleFrom: 0,
   throttlesFrom: 2,
+  topicIds: {
+    from: 2,
+    request: [
+      { path: ["topics"], nameField: "topicName" },
+    ],
+    response: [
+      { path: ["topics"], nameField: "topicName" },
+    ],
+  },
   encodeRequest: encodeAlterPartitionRequest,
   decodeResponse: decodeAlterPartitionResponse,
 };
@@ -817,15 +826,15 @@ export const AlterPartitionServer: ServerApi<AlterPartitionRequest, AlterPartiti
 
 const alterPartitionRequestBrokerStateShape: StructShape = {
   fields: [
-    { name: "brokerId", type: "int32", versions: [3, 32767] },
+    { name: "brokerId", type: "int32", versions: [3, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [3, 32767], default: -1n },
   ],
 };
 
 const alterPartitionRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "newIsr", type: "int32", array: true, versions: [0, 2] },
     {
       name: "newIsrWithEpochs",
@@ -835,7 +844,7 @@ const alterPartitionRequestPartitionDataShape: StructShape = {
       struct: alterPartitionRequestBrokerStateShape,
     },
     { name: "leaderRecoveryState", type: "int8", versions: [1, 32767] },
-    { name: "partitionEpoch", type: "int32", versions: [0, 32767] },
+    { name: "partitionEpoch", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
@@ -849,6 +858,7 @@ const alterPartitionRequestTopicDataShape: StructShape = {
       array: true,
       versions: [0, 32767],
       struct: alterPartitionRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
@@ -859,7 +869,7 @@ export const alterPartitionRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 3,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
     {
       name: "topics",
@@ -867,6 +877,7 @@ export const alterPartitionRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: alterPartitionRequestTopicDataShape,
+      required: true,
     },
   ],
 };

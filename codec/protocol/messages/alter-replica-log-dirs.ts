@@ -613,20 +613,21 @@ export const AlterReplicaLogDirsServer: ServerApi<
 
 const alterReplicaLogDirsRequestAlterReplicaLogDirTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const alterReplicaLogDirsRequestAlterReplicaLogDirShape: StructShape = {
   fields: [
-    { name: "path", type: "string", versions: [0, 32767] },
+    { name: "path", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: alterReplicaLogDirsRequestAlterReplicaLogDirTopicShape,
+      required: true,
     },
   ],
 };
@@ -643,6 +644,7 @@ export const alterReplicaLogDirsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: alterReplicaLogDirsRequestAlterReplicaLogDirShape,
+      required: true,
     },
   ],
 };

@@ -620,20 +620,21 @@ export const AlterShareGroupOffsetsServer: ServerApi<
 
 const alterShareGroupOffsetsRequestPartitionShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "startOffset", type: "int64", versions: [0, 32767], required: true },
   ],
 };
 
 const alterShareGroupOffsetsRequestTopicShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: alterShareGroupOffsetsRequestPartitionShape,
+      required: true,
     },
   ],
 };
@@ -644,13 +645,14 @@ export const alterShareGroupOffsetsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: alterShareGroupOffsetsRequestTopicShape,
+      required: true,
     },
   ],
 };

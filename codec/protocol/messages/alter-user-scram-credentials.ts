@@ -11,6 +11,7 @@ import {
   type Bytes,
   COMPACT,
   type DecodeOptions,
+  EMPTY,
   type InvalidText,
   type MessageCodec,
   putInt32,
@@ -218,10 +219,10 @@ export interface AlterUserScramCredentialsRequest {
  * The input for encoding AlterUserScramCredentialsRequest. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsRequestInit {
-  /** See {@linkcode AlterUserScramCredentialsRequest.deletions}. */
-  deletions: readonly AlterUserScramCredentialsRequestScramCredentialDeletionInit[];
-  /** See {@linkcode AlterUserScramCredentialsRequest.upsertions}. */
-  upsertions: readonly AlterUserScramCredentialsRequestScramCredentialUpsertionInit[];
+  /** See {@linkcode AlterUserScramCredentialsRequest.deletions}. Default: empty. */
+  deletions?: readonly AlterUserScramCredentialsRequestScramCredentialDeletionInit[] | undefined;
+  /** See {@linkcode AlterUserScramCredentialsRequest.upsertions}. Default: empty. */
+  upsertions?: readonly AlterUserScramCredentialsRequestScramCredentialUpsertionInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -320,7 +321,7 @@ function writeAlterUserScramCredentialsRequest(
   w: Writer,
   m: AlterUserScramCredentialsRequestInit,
 ): void {
-  const { deletions, upsertions, unknownTaggedFields } = m;
+  const { deletions = EMPTY, upsertions = EMPTY, unknownTaggedFields } = m;
   writeAlterUserScramCredentialsRequestScramCredentialDeletionList(
     w,
     deletions,
@@ -564,18 +565,18 @@ export const AlterUserScramCredentialsServer: ServerApi<
 
 const alterUserScramCredentialsRequestScramCredentialDeletionShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "mechanism", type: "int8", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "mechanism", type: "int8", versions: [0, 32767], required: true },
   ],
 };
 
 const alterUserScramCredentialsRequestScramCredentialUpsertionShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "mechanism", type: "int8", versions: [0, 32767] },
-    { name: "iterations", type: "int32", versions: [0, 32767] },
-    { name: "salt", type: "bytes", versions: [0, 32767] },
-    { name: "saltedPassword", type: "bytes", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "mechanism", type: "int8", versions: [0, 32767], required: true },
+    { name: "iterations", type: "int32", versions: [0, 32767], required: true },
+    { name: "salt", type: "bytes", versions: [0, 32767], required: true },
+    { name: "saltedPassword", type: "bytes", versions: [0, 32767], required: true },
   ],
 };
 

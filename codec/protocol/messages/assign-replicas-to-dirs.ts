@@ -726,32 +726,34 @@ export const AssignReplicasToDirsServer: ServerApi<
 
 const assignReplicasToDirsRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const assignReplicasToDirsRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: assignReplicasToDirsRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
 
 const assignReplicasToDirsRequestDirectoryDataShape: StructShape = {
   fields: [
-    { name: "id", type: "uuid", versions: [0, 32767] },
+    { name: "id", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: assignReplicasToDirsRequestTopicDataShape,
+      required: true,
     },
   ],
 };
@@ -762,7 +764,7 @@ export const assignReplicasToDirsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
     {
       name: "directories",
@@ -770,6 +772,7 @@ export const assignReplicasToDirsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: assignReplicasToDirsRequestDirectoryDataShape,
+      required: true,
     },
   ],
 };

@@ -892,31 +892,32 @@ export const BeginQuorumEpochServer: ServerApi<
 
 const beginQuorumEpochRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     { name: "voterDirectoryId", type: "uuid", versions: [1, 32767], ignorable: true },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
-    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], required: true },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const beginQuorumEpochRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: beginQuorumEpochRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
 
 const beginQuorumEpochRequestLeaderEndpointShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [1, 32767] },
-    { name: "host", type: "string", versions: [1, 32767] },
-    { name: "port", type: "uint16", versions: [1, 32767] },
+    { name: "name", type: "string", versions: [1, 32767], required: true },
+    { name: "host", type: "string", versions: [1, 32767], required: true },
+    { name: "port", type: "uint16", versions: [1, 32767], required: true },
   ],
 };
 
@@ -940,6 +941,7 @@ export const beginQuorumEpochRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: beginQuorumEpochRequestTopicDataShape,
+      required: true,
     },
     {
       name: "leaderEndpoints",

@@ -440,11 +440,11 @@ export const brokerHeartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 2,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
-    { name: "currentMetadataOffset", type: "int64", versions: [0, 32767] },
-    { name: "wantFence", type: "bool", versions: [0, 32767] },
-    { name: "wantShutDown", type: "bool", versions: [0, 32767] },
+    { name: "currentMetadataOffset", type: "int64", versions: [0, 32767], required: true },
+    { name: "wantFence", type: "bool", versions: [0, 32767], required: true },
+    { name: "wantShutDown", type: "bool", versions: [0, 32767], required: true },
     { name: "offlineLogDirs", type: "uuid", array: true, versions: [1, 32767], tagged: [1, 32767] },
     {
       name: "cordonedLogDirs",

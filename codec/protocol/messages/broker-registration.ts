@@ -660,18 +660,18 @@ export const BrokerRegistrationServer: ServerApi<
 
 const brokerRegistrationRequestListenerShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "host", type: "string", versions: [0, 32767] },
-    { name: "port", type: "uint16", versions: [0, 32767] },
-    { name: "securityProtocol", type: "int16", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "host", type: "string", versions: [0, 32767], required: true },
+    { name: "port", type: "uint16", versions: [0, 32767], required: true },
+    { name: "securityProtocol", type: "int16", versions: [0, 32767], required: true },
   ],
 };
 
 const brokerRegistrationRequestFeatureShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
-    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767], required: true },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767], required: true },
   ],
 };
 
@@ -681,15 +681,16 @@ export const brokerRegistrationRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
-    { name: "clusterId", type: "string", versions: [0, 32767] },
-    { name: "incarnationId", type: "uuid", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    { name: "clusterId", type: "string", versions: [0, 32767], required: true },
+    { name: "incarnationId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "listeners",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: brokerRegistrationRequestListenerShape,
+      required: true,
     },
     {
       name: "features",
@@ -697,8 +698,9 @@ export const brokerRegistrationRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: brokerRegistrationRequestFeatureShape,
+      required: true,
     },
-    { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767], required: true },
     { name: "isMigratingZkBroker", type: "bool", versions: [1, 32767] },
     { name: "logDirs", type: "uuid", array: true, versions: [2, 32767], ignorable: true },
     {

@@ -139,8 +139,10 @@ export interface ConsumerGroupDescribeRequest {
 export interface ConsumerGroupDescribeRequestInit {
   /** See {@linkcode ConsumerGroupDescribeRequest.groupIds}. */
   groupIds: readonly string[];
-  /** See {@linkcode ConsumerGroupDescribeRequest.includeAuthorizedOperations}. */
-  includeAuthorizedOperations: boolean;
+  /**
+   * See {@linkcode ConsumerGroupDescribeRequest.includeAuthorizedOperations}. Default: false.
+   */
+  includeAuthorizedOperations?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -159,7 +161,7 @@ function readConsumerGroupDescribeRequest(r: Reader): ConsumerGroupDescribeReque
 }
 
 function writeConsumerGroupDescribeRequest(w: Writer, m: ConsumerGroupDescribeRequestInit): void {
-  const { groupIds, includeAuthorizedOperations, unknownTaggedFields } = m;
+  const { groupIds, includeAuthorizedOperations = false, unknownTaggedFields } = m;
   writeList(
     w,
     groupIds,
@@ -797,7 +799,7 @@ export const consumerGroupDescribeRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupIds", type: "string", array: true, versions: [0, 32767] },
+    { name: "groupIds", type: "string", array: true, versions: [0, 32767], required: true },
     { name: "includeAuthorizedOperations", type: "bool", versions: [0, 32767] },
   ],
 };

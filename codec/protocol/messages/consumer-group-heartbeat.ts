@@ -675,8 +675,8 @@ export const ConsumerGroupHeartbeatServer: ServerApi<
 
 const consumerGroupHeartbeatRequestTopicPartitionsShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
-    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
@@ -686,9 +686,9 @@ export const consumerGroupHeartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
-    { name: "memberId", type: "string", versions: [0, 32767] },
-    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    { name: "memberId", type: "string", versions: [0, 32767], required: true },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767], required: true },
     {
       name: "instanceId",
       type: "string",

@@ -385,7 +385,7 @@ export const controlledShutdownRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 3,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [2, 32767], default: -1n, ignorable: true },
   ],
 };

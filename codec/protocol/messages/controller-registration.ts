@@ -522,18 +522,18 @@ export const ControllerRegistrationServer: ServerApi<
 
 const controllerRegistrationRequestListenerShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "host", type: "string", versions: [0, 32767] },
-    { name: "port", type: "uint16", versions: [0, 32767] },
-    { name: "securityProtocol", type: "int16", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "host", type: "string", versions: [0, 32767], required: true },
+    { name: "port", type: "uint16", versions: [0, 32767], required: true },
+    { name: "securityProtocol", type: "int16", versions: [0, 32767], required: true },
   ],
 };
 
 const controllerRegistrationRequestFeatureShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
-    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767], required: true },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767], required: true },
   ],
 };
 
@@ -543,15 +543,16 @@ export const controllerRegistrationRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "controllerId", type: "int32", versions: [0, 32767] },
-    { name: "incarnationId", type: "uuid", versions: [0, 32767] },
-    { name: "zkMigrationReady", type: "bool", versions: [0, 32767] },
+    { name: "controllerId", type: "int32", versions: [0, 32767], required: true },
+    { name: "incarnationId", type: "uuid", versions: [0, 32767], required: true },
+    { name: "zkMigrationReady", type: "bool", versions: [0, 32767], required: true },
     {
       name: "listeners",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: controllerRegistrationRequestListenerShape,
+      required: true,
     },
     {
       name: "features",
@@ -559,6 +560,7 @@ export const controllerRegistrationRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: controllerRegistrationRequestFeatureShape,
+      required: true,
     },
   ],
 };

@@ -458,13 +458,13 @@ export const CreateAclsServer: ServerApi<CreateAclsRequest, CreateAclsResponseIn
 
 const createAclsRequestAclCreationShape: StructShape = {
   fields: [
-    { name: "resourceType", type: "int8", versions: [0, 32767] },
-    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [0, 32767], required: true },
+    { name: "resourceName", type: "string", versions: [0, 32767], required: true },
     { name: "resourcePatternType", type: "int8", versions: [1, 32767], default: 3 },
-    { name: "principal", type: "string", versions: [0, 32767] },
-    { name: "host", type: "string", versions: [0, 32767] },
-    { name: "operation", type: "int8", versions: [0, 32767] },
-    { name: "permissionType", type: "int8", versions: [0, 32767] },
+    { name: "principal", type: "string", versions: [0, 32767], required: true },
+    { name: "host", type: "string", versions: [0, 32767], required: true },
+    { name: "operation", type: "int8", versions: [0, 32767], required: true },
+    { name: "permissionType", type: "int8", versions: [0, 32767], required: true },
   ],
 };
 
@@ -480,6 +480,7 @@ export const createAclsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: createAclsRequestAclCreationShape,
+      required: true,
     },
   ],
 };

@@ -11,6 +11,7 @@ import {
   type Bytes,
   decodeCachedText,
   type DecodeOptions,
+  EMPTY,
   type InvalidText,
   type MessageCodec,
   putInt64,
@@ -177,10 +178,10 @@ export interface CreateDelegationTokenRequestInit {
   ownerPrincipalType?: string | null | undefined;
   /** See {@linkcode CreateDelegationTokenRequest.ownerPrincipalName}. */
   ownerPrincipalName?: string | null | undefined;
-  /** See {@linkcode CreateDelegationTokenRequest.renewers}. */
-  renewers: readonly CreateDelegationTokenRequestCreatableRenewersInit[];
-  /** See {@linkcode CreateDelegationTokenRequest.maxLifetimeMs}. */
-  maxLifetimeMs: bigint;
+  /** See {@linkcode CreateDelegationTokenRequest.renewers}. Default: empty. */
+  renewers?: readonly CreateDelegationTokenRequestCreatableRenewersInit[] | undefined;
+  /** See {@linkcode CreateDelegationTokenRequest.maxLifetimeMs}. Default: -1. */
+  maxLifetimeMs?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -258,8 +259,8 @@ function writeCreateDelegationTokenRequest(
   const {
     ownerPrincipalType = "",
     ownerPrincipalName = "",
-    renewers,
-    maxLifetimeMs,
+    renewers = EMPTY,
+    maxLifetimeMs = -1n,
     unknownTaggedFields,
   } = m;
   if (version >= 3) writeNullableString(w, "ownerPrincipalType", ownerPrincipalType, flexible);
@@ -552,8 +553,8 @@ export const CreateDelegationTokenServer: ServerApi<
 
 const createDelegationTokenRequestCreatableRenewersShape: StructShape = {
   fields: [
-    { name: "principalType", type: "string", versions: [0, 32767] },
-    { name: "principalName", type: "string", versions: [0, 32767] },
+    { name: "principalType", type: "string", versions: [0, 32767], required: true },
+    { name: "principalName", type: "string", versions: [0, 32767], required: true },
   ],
 };
 

@@ -156,8 +156,8 @@ export interface CreatePartitionsRequestTopicInit {
   name: string;
   /** See {@linkcode CreatePartitionsRequestTopic.count}. */
   count: number;
-  /** See {@linkcode CreatePartitionsRequestTopic.assignments}. */
-  assignments: readonly CreatePartitionsRequestAssignmentInit[] | null;
+  /** See {@linkcode CreatePartitionsRequestTopic.assignments}. Default: null. */
+  assignments?: readonly CreatePartitionsRequestAssignmentInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -192,10 +192,10 @@ export interface CreatePartitionsRequest {
 export interface CreatePartitionsRequestInit {
   /** See {@linkcode CreatePartitionsRequest.topics}. */
   topics: readonly CreatePartitionsRequestTopicInit[];
-  /** See {@linkcode CreatePartitionsRequest.timeoutMs}. */
-  timeoutMs: number;
-  /** See {@linkcode CreatePartitionsRequest.validateOnly}. */
-  validateOnly: boolean;
+  /** See {@linkcode CreatePartitionsRequest.timeoutMs}. Default: 60000. */
+  timeoutMs?: number | undefined;
+  /** See {@linkcode CreatePartitionsRequest.validateOnly}. Default: false. */
+  validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -286,7 +286,7 @@ function writeCreatePartitionsRequestTopicList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { name, count, assignments, unknownTaggedFields } = m;
+    const { name, count, assignments = null, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32(w, "count", count);
     writeCreatePartitionsRequestAssignmentList(
@@ -307,7 +307,7 @@ function writeCreatePartitionsRequest(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { topics, timeoutMs, validateOnly, unknownTaggedFields } = m;
+  const { topics, timeoutMs = 60000, validateOnly = false, unknownTaggedFields } = m;
   writeCreatePartitionsRequestTopicList(
     w,
     topics,
@@ -557,14 +557,14 @@ export const CreatePartitionsServer: ServerApi<
 
 const createPartitionsRequestAssignmentShape: StructShape = {
   fields: [
-    { name: "brokerIds", type: "int32", array: true, versions: [0, 32767] },
+    { name: "brokerIds", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const createPartitionsRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "count", type: "int32", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "count", type: "int32", versions: [0, 32767], required: true },
     {
       name: "assignments",
       type: "struct",
@@ -588,6 +588,7 @@ export const createPartitionsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: createPartitionsRequestTopicShape,
+      required: true,
     },
     { name: "timeoutMs", type: "int32", versions: [0, 32767] },
     { name: "validateOnly", type: "bool", versions: [0, 32767] },

@@ -210,14 +210,14 @@ export interface CreateTopicsRequestCreatableTopic {
 export interface CreateTopicsRequestCreatableTopicInit {
   /** See {@linkcode CreateTopicsRequestCreatableTopic.name}. */
   name: string;
-  /** See {@linkcode CreateTopicsRequestCreatableTopic.numPartitions}. */
-  numPartitions: number;
-  /** See {@linkcode CreateTopicsRequestCreatableTopic.replicationFactor}. */
-  replicationFactor: number;
-  /** See {@linkcode CreateTopicsRequestCreatableTopic.assignments}. */
-  assignments: readonly CreateTopicsRequestCreatableReplicaAssignmentInit[];
-  /** See {@linkcode CreateTopicsRequestCreatableTopic.configs}. */
-  configs: readonly CreateTopicsRequestCreatableTopicConfigInit[];
+  /** See {@linkcode CreateTopicsRequestCreatableTopic.numPartitions}. Default: -1. */
+  numPartitions?: number | undefined;
+  /** See {@linkcode CreateTopicsRequestCreatableTopic.replicationFactor}. Default: -1. */
+  replicationFactor?: number | undefined;
+  /** See {@linkcode CreateTopicsRequestCreatableTopic.assignments}. Default: empty. */
+  assignments?: readonly CreateTopicsRequestCreatableReplicaAssignmentInit[] | undefined;
+  /** See {@linkcode CreateTopicsRequestCreatableTopic.configs}. Default: empty. */
+  configs?: readonly CreateTopicsRequestCreatableTopicConfigInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -394,7 +394,14 @@ function writeCreateTopicsRequestCreatableTopicList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { name, numPartitions, replicationFactor, assignments, configs, unknownTaggedFields } = m;
+    const {
+      name,
+      numPartitions = -1,
+      replicationFactor = -1,
+      assignments = EMPTY,
+      configs = EMPTY,
+      unknownTaggedFields,
+    } = m;
     writeString(w, "name", name, flexible);
     const atNumPartitions = w.reserve(6);
     putInt32(w, atNumPartitions, "numPartitions", numPartitions);
@@ -836,21 +843,21 @@ export const CreateTopicsServer: ServerApi<CreateTopicsRequest, CreateTopicsResp
 
 const createTopicsRequestCreatableReplicaAssignmentShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "brokerIds", type: "int32", array: true, versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "brokerIds", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const createTopicsRequestCreatableTopicConfigShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767], required: true },
   ],
 };
 
 const createTopicsRequestCreatableTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
     { name: "numPartitions", type: "int32", versions: [0, 32767] },
     { name: "replicationFactor", type: "int16", versions: [0, 32767] },
     {
@@ -882,6 +889,7 @@ export const createTopicsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: createTopicsRequestCreatableTopicShape,
+      required: true,
     },
     { name: "timeoutMs", type: "int32", versions: [0, 32767], default: 60000 },
     { name: "validateOnly", type: "bool", versions: [1, 32767] },

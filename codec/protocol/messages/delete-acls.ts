@@ -627,13 +627,31 @@ export const DeleteAclsServer: ServerApi<DeleteAclsRequest, DeleteAclsResponseIn
 
 const deleteAclsRequestFilterShape: StructShape = {
   fields: [
-    { name: "resourceTypeFilter", type: "int8", versions: [0, 32767] },
-    { name: "resourceNameFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "resourceTypeFilter", type: "int8", versions: [0, 32767], required: true },
+    {
+      name: "resourceNameFilter",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
     { name: "patternTypeFilter", type: "int8", versions: [1, 32767], default: 3 },
-    { name: "principalFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
-    { name: "hostFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
-    { name: "operation", type: "int8", versions: [0, 32767] },
-    { name: "permissionType", type: "int8", versions: [0, 32767] },
+    {
+      name: "principalFilter",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
+    {
+      name: "hostFilter",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
+    { name: "operation", type: "int8", versions: [0, 32767], required: true },
+    { name: "permissionType", type: "int8", versions: [0, 32767], required: true },
   ],
 };
 
@@ -649,6 +667,7 @@ export const deleteAclsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: deleteAclsRequestFilterShape,
+      required: true,
     },
   ],
 };

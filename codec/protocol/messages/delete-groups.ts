@@ -352,7 +352,7 @@ export const deleteGroupsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 3,
   fields: [
-    { name: "groupsNames", type: "string", array: true, versions: [0, 32767] },
+    { name: "groupsNames", type: "string", array: true, versions: [0, 32767], required: true },
   ],
 };
 

@@ -171,8 +171,8 @@ export interface DeleteRecordsRequest {
 export interface DeleteRecordsRequestInit {
   /** See {@linkcode DeleteRecordsRequest.topics}. */
   topics: readonly DeleteRecordsRequestTopicInit[];
-  /** See {@linkcode DeleteRecordsRequest.timeoutMs}. */
-  timeoutMs: number;
+  /** See {@linkcode DeleteRecordsRequest.timeoutMs}. Default: 60000. */
+  timeoutMs?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -281,7 +281,7 @@ function writeDeleteRecordsRequestTopicList(
 
 function writeDeleteRecordsRequest(w: Writer, m: DeleteRecordsRequestInit, version: number): void {
   const flexible = version >= 2;
-  const { topics, timeoutMs, unknownTaggedFields } = m;
+  const { topics, timeoutMs = 60000, unknownTaggedFields } = m;
   writeDeleteRecordsRequestTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   writeInt32(w, "timeoutMs", timeoutMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -591,20 +591,21 @@ export const DeleteRecordsServer: ServerApi<DeleteRecordsRequest, DeleteRecordsR
 
 const deleteRecordsRequestPartitionShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "offset", type: "int64", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "offset", type: "int64", versions: [0, 32767], required: true },
   ],
 };
 
 const deleteRecordsRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: deleteRecordsRequestPartitionShape,
+      required: true,
     },
   ],
 };
@@ -621,6 +622,7 @@ export const deleteRecordsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: deleteRecordsRequestTopicShape,
+      required: true,
     },
     { name: "timeoutMs", type: "int32", versions: [0, 32767] },
   ],

@@ -468,7 +468,7 @@ export const DeleteShareGroupOffsetsServer: ServerApi<
 
 const deleteShareGroupOffsetsRequestTopicShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], required: true },
   ],
 };
 
@@ -478,13 +478,14 @@ export const deleteShareGroupOffsetsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: deleteShareGroupOffsetsRequestTopicShape,
+      required: true,
     },
   ],
 };

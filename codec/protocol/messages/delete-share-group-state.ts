@@ -570,19 +570,20 @@ export const DeleteShareGroupStateServer: ServerApi<
 
 const deleteShareGroupStateRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const deleteShareGroupStateRequestDeleteStateDataShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: deleteShareGroupStateRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
@@ -593,13 +594,14 @@ export const deleteShareGroupStateRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: deleteShareGroupStateRequestDeleteStateDataShape,
+      required: true,
     },
   ],
 };

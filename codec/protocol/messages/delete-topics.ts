@@ -157,8 +157,8 @@ export interface DeleteTopicsRequestInit {
   topics?: readonly DeleteTopicsRequestDeleteTopicStateInit[] | undefined;
   /** See {@linkcode DeleteTopicsRequest.topicNames}. */
   topicNames?: readonly string[] | undefined;
-  /** See {@linkcode DeleteTopicsRequest.timeoutMs}. */
-  timeoutMs: number;
+  /** See {@linkcode DeleteTopicsRequest.timeoutMs}. Default: 60000. */
+  timeoutMs?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -219,7 +219,7 @@ function writeDeleteTopicsRequestDeleteTopicStateList(
 
 function writeDeleteTopicsRequest(w: Writer, m: DeleteTopicsRequestInit, version: number): void {
   const flexible = version >= 4;
-  const { topics = EMPTY, topicNames = EMPTY, timeoutMs, unknownTaggedFields } = m;
+  const { topics = EMPTY, topicNames = EMPTY, timeoutMs = 60000, unknownTaggedFields } = m;
   if (version >= 6) {
     writeDeleteTopicsRequestDeleteTopicStateList(
       w,
@@ -466,7 +466,7 @@ export const DeleteTopicsServer: ServerApi<DeleteTopicsRequest, DeleteTopicsResp
 const deleteTopicsRequestDeleteTopicStateShape: StructShape = {
   fields: [
     { name: "name", type: "string", versions: [6, 32767], nullable: [6, 32767], default: null },
-    { name: "topicId", type: "uuid", versions: [6, 32767] },
+    { name: "topicId", type: "uuid", versions: [6, 32767], required: true },
   ],
 };
 

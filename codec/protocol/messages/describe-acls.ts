@@ -144,14 +144,14 @@ export interface DescribeAclsRequest {
 export interface DescribeAclsRequestInit {
   /** See {@linkcode DescribeAclsRequest.resourceTypeFilter}. */
   resourceTypeFilter: number;
-  /** See {@linkcode DescribeAclsRequest.resourceNameFilter}. */
-  resourceNameFilter: string | null;
+  /** See {@linkcode DescribeAclsRequest.resourceNameFilter}. Default: null. */
+  resourceNameFilter?: string | null | undefined;
   /** See {@linkcode DescribeAclsRequest.patternTypeFilter}. */
   patternTypeFilter?: number | undefined;
-  /** See {@linkcode DescribeAclsRequest.principalFilter}. */
-  principalFilter: string | null;
-  /** See {@linkcode DescribeAclsRequest.hostFilter}. */
-  hostFilter: string | null;
+  /** See {@linkcode DescribeAclsRequest.principalFilter}. Default: null. */
+  principalFilter?: string | null | undefined;
+  /** See {@linkcode DescribeAclsRequest.hostFilter}. Default: null. */
+  hostFilter?: string | null | undefined;
   /** See {@linkcode DescribeAclsRequest.operation}. */
   operation: number;
   /** See {@linkcode DescribeAclsRequest.permissionType}. */
@@ -179,10 +179,10 @@ function writeDescribeAclsRequest(w: Writer, m: DescribeAclsRequestInit, version
   const flexible = version >= 2;
   const {
     resourceTypeFilter,
-    resourceNameFilter,
+    resourceNameFilter = null,
     patternTypeFilter = 3,
-    principalFilter,
-    hostFilter,
+    principalFilter = null,
+    hostFilter = null,
     operation,
     permissionType,
     unknownTaggedFields,
@@ -547,13 +547,13 @@ export const describeAclsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 3,
   fields: [
-    { name: "resourceTypeFilter", type: "int8", versions: [0, 32767] },
+    { name: "resourceTypeFilter", type: "int8", versions: [0, 32767], required: true },
     { name: "resourceNameFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
     { name: "patternTypeFilter", type: "int8", versions: [1, 32767], default: 3 },
     { name: "principalFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
     { name: "hostFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
-    { name: "operation", type: "int8", versions: [0, 32767] },
-    { name: "permissionType", type: "int8", versions: [0, 32767] },
+    { name: "operation", type: "int8", versions: [0, 32767], required: true },
+    { name: "permissionType", type: "int8", versions: [0, 32767], required: true },
   ],
 };
 

@@ -11,6 +11,7 @@ import {
   type Bytes,
   decodeCachedText,
   type DecodeOptions,
+  EMPTY,
   type InvalidText,
   type MessageCodec,
   orNull,
@@ -172,10 +173,10 @@ export interface DescribeClientQuotasRequest {
  * The input for encoding DescribeClientQuotasRequest. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasRequestInit {
-  /** See {@linkcode DescribeClientQuotasRequest.components}. */
-  components: readonly DescribeClientQuotasRequestComponentDataInit[];
-  /** See {@linkcode DescribeClientQuotasRequest.strict}. */
-  strict: boolean;
+  /** See {@linkcode DescribeClientQuotasRequest.components}. Default: empty. */
+  components?: readonly DescribeClientQuotasRequestComponentDataInit[] | undefined;
+  /** See {@linkcode DescribeClientQuotasRequest.strict}. Default: false. */
+  strict?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -241,7 +242,7 @@ function writeDescribeClientQuotasRequest(
   version: number,
 ): void {
   const flexible = version >= 1;
-  const { components, strict, unknownTaggedFields } = m;
+  const { components = EMPTY, strict = false, unknownTaggedFields } = m;
   writeDescribeClientQuotasRequestComponentDataList(
     w,
     components,
@@ -661,9 +662,9 @@ export const DescribeClientQuotasServer: ServerApi<
 
 const describeClientQuotasRequestComponentDataShape: StructShape = {
   fields: [
-    { name: "entityType", type: "string", versions: [0, 32767] },
-    { name: "matchType", type: "int8", versions: [0, 32767] },
-    { name: "match", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "entityType", type: "string", versions: [0, 32767], required: true },
+    { name: "matchType", type: "int8", versions: [0, 32767], required: true },
+    { name: "match", type: "string", versions: [0, 32767], nullable: [0, 32767], required: true },
   ],
 };
 

@@ -141,8 +141,10 @@ export interface DescribeClusterRequest {
 
 /** The input for encoding DescribeClusterRequest. Omitted fields get their default value. */
 export interface DescribeClusterRequestInit {
-  /** See {@linkcode DescribeClusterRequest.includeClusterAuthorizedOperations}. */
-  includeClusterAuthorizedOperations: boolean;
+  /**
+   * See {@linkcode DescribeClusterRequest.includeClusterAuthorizedOperations}. Default: false.
+   */
+  includeClusterAuthorizedOperations?: boolean | undefined;
   /** See {@linkcode DescribeClusterRequest.endpointType}. */
   endpointType?: number | undefined;
   /** See {@linkcode DescribeClusterRequest.includeFencedBrokers}. */
@@ -167,7 +169,7 @@ function writeDescribeClusterRequest(
   version: number,
 ): void {
   const {
-    includeClusterAuthorizedOperations,
+    includeClusterAuthorizedOperations = false,
     endpointType = 1,
     includeFencedBrokers = false,
     unknownTaggedFields,

@@ -146,8 +146,8 @@ export interface DescribeConfigsRequestResourceInit {
   resourceType: number;
   /** See {@linkcode DescribeConfigsRequestResource.resourceName}. */
   resourceName: string;
-  /** See {@linkcode DescribeConfigsRequestResource.configurationKeys}. */
-  configurationKeys: readonly string[] | null;
+  /** See {@linkcode DescribeConfigsRequestResource.configurationKeys}. Default: null. */
+  configurationKeys?: readonly string[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -245,7 +245,7 @@ function writeDescribeConfigsRequestResourceList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { resourceType, resourceName, configurationKeys, unknownTaggedFields } = m;
+    const { resourceType, resourceName, configurationKeys = null, unknownTaggedFields } = m;
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
     writeList(
@@ -839,8 +839,8 @@ export const DescribeConfigsServer: ServerApi<
 
 const describeConfigsRequestResourceShape: StructShape = {
   fields: [
-    { name: "resourceType", type: "int8", versions: [0, 32767] },
-    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [0, 32767], required: true },
+    { name: "resourceName", type: "string", versions: [0, 32767], required: true },
     {
       name: "configurationKeys",
       type: "string",
@@ -863,6 +863,7 @@ export const describeConfigsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: describeConfigsRequestResourceShape,
+      required: true,
     },
     { name: "includeSynonyms", type: "bool", versions: [1, 32767] },
     { name: "includeDocumentation", type: "bool", versions: [3, 32767] },

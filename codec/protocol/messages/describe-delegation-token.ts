@@ -155,8 +155,8 @@ export interface DescribeDelegationTokenRequest {
  * The input for encoding DescribeDelegationTokenRequest. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenRequestInit {
-  /** See {@linkcode DescribeDelegationTokenRequest.owners}. */
-  owners: readonly DescribeDelegationTokenRequestOwnerInit[] | null;
+  /** See {@linkcode DescribeDelegationTokenRequest.owners}. Default: null. */
+  owners?: readonly DescribeDelegationTokenRequestOwnerInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -221,7 +221,7 @@ function writeDescribeDelegationTokenRequest(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { owners, unknownTaggedFields } = m;
+  const { owners = null, unknownTaggedFields } = m;
   writeDescribeDelegationTokenRequestOwnerList(
     w,
     owners,
@@ -672,8 +672,8 @@ export const DescribeDelegationTokenServer: ServerApi<
 
 const describeDelegationTokenRequestOwnerShape: StructShape = {
   fields: [
-    { name: "principalType", type: "string", versions: [0, 32767] },
-    { name: "principalName", type: "string", versions: [0, 32767] },
+    { name: "principalType", type: "string", versions: [0, 32767], required: true },
+    { name: "principalName", type: "string", versions: [0, 32767], required: true },
   ],
 };
 

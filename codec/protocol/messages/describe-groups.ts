@@ -587,7 +587,7 @@ export const describeGroupsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 6,
   fields: [
-    { name: "groups", type: "string", array: true, versions: [0, 32767] },
+    { name: "groups", type: "string", array: true, versions: [0, 32767], required: true },
     { name: "includeAuthorizedOperations", type: "bool", versions: [3, 32767] },
   ],
 };

@@ -150,8 +150,8 @@ export interface DescribeLogDirsRequest {
 
 /** The input for encoding DescribeLogDirsRequest. Omitted fields get their default value. */
 export interface DescribeLogDirsRequestInit {
-  /** See {@linkcode DescribeLogDirsRequest.topics}. */
-  topics: readonly DescribeLogDirsRequestDescribableLogDirTopicInit[] | null;
+  /** See {@linkcode DescribeLogDirsRequest.topics}. Default: null. */
+  topics?: readonly DescribeLogDirsRequestDescribableLogDirTopicInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -213,7 +213,7 @@ function writeDescribeLogDirsRequest(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { topics, unknownTaggedFields } = m;
+  const { topics = null, unknownTaggedFields } = m;
   writeDescribeLogDirsRequestDescribableLogDirTopicList(
     w,
     topics,
@@ -681,8 +681,8 @@ export const DescribeLogDirsServer: ServerApi<
 
 const describeLogDirsRequestDescribableLogDirTopicShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767] },
-    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    { name: "topic", type: "string", versions: [0, 32767], required: true },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 

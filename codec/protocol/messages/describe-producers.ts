@@ -639,8 +639,8 @@ export const DescribeProducersServer: ServerApi<
 
 const describeProducersRequestTopicRequestShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
@@ -656,6 +656,7 @@ export const describeProducersRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: describeProducersRequestTopicRequestShape,
+      required: true,
     },
   ],
 };

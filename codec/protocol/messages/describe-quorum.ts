@@ -913,19 +913,20 @@ export const DescribeQuorumServer: ServerApi<DescribeQuorumRequest, DescribeQuor
 
 const describeQuorumRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const describeQuorumRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: describeQuorumRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
@@ -942,6 +943,7 @@ export const describeQuorumRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: describeQuorumRequestTopicDataShape,
+      required: true,
     },
   ],
 };

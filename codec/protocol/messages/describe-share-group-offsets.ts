@@ -751,14 +751,14 @@ export const DescribeShareGroupOffsetsServer: ServerApi<
 
 const describeShareGroupOffsetsRequestTopicShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
-    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const describeShareGroupOffsetsRequestGroupShape: StructShape = {
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
@@ -766,6 +766,7 @@ const describeShareGroupOffsetsRequestGroupShape: StructShape = {
       versions: [0, 32767],
       nullable: [0, 32767],
       struct: describeShareGroupOffsetsRequestTopicShape,
+      required: true,
     },
   ],
 };
@@ -782,6 +783,7 @@ export const describeShareGroupOffsetsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: describeShareGroupOffsetsRequestGroupShape,
+      required: true,
     },
   ],
 };

@@ -803,14 +803,14 @@ export const DescribeTopicPartitionsServer: ServerApi<
 
 const describeTopicPartitionsRequestTopicRequestShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
   ],
 };
 
 const describeTopicPartitionsRequestCursorShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], required: true },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
@@ -826,6 +826,7 @@ export const describeTopicPartitionsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: describeTopicPartitionsRequestTopicRequestShape,
+      required: true,
     },
     { name: "responsePartitionLimit", type: "int32", versions: [0, 32767], default: 2000 },
     {

@@ -512,7 +512,7 @@ export const describeTransactionsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "transactionalIds", type: "string", array: true, versions: [0, 32767] },
+    { name: "transactionalIds", type: "string", array: true, versions: [0, 32767], required: true },
   ],
 };
 

@@ -148,8 +148,8 @@ export interface DescribeUserScramCredentialsRequest {
  * The input for encoding DescribeUserScramCredentialsRequest. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsRequestInit {
-  /** See {@linkcode DescribeUserScramCredentialsRequest.users}. */
-  users: readonly DescribeUserScramCredentialsRequestUserNameInit[] | null;
+  /** See {@linkcode DescribeUserScramCredentialsRequest.users}. Default: null. */
+  users?: readonly DescribeUserScramCredentialsRequestUserNameInit[] | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -201,7 +201,7 @@ function writeDescribeUserScramCredentialsRequest(
   w: Writer,
   m: DescribeUserScramCredentialsRequestInit,
 ): void {
-  const { users, unknownTaggedFields } = m;
+  const { users = null, unknownTaggedFields } = m;
   writeDescribeUserScramCredentialsRequestUserNameList(
     w,
     users,
@@ -547,7 +547,7 @@ export const DescribeUserScramCredentialsServer: ServerApi<
 
 const describeUserScramCredentialsRequestUserNameShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
   ],
 };
 

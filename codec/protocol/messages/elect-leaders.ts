@@ -535,8 +535,8 @@ export const ElectLeadersServer: ServerApi<ElectLeadersRequest, ElectLeadersResp
 
 const electLeadersRequestTopicPartitionsShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767] },
-    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    { name: "topic", type: "string", versions: [0, 32767], required: true },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
@@ -554,6 +554,7 @@ export const electLeadersRequestShape: Shape = {
       versions: [0, 32767],
       nullable: [0, 32767],
       struct: electLeadersRequestTopicPartitionsShape,
+      required: true,
     },
     { name: "timeoutMs", type: "int32", versions: [0, 32767], default: 60000 },
   ],

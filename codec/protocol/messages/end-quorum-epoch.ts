@@ -947,16 +947,16 @@ export const EndQuorumEpochServer: ServerApi<EndQuorumEpochRequest, EndQuorumEpo
 
 const endQuorumEpochRequestReplicaInfoShape: StructShape = {
   fields: [
-    { name: "candidateId", type: "int32", versions: [1, 32767] },
-    { name: "candidateDirectoryId", type: "uuid", versions: [1, 32767] },
+    { name: "candidateId", type: "int32", versions: [1, 32767], required: true },
+    { name: "candidateDirectoryId", type: "uuid", versions: [1, 32767], required: true },
   ],
 };
 
 const endQuorumEpochRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "leaderId", type: "int32", versions: [0, 32767] },
-    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "leaderId", type: "int32", versions: [0, 32767], required: true },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "preferredSuccessors", type: "int32", array: true, versions: [0, 0], ignorable: true },
     {
       name: "preferredCandidates",
@@ -971,22 +971,23 @@ const endQuorumEpochRequestPartitionDataShape: StructShape = {
 
 const endQuorumEpochRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: endQuorumEpochRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
 
 const endQuorumEpochRequestLeaderEndpointShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [1, 32767] },
-    { name: "host", type: "string", versions: [1, 32767] },
-    { name: "port", type: "uint16", versions: [1, 32767] },
+    { name: "name", type: "string", versions: [1, 32767], required: true },
+    { name: "host", type: "string", versions: [1, 32767], required: true },
+    { name: "port", type: "uint16", versions: [1, 32767], required: true },
   ],
 };
 
@@ -1009,6 +1010,7 @@ export const endQuorumEpochRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: endQuorumEpochRequestTopicDataShape,
+      required: true,
     },
     {
       name: "leaderEndpoints",

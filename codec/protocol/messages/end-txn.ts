@@ -298,10 +298,10 @@ export const endTxnRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 5,
   fields: [
-    { name: "transactionalId", type: "string", versions: [0, 32767] },
-    { name: "producerId", type: "int64", versions: [0, 32767] },
-    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
-    { name: "committed", type: "bool", versions: [0, 32767] },
+    { name: "transactionalId", type: "string", versions: [0, 32767], required: true },
+    { name: "producerId", type: "int64", versions: [0, 32767], required: true },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767], required: true },
+    { name: "committed", type: "bool", versions: [0, 32767], required: true },
   ],
 };
 

@@ -247,9 +247,15 @@ export const envelopeRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "requestData", type: "bytes", versions: [0, 32767] },
-    { name: "requestPrincipal", type: "bytes", versions: [0, 32767], nullable: [0, 32767] },
-    { name: "clientHostAddress", type: "bytes", versions: [0, 32767] },
+    { name: "requestData", type: "bytes", versions: [0, 32767], required: true },
+    {
+      name: "requestPrincipal",
+      type: "bytes",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
+    { name: "clientHostAddress", type: "bytes", versions: [0, 32767], required: true },
   ],
 };
 

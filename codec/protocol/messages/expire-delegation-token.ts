@@ -324,8 +324,8 @@ export const expireDelegationTokenRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 2,
   fields: [
-    { name: "hmac", type: "bytes", versions: [0, 32767] },
-    { name: "expiryTimePeriodMs", type: "int64", versions: [0, 32767] },
+    { name: "hmac", type: "bytes", versions: [0, 32767], required: true },
+    { name: "expiryTimePeriodMs", type: "int64", versions: [0, 32767], required: true },
   ],
 };
 

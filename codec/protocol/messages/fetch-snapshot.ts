@@ -1063,22 +1063,23 @@ export const FetchSnapshotServer: ServerApi<FetchSnapshotRequest, FetchSnapshotR
 
 const fetchSnapshotRequestSnapshotIdShape: StructShape = {
   fields: [
-    { name: "endOffset", type: "int64", versions: [0, 32767] },
-    { name: "epoch", type: "int32", versions: [0, 32767] },
+    { name: "endOffset", type: "int64", versions: [0, 32767], required: true },
+    { name: "epoch", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const fetchSnapshotRequestPartitionSnapshotShape: StructShape = {
   fields: [
-    { name: "partition", type: "int32", versions: [0, 32767] },
-    { name: "currentLeaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767], required: true },
+    { name: "currentLeaderEpoch", type: "int32", versions: [0, 32767], required: true },
     {
       name: "snapshotId",
       type: "struct",
       versions: [0, 32767],
       struct: fetchSnapshotRequestSnapshotIdShape,
+      required: true,
     },
-    { name: "position", type: "int64", versions: [0, 32767] },
+    { name: "position", type: "int64", versions: [0, 32767], required: true },
     {
       name: "replicaDirectoryId",
       type: "uuid",
@@ -1091,13 +1092,14 @@ const fetchSnapshotRequestPartitionSnapshotShape: StructShape = {
 
 const fetchSnapshotRequestTopicSnapshotShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: fetchSnapshotRequestPartitionSnapshotShape,
+      required: true,
     },
   ],
 };
@@ -1124,6 +1126,7 @@ export const fetchSnapshotRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: fetchSnapshotRequestTopicSnapshotShape,
+      required: true,
     },
   ],
 };

@@ -1602,6 +1602,16 @@ export const Fetch: Api<FetchRequestInit, FetchResponse> = {
   maxVersion: 18,
   flexibleFrom: 12,
   throttlesFrom: 8,
+  topicIds: {
+    from: 13,
+    request: [
+      { path: ["topics"], nameField: "topic" },
+      { path: ["forgottenTopicsData"], nameField: "topic" },
+    ],
+    response: [
+      { path: ["responses"], nameField: "topic" },
+    ],
+  },
   encodeRequest: encodeFetchRequest,
   decodeResponse: decodeFetchResponse,
 };
@@ -1626,7 +1636,7 @@ const fetchRequestReplicaStateShape: StructShape = {
 
 const fetchRequestPartitionShape: StructShape = {
   fields: [
-    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767], required: true },
     {
       name: "currentLeaderEpoch",
       type: "int32",
@@ -1634,10 +1644,10 @@ const fetchRequestPartitionShape: StructShape = {
       default: -1,
       ignorable: true,
     },
-    { name: "fetchOffset", type: "int64", versions: [0, 32767] },
+    { name: "fetchOffset", type: "int64", versions: [0, 32767], required: true },
     { name: "lastFetchedEpoch", type: "int32", versions: [12, 32767], default: -1 },
     { name: "logStartOffset", type: "int64", versions: [5, 32767], default: -1n, ignorable: true },
-    { name: "partitionMaxBytes", type: "int32", versions: [0, 32767] },
+    { name: "partitionMaxBytes", type: "int32", versions: [0, 32767], required: true },
     {
       name: "replicaDirectoryId",
       type: "uuid",
@@ -1666,6 +1676,7 @@ const fetchRequestTopicShape: StructShape = {
       array: true,
       versions: [0, 32767],
       struct: fetchRequestPartitionShape,
+      required: true,
     },
   ],
 };
@@ -1674,7 +1685,7 @@ const fetchRequestForgottenTopicShape: StructShape = {
   fields: [
     { name: "topic", type: "string", versions: [7, 12], ignorable: true },
     { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
-    { name: "partitions", type: "int32", array: true, versions: [7, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [7, 32767], required: true },
   ],
 };
 
@@ -1701,8 +1712,8 @@ export const fetchRequestShape: Shape = {
       tagged: [15, 32767],
       struct: fetchRequestReplicaStateShape,
     },
-    { name: "maxWaitMs", type: "int32", versions: [0, 32767] },
-    { name: "minBytes", type: "int32", versions: [0, 32767] },
+    { name: "maxWaitMs", type: "int32", versions: [0, 32767], required: true },
+    { name: "minBytes", type: "int32", versions: [0, 32767], required: true },
     { name: "maxBytes", type: "int32", versions: [3, 32767], default: 2147483647, ignorable: true },
     { name: "isolationLevel", type: "int8", versions: [4, 32767], ignorable: true },
     { name: "sessionId", type: "int32", versions: [7, 32767], ignorable: true },
@@ -1713,6 +1724,7 @@ export const fetchRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: fetchRequestTopicShape,
+      required: true,
     },
     {
       name: "forgottenTopicsData",

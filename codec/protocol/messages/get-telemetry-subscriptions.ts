@@ -402,7 +402,7 @@ export const getTelemetrySubscriptionsRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "clientInstanceId", type: "uuid", versions: [0, 32767] },
+    { name: "clientInstanceId", type: "uuid", versions: [0, 32767], required: true },
   ],
 };
 

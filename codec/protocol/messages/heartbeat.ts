@@ -269,9 +269,9 @@ export const heartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
-    { name: "generationId", type: "int32", versions: [0, 32767] },
-    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    { name: "generationId", type: "int32", versions: [0, 32767], required: true },
+    { name: "memberId", type: "string", versions: [0, 32767], required: true },
     {
       name: "groupInstanceId",
       type: "string",

@@ -207,8 +207,8 @@ export interface IncrementalAlterConfigsRequest {
 export interface IncrementalAlterConfigsRequestInit {
   /** See {@linkcode IncrementalAlterConfigsRequest.resources}. */
   resources: readonly IncrementalAlterConfigsRequestAlterConfigsResourceInit[];
-  /** See {@linkcode IncrementalAlterConfigsRequest.validateOnly}. */
-  validateOnly: boolean;
+  /** See {@linkcode IncrementalAlterConfigsRequest.validateOnly}. Default: false. */
+  validateOnly?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -327,7 +327,7 @@ function writeIncrementalAlterConfigsRequest(
   version: number,
 ): void {
   const flexible = version >= 1;
-  const { resources, validateOnly, unknownTaggedFields } = m;
+  const { resources, validateOnly = false, unknownTaggedFields } = m;
   writeIncrementalAlterConfigsRequestAlterConfigsResourceList(
     w,
     resources,
@@ -597,22 +597,23 @@ export const IncrementalAlterConfigsServer: ServerApi<
 
 const incrementalAlterConfigsRequestAlterableConfigShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "configOperation", type: "int8", versions: [0, 32767] },
-    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "configOperation", type: "int8", versions: [0, 32767], required: true },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767], required: true },
   ],
 };
 
 const incrementalAlterConfigsRequestAlterConfigsResourceShape: StructShape = {
   fields: [
-    { name: "resourceType", type: "int8", versions: [0, 32767] },
-    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [0, 32767], required: true },
+    { name: "resourceName", type: "string", versions: [0, 32767], required: true },
     {
       name: "configs",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: incrementalAlterConfigsRequestAlterableConfigShape,
+      required: true,
     },
   ],
 };
@@ -629,6 +630,7 @@ export const incrementalAlterConfigsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: incrementalAlterConfigsRequestAlterConfigsResourceShape,
+      required: true,
     },
     { name: "validateOnly", type: "bool", versions: [0, 32767] },
   ],

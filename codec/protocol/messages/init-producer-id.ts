@@ -141,10 +141,10 @@ export interface InitProducerIdRequest {
 
 /** The input for encoding InitProducerIdRequest. Omitted fields get their default value. */
 export interface InitProducerIdRequestInit {
-  /** See {@linkcode InitProducerIdRequest.transactionalId}. */
-  transactionalId: string | null;
-  /** See {@linkcode InitProducerIdRequest.transactionTimeoutMs}. */
-  transactionTimeoutMs: number;
+  /** See {@linkcode InitProducerIdRequest.transactionalId}. Default: null. */
+  transactionalId?: string | null | undefined;
+  /** See {@linkcode InitProducerIdRequest.transactionTimeoutMs}. Default: 60000. */
+  transactionTimeoutMs?: number | undefined;
   /** See {@linkcode InitProducerIdRequest.producerId}. */
   producerId?: bigint | undefined;
   /** See {@linkcode InitProducerIdRequest.producerEpoch}. */
@@ -178,8 +178,8 @@ function writeInitProducerIdRequest(
 ): void {
   const flexible = version >= 2;
   const {
-    transactionalId,
-    transactionTimeoutMs,
+    transactionalId = null,
+    transactionTimeoutMs = 60000,
     producerId = -1n,
     producerEpoch = -1,
     enable2Pc = false,

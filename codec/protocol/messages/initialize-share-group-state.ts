@@ -602,21 +602,22 @@ export const InitializeShareGroupStateServer: ServerApi<
 
 const initializeShareGroupStateRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partition", type: "int32", versions: [0, 32767] },
-    { name: "stateEpoch", type: "int32", versions: [0, 32767] },
-    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767], required: true },
+    { name: "stateEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "startOffset", type: "int64", versions: [0, 32767], required: true },
   ],
 };
 
 const initializeShareGroupStateRequestInitializeStateDataShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: initializeShareGroupStateRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
@@ -627,13 +628,14 @@ export const initializeShareGroupStateRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: initializeShareGroupStateRequestInitializeStateDataShape,
+      required: true,
     },
   ],
 };

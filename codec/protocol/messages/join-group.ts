@@ -574,8 +574,8 @@ export const JoinGroupServer: ServerApi<JoinGroupRequest, JoinGroupResponseInit>
 
 const joinGroupRequestProtocolShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "metadata", type: "bytes", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "metadata", type: "bytes", versions: [0, 32767], required: true },
   ],
 };
 
@@ -585,8 +585,8 @@ export const joinGroupRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 9,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
-    { name: "sessionTimeoutMs", type: "int32", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    { name: "sessionTimeoutMs", type: "int32", versions: [0, 32767], required: true },
     {
       name: "rebalanceTimeoutMs",
       type: "int32",
@@ -594,7 +594,7 @@ export const joinGroupRequestShape: Shape = {
       default: -1,
       ignorable: true,
     },
-    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "memberId", type: "string", versions: [0, 32767], required: true },
     {
       name: "groupInstanceId",
       type: "string",
@@ -602,13 +602,14 @@ export const joinGroupRequestShape: Shape = {
       nullable: [5, 32767],
       default: null,
     },
-    { name: "protocolType", type: "string", versions: [0, 32767] },
+    { name: "protocolType", type: "string", versions: [0, 32767], required: true },
     {
       name: "protocols",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: joinGroupRequestProtocolShape,
+      required: true,
     },
     {
       name: "reason",

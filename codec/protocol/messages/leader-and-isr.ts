@@ -931,13 +931,13 @@ export const LeaderAndIsrServer: ServerApi<LeaderAndIsrRequest, LeaderAndIsrResp
 const leaderAndIsrRequestPartitionStateShape: StructShape = {
   fields: [
     { name: "topicName", type: "string", versions: [0, 1], ignorable: true },
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
-    { name: "leader", type: "int32", versions: [0, 32767] },
-    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
-    { name: "isr", type: "int32", array: true, versions: [0, 32767] },
-    { name: "partitionEpoch", type: "int32", versions: [0, 32767] },
-    { name: "replicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "leader", type: "int32", versions: [0, 32767], required: true },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "isr", type: "int32", array: true, versions: [0, 32767], required: true },
+    { name: "partitionEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "replicas", type: "int32", array: true, versions: [0, 32767], required: true },
     { name: "addingReplicas", type: "int32", array: true, versions: [3, 32767], ignorable: true },
     { name: "removingReplicas", type: "int32", array: true, versions: [3, 32767], ignorable: true },
     { name: "isNew", type: "bool", versions: [1, 32767], ignorable: true },
@@ -947,7 +947,7 @@ const leaderAndIsrRequestPartitionStateShape: StructShape = {
 
 const leaderAndIsrRequestTopicStateShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [2, 32767] },
+    { name: "topicName", type: "string", versions: [2, 32767], required: true },
     { name: "topicId", type: "uuid", versions: [5, 32767], ignorable: true },
     {
       name: "partitionStates",
@@ -955,15 +955,16 @@ const leaderAndIsrRequestTopicStateShape: StructShape = {
       array: true,
       versions: [2, 32767],
       struct: leaderAndIsrRequestPartitionStateShape,
+      required: true,
     },
   ],
 };
 
 const leaderAndIsrRequestLiveLeaderShape: StructShape = {
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
-    { name: "hostName", type: "string", versions: [0, 32767] },
-    { name: "port", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
+    { name: "hostName", type: "string", versions: [0, 32767], required: true },
+    { name: "port", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
@@ -973,9 +974,9 @@ export const leaderAndIsrRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 7,
   fields: [
-    { name: "controllerId", type: "int32", versions: [0, 32767] },
+    { name: "controllerId", type: "int32", versions: [0, 32767], required: true },
     { name: "isKRaftController", type: "bool", versions: [7, 32767] },
-    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [2, 32767], default: -1n, ignorable: true },
     { name: "type", type: "int8", versions: [5, 32767] },
     {
@@ -998,6 +999,7 @@ export const leaderAndIsrRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: leaderAndIsrRequestLiveLeaderShape,
+      required: true,
     },
   ],
 };

@@ -455,7 +455,7 @@ export const LeaveGroupServer: ServerApi<LeaveGroupRequest, LeaveGroupResponseIn
 
 const leaveGroupRequestMemberIdentityShape: StructShape = {
   fields: [
-    { name: "memberId", type: "string", versions: [3, 32767] },
+    { name: "memberId", type: "string", versions: [3, 32767], required: true },
     {
       name: "groupInstanceId",
       type: "string",
@@ -480,7 +480,7 @@ export const leaveGroupRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 5,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     { name: "memberId", type: "string", versions: [0, 2] },
     {
       name: "members",

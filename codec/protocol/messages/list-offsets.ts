@@ -196,8 +196,8 @@ export interface ListOffsetsRequest {
 
 /** The input for encoding ListOffsetsRequest. Omitted fields get their default value. */
 export interface ListOffsetsRequestInit {
-  /** See {@linkcode ListOffsetsRequest.replicaId}. */
-  replicaId: number;
+  /** See {@linkcode ListOffsetsRequest.replicaId}. Default: -1. */
+  replicaId?: number | undefined;
   /** See {@linkcode ListOffsetsRequest.isolationLevel}. */
   isolationLevel?: number | undefined;
   /** See {@linkcode ListOffsetsRequest.topics}. */
@@ -329,7 +329,7 @@ function writeListOffsetsRequestTopicList(
 
 function writeListOffsetsRequest(w: Writer, m: ListOffsetsRequestInit, version: number): void {
   const flexible = version >= 6;
-  const { replicaId, isolationLevel = 0, topics, timeoutMs = 0, unknownTaggedFields } = m;
+  const { replicaId = -1, isolationLevel = 0, topics, timeoutMs = 0, unknownTaggedFields } = m;
   writeInt32(w, "replicaId", replicaId);
   if (version >= 2) writeInt8(w, "isolationLevel", isolationLevel);
   else requireDefault(w, "isolationLevel", isolationLevel === 0, "2+");
@@ -685,7 +685,7 @@ export const ListOffsetsServer: ServerApi<ListOffsetsRequest, ListOffsetsRespons
 
 const listOffsetsRequestPartitionShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     {
       name: "currentLeaderEpoch",
       type: "int32",
@@ -693,20 +693,21 @@ const listOffsetsRequestPartitionShape: StructShape = {
       default: -1,
       ignorable: true,
     },
-    { name: "timestamp", type: "int64", versions: [0, 32767] },
+    { name: "timestamp", type: "int64", versions: [0, 32767], required: true },
     { name: "maxNumOffsets", type: "int32", versions: [0, 0], default: 1 },
   ],
 };
 
 const listOffsetsRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: listOffsetsRequestPartitionShape,
+      required: true,
     },
   ],
 };
@@ -725,6 +726,7 @@ export const listOffsetsRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: listOffsetsRequestTopicShape,
+      required: true,
     },
     { name: "timeoutMs", type: "int32", versions: [10, 32767], ignorable: true },
   ],

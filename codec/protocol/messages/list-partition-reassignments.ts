@@ -571,8 +571,8 @@ export const ListPartitionReassignmentsServer: ServerApi<
 
 const listPartitionReassignmentsRequestTopicsShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 

@@ -12,6 +12,7 @@ import {
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
+  EMPTY,
   type InvalidText,
   type MessageCodec,
   putInt16,
@@ -133,10 +134,10 @@ export interface ListTransactionsRequest {
 
 /** The input for encoding ListTransactionsRequest. Omitted fields get their default value. */
 export interface ListTransactionsRequestInit {
-  /** See {@linkcode ListTransactionsRequest.stateFilters}. */
-  stateFilters: readonly string[];
-  /** See {@linkcode ListTransactionsRequest.producerIdFilters}. */
-  producerIdFilters: readonly bigint[];
+  /** See {@linkcode ListTransactionsRequest.stateFilters}. Default: empty. */
+  stateFilters?: readonly string[] | undefined;
+  /** See {@linkcode ListTransactionsRequest.producerIdFilters}. Default: empty. */
+  producerIdFilters?: readonly bigint[] | undefined;
   /** See {@linkcode ListTransactionsRequest.durationFilter}. */
   durationFilter?: bigint | undefined;
   /** See {@linkcode ListTransactionsRequest.transactionalIdPattern}. */
@@ -167,8 +168,8 @@ function writeListTransactionsRequest(
   version: number,
 ): void {
   const {
-    stateFilters,
-    producerIdFilters,
+    stateFilters = EMPTY,
+    producerIdFilters = EMPTY,
     durationFilter = -1n,
     transactionalIdPattern = null,
     unknownTaggedFields,

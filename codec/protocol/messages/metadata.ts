@@ -952,7 +952,7 @@ export const MetadataServer: ServerApi<MetadataRequest, MetadataResponseInit> = 
 const metadataRequestTopicShape: StructShape = {
   fields: [
     { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
-    { name: "name", type: "string", versions: [0, 32767], nullable: [10, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], nullable: [10, 32767], required: true },
   ],
 };
 
@@ -969,6 +969,7 @@ export const metadataRequestShape: Shape = {
       versions: [0, 32767],
       nullable: [1, 32767],
       struct: metadataRequestTopicShape,
+      required: true,
     },
     { name: "allowAutoTopicCreation", type: "bool", versions: [4, 32767], default: true },
     { name: "includeClusterAuthorizedOperations", type: "bool", versions: [8, 10] },

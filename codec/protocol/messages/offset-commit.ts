@@ -142,8 +142,8 @@ export interface OffsetCommitRequestPartitionInit {
   committedLeaderEpoch?: number | undefined;
   /** See {@linkcode OffsetCommitRequestPartition.commitTimestamp}. */
   commitTimestamp?: bigint | undefined;
-  /** See {@linkcode OffsetCommitRequestPartition.committedMetadata}. */
-  committedMetadata: string | null;
+  /** See {@linkcode OffsetCommitRequestPartition.committedMetadata}. Default: "". */
+  committedMetadata?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -334,7 +334,7 @@ function writeOffsetCommitRequestPartitionList(
       committedOffset,
       committedLeaderEpoch = -1,
       commitTimestamp = -1n,
-      committedMetadata,
+      committedMetadata = "",
       unknownTaggedFields,
     } = m;
     const atPartitionIndex = w.reserve(12);
@@ -666,6 +666,15 @@ export const OffsetCommit: Api<OffsetCommitRequestInit, OffsetCommitResponse> = 
   maxVersion: 10,
   flexibleFrom: 8,
   throttlesFrom: 4,
+  topicIds: {
+    from: 10,
+    request: [
+      { path: ["topics"], nameField: "name" },
+    ],
+    response: [
+      { path: ["topics"], nameField: "name" },
+    ],
+  },
   encodeRequest: encodeOffsetCommitRequest,
   decodeResponse: decodeOffsetCommitResponse,
 };
@@ -683,8 +692,8 @@ export const OffsetCommitServer: ServerApi<OffsetCommitRequest, OffsetCommitResp
 
 const offsetCommitRequestPartitionShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "committedOffset", type: "int64", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "committedOffset", type: "int64", versions: [0, 32767], required: true },
     {
       name: "committedLeaderEpoch",
       type: "int32",
@@ -707,6 +716,7 @@ const offsetCommitRequestTopicShape: StructShape = {
       array: true,
       versions: [0, 32767],
       struct: offsetCommitRequestPartitionShape,
+      required: true,
     },
   ],
 };
@@ -717,7 +727,7 @@ export const offsetCommitRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 10,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "generationIdOrMemberEpoch",
       type: "int32",
@@ -740,6 +750,7 @@ export const offsetCommitRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: offsetCommitRequestTopicShape,
+      required: true,
     },
   ],
 };

@@ -498,19 +498,20 @@ export const OffsetDeleteServer: ServerApi<OffsetDeleteRequest, OffsetDeleteResp
 
 const offsetDeleteRequestPartitionShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const offsetDeleteRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: offsetDeleteRequestPartitionShape,
+      required: true,
     },
   ],
 };
@@ -521,13 +522,14 @@ export const offsetDeleteRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: offsetDeleteRequestTopicShape,
+      required: true,
     },
   ],
 };

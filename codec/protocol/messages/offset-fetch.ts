@@ -1042,6 +1042,15 @@ export const OffsetFetch: Api<OffsetFetchRequestInit, OffsetFetchResponse> = {
   maxVersion: 10,
   flexibleFrom: 6,
   throttlesFrom: 4,
+  topicIds: {
+    from: 10,
+    request: [
+      { path: ["groups", "topics"], nameField: "name" },
+    ],
+    response: [
+      { path: ["groups", "topics"], nameField: "name" },
+    ],
+  },
   encodeRequest: encodeOffsetFetchRequest,
   decodeResponse: decodeOffsetFetchResponse,
 };
@@ -1059,8 +1068,8 @@ export const OffsetFetchServer: ServerApi<OffsetFetchRequest, OffsetFetchRespons
 
 const offsetFetchRequestTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 7] },
-    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 7] },
+    { name: "name", type: "string", versions: [0, 7], required: true },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 7], required: true },
   ],
 };
 
@@ -1068,13 +1077,13 @@ const offsetFetchRequestTopicsShape: StructShape = {
   fields: [
     { name: "name", type: "string", versions: [8, 9], ignorable: true },
     { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
-    { name: "partitionIndexes", type: "int32", array: true, versions: [8, 32767] },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [8, 32767], required: true },
   ],
 };
 
 const offsetFetchRequestGroupShape: StructShape = {
   fields: [
-    { name: "groupId", type: "string", versions: [8, 32767] },
+    { name: "groupId", type: "string", versions: [8, 32767], required: true },
     {
       name: "memberId",
       type: "string",
@@ -1091,6 +1100,7 @@ const offsetFetchRequestGroupShape: StructShape = {
       versions: [8, 32767],
       nullable: [8, 32767],
       struct: offsetFetchRequestTopicsShape,
+      required: true,
     },
   ],
 };

@@ -654,7 +654,7 @@ export const OffsetForLeaderEpochServer: ServerApi<
 
 const offsetForLeaderEpochRequestOffsetForLeaderPartitionShape: StructShape = {
   fields: [
-    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767], required: true },
     {
       name: "currentLeaderEpoch",
       type: "int32",
@@ -662,19 +662,20 @@ const offsetForLeaderEpochRequestOffsetForLeaderPartitionShape: StructShape = {
       default: -1,
       ignorable: true,
     },
-    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const offsetForLeaderEpochRequestOffsetForLeaderTopicShape: StructShape = {
   fields: [
-    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "topic", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: offsetForLeaderEpochRequestOffsetForLeaderPartitionShape,
+      required: true,
     },
   ],
 };
@@ -692,6 +693,7 @@ export const offsetForLeaderEpochRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: offsetForLeaderEpochRequestOffsetForLeaderTopicShape,
+      required: true,
     },
   ],
 };

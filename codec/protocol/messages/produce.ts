@@ -988,6 +988,15 @@ export const Produce: Api<ProduceRequestInit, ProduceResponse> = {
   maxVersion: 13,
   flexibleFrom: 9,
   throttlesFrom: 6,
+  topicIds: {
+    from: 13,
+    request: [
+      { path: ["topicData"], nameField: "name" },
+    ],
+    response: [
+      { path: ["responses"], nameField: "name" },
+    ],
+  },
   encodeRequest: encodeProduceRequest,
   decodeResponse: decodeProduceResponse,
 };
@@ -1005,8 +1014,14 @@ export const ProduceServer: ServerApi<ProduceRequest, ProduceResponseInit> = {
 
 const produceRequestPartitionProduceDataShape: StructShape = {
   fields: [
-    { name: "index", type: "int32", versions: [0, 32767] },
-    { name: "records", type: "records", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "index", type: "int32", versions: [0, 32767], required: true },
+    {
+      name: "records",
+      type: "records",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
   ],
 };
 
@@ -1020,6 +1035,7 @@ const produceRequestTopicProduceDataShape: StructShape = {
       array: true,
       versions: [0, 32767],
       struct: produceRequestPartitionProduceDataShape,
+      required: true,
     },
   ],
 };
@@ -1037,14 +1053,15 @@ export const produceRequestShape: Shape = {
       nullable: [3, 32767],
       default: null,
     },
-    { name: "acks", type: "int16", versions: [0, 32767] },
-    { name: "timeoutMs", type: "int32", versions: [0, 32767] },
+    { name: "acks", type: "int16", versions: [0, 32767], required: true },
+    { name: "timeoutMs", type: "int32", versions: [0, 32767], required: true },
     {
       name: "topicData",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: produceRequestTopicProduceDataShape,
+      required: true,
     },
   ],
 };

@@ -303,11 +303,11 @@ export const pushTelemetryRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "clientInstanceId", type: "uuid", versions: [0, 32767] },
-    { name: "subscriptionId", type: "int32", versions: [0, 32767] },
-    { name: "terminating", type: "bool", versions: [0, 32767] },
-    { name: "compressionType", type: "int8", versions: [0, 32767] },
-    { name: "metrics", type: "bytes", versions: [0, 32767] },
+    { name: "clientInstanceId", type: "uuid", versions: [0, 32767], required: true },
+    { name: "subscriptionId", type: "int32", versions: [0, 32767], required: true },
+    { name: "terminating", type: "bool", versions: [0, 32767], required: true },
+    { name: "compressionType", type: "int8", versions: [0, 32767], required: true },
+    { name: "metrics", type: "bytes", versions: [0, 32767], required: true },
   ],
 };
 

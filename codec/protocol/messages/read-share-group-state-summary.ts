@@ -657,20 +657,21 @@ export const ReadShareGroupStateSummaryServer: ServerApi<
 
 const readShareGroupStateSummaryRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partition", type: "int32", versions: [0, 32767] },
-    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767], required: true },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const readShareGroupStateSummaryRequestReadStateSummaryDataShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: readShareGroupStateSummaryRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
@@ -681,13 +682,14 @@ export const readShareGroupStateSummaryRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: readShareGroupStateSummaryRequestReadStateSummaryDataShape,
+      required: true,
     },
   ],
 };

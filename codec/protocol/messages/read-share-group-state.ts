@@ -712,20 +712,21 @@ export const ReadShareGroupStateServer: ServerApi<
 
 const readShareGroupStateRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partition", type: "int32", versions: [0, 32767] },
-    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767], required: true },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 
 const readShareGroupStateRequestReadStateDataShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: readShareGroupStateRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
@@ -736,13 +737,14 @@ export const readShareGroupStateRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: readShareGroupStateRequestReadStateDataShape,
+      required: true,
     },
   ],
 };

@@ -294,9 +294,15 @@ export const removeRaftVoterRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "clusterId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
-    { name: "voterId", type: "int32", versions: [0, 32767] },
-    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
+    { name: "voterId", type: "int32", versions: [0, 32767], required: true },
+    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767], required: true },
   ],
 };
 

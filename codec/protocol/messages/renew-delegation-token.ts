@@ -123,8 +123,8 @@ export interface RenewDelegationTokenRequest {
 export interface RenewDelegationTokenRequestInit {
   /** See {@linkcode RenewDelegationTokenRequest.hmac}. */
   hmac: Uint8Array;
-  /** See {@linkcode RenewDelegationTokenRequest.renewPeriodMs}. */
-  renewPeriodMs: bigint;
+  /** See {@linkcode RenewDelegationTokenRequest.renewPeriodMs}. Default: -1. */
+  renewPeriodMs?: bigint | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -145,7 +145,7 @@ function writeRenewDelegationTokenRequest(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { hmac, renewPeriodMs, unknownTaggedFields } = m;
+  const { hmac, renewPeriodMs = -1n, unknownTaggedFields } = m;
   writeBytes(w, "hmac", hmac, flexible);
   writeInt64(w, "renewPeriodMs", renewPeriodMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -321,7 +321,7 @@ export const renewDelegationTokenRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 2,
   fields: [
-    { name: "hmac", type: "bytes", versions: [0, 32767] },
+    { name: "hmac", type: "bytes", versions: [0, 32767], required: true },
     { name: "renewPeriodMs", type: "int64", versions: [0, 32767] },
   ],
 };

@@ -303,7 +303,7 @@ export const saslAuthenticateRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 2,
   fields: [
-    { name: "authBytes", type: "bytes", versions: [0, 32767] },
+    { name: "authBytes", type: "bytes", versions: [0, 32767], required: true },
   ],
 };
 

@@ -251,7 +251,7 @@ export const saslHandshakeRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "mechanism", type: "string", versions: [0, 32767] },
+    { name: "mechanism", type: "string", versions: [0, 32767], required: true },
   ],
 };
 

@@ -933,34 +933,36 @@ export const ShareAcknowledgeServer: ServerApi<
 
 const shareAcknowledgeRequestAcknowledgementBatchShape: StructShape = {
   fields: [
-    { name: "firstOffset", type: "int64", versions: [0, 32767] },
-    { name: "lastOffset", type: "int64", versions: [0, 32767] },
-    { name: "acknowledgeTypes", type: "int8", array: true, versions: [0, 32767] },
+    { name: "firstOffset", type: "int64", versions: [0, 32767], required: true },
+    { name: "lastOffset", type: "int64", versions: [0, 32767], required: true },
+    { name: "acknowledgeTypes", type: "int8", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const shareAcknowledgeRequestAcknowledgePartitionShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     {
       name: "acknowledgementBatches",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: shareAcknowledgeRequestAcknowledgementBatchShape,
+      required: true,
     },
   ],
 };
 
 const shareAcknowledgeRequestAcknowledgeTopicShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: shareAcknowledgeRequestAcknowledgePartitionShape,
+      required: true,
     },
   ],
 };
@@ -972,8 +974,14 @@ export const shareAcknowledgeRequestShape: Shape = {
   maxVersion: 2,
   fields: [
     { name: "groupId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
-    { name: "memberId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
-    { name: "shareSessionEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "memberId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
+    { name: "shareSessionEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "isRenewAck", type: "bool", versions: [2, 32767] },
     {
       name: "topics",
@@ -981,6 +989,7 @@ export const shareAcknowledgeRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: shareAcknowledgeRequestAcknowledgeTopicShape,
+      required: true,
     },
   ],
 };

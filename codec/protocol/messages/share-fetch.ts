@@ -12,6 +12,7 @@ import {
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
+  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
@@ -170,8 +171,8 @@ export interface ShareFetchRequestFetchPartitionInit {
   partitionIndex: number;
   /** See {@linkcode ShareFetchRequestFetchPartition.partitionMaxBytes}. */
   partitionMaxBytes?: number | undefined;
-  /** See {@linkcode ShareFetchRequestFetchPartition.acknowledgementBatches}. */
-  acknowledgementBatches: readonly ShareFetchRequestAcknowledgementBatchInit[];
+  /** See {@linkcode ShareFetchRequestFetchPartition.acknowledgementBatches}. Default: empty. */
+  acknowledgementBatches?: readonly ShareFetchRequestAcknowledgementBatchInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -340,8 +341,8 @@ export interface ShareFetchRequestInit {
   isRenewAck?: boolean | undefined;
   /** See {@linkcode ShareFetchRequest.topics}. */
   topics: readonly ShareFetchRequestFetchTopicInit[];
-  /** See {@linkcode ShareFetchRequest.forgottenTopicsData}. */
-  forgottenTopicsData: readonly ShareFetchRequestForgottenTopicInit[];
+  /** See {@linkcode ShareFetchRequest.forgottenTopicsData}. Default: empty. */
+  forgottenTopicsData?: readonly ShareFetchRequestForgottenTopicInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -486,7 +487,7 @@ function writeShareFetchRequestFetchPartitionList(
     const {
       partitionIndex,
       partitionMaxBytes = 0,
-      acknowledgementBatches,
+      acknowledgementBatches = EMPTY,
       unknownTaggedFields,
     } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
@@ -553,7 +554,7 @@ function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: nu
     shareAcquireMode = 0,
     isRenewAck = false,
     topics,
-    forgottenTopicsData,
+    forgottenTopicsData = EMPTY,
     unknownTaggedFields,
   } = m;
   writeNullableString(w, "groupId", groupId, COMPACT);
@@ -1203,15 +1204,15 @@ export const ShareFetchServer: ServerApi<ShareFetchRequest, ShareFetchResponseIn
 
 const shareFetchRequestAcknowledgementBatchShape: StructShape = {
   fields: [
-    { name: "firstOffset", type: "int64", versions: [0, 32767] },
-    { name: "lastOffset", type: "int64", versions: [0, 32767] },
-    { name: "acknowledgeTypes", type: "int8", array: true, versions: [0, 32767] },
+    { name: "firstOffset", type: "int64", versions: [0, 32767], required: true },
+    { name: "lastOffset", type: "int64", versions: [0, 32767], required: true },
+    { name: "acknowledgeTypes", type: "int8", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const shareFetchRequestFetchPartitionShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
     { name: "partitionMaxBytes", type: "int32", versions: [0, 0] },
     {
       name: "acknowledgementBatches",
@@ -1225,21 +1226,22 @@ const shareFetchRequestFetchPartitionShape: StructShape = {
 
 const shareFetchRequestFetchTopicShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: shareFetchRequestFetchPartitionShape,
+      required: true,
     },
   ],
 };
 
 const shareFetchRequestForgottenTopicShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
-    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
@@ -1250,10 +1252,16 @@ export const shareFetchRequestShape: Shape = {
   maxVersion: 2,
   fields: [
     { name: "groupId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
-    { name: "memberId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
-    { name: "shareSessionEpoch", type: "int32", versions: [0, 32767] },
-    { name: "maxWaitMs", type: "int32", versions: [0, 32767] },
-    { name: "minBytes", type: "int32", versions: [0, 32767] },
+    {
+      name: "memberId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
+    { name: "shareSessionEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "maxWaitMs", type: "int32", versions: [0, 32767], required: true },
+    { name: "minBytes", type: "int32", versions: [0, 32767], required: true },
     { name: "maxBytes", type: "int32", versions: [0, 32767], default: 2147483647 },
     { name: "maxRecords", type: "int32", versions: [1, 32767] },
     { name: "batchSize", type: "int32", versions: [1, 32767] },
@@ -1265,6 +1273,7 @@ export const shareFetchRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: shareFetchRequestFetchTopicShape,
+      required: true,
     },
     {
       name: "forgottenTopicsData",

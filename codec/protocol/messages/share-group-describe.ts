@@ -137,8 +137,8 @@ export interface ShareGroupDescribeRequest {
 export interface ShareGroupDescribeRequestInit {
   /** See {@linkcode ShareGroupDescribeRequest.groupIds}. */
   groupIds: readonly string[];
-  /** See {@linkcode ShareGroupDescribeRequest.includeAuthorizedOperations}. */
-  includeAuthorizedOperations: boolean;
+  /** See {@linkcode ShareGroupDescribeRequest.includeAuthorizedOperations}. Default: false. */
+  includeAuthorizedOperations?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -157,7 +157,7 @@ function readShareGroupDescribeRequest(r: Reader): ShareGroupDescribeRequest {
 }
 
 function writeShareGroupDescribeRequest(w: Writer, m: ShareGroupDescribeRequestInit): void {
-  const { groupIds, includeAuthorizedOperations, unknownTaggedFields } = m;
+  const { groupIds, includeAuthorizedOperations = false, unknownTaggedFields } = m;
   writeList(
     w,
     groupIds,
@@ -730,7 +730,7 @@ export const shareGroupDescribeRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupIds", type: "string", array: true, versions: [0, 32767] },
+    { name: "groupIds", type: "string", array: true, versions: [0, 32767], required: true },
     { name: "includeAuthorizedOperations", type: "bool", versions: [0, 32767] },
   ],
 };

@@ -540,9 +540,9 @@ export const shareGroupHeartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
-    { name: "memberId", type: "string", versions: [0, 32767] },
-    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    { name: "memberId", type: "string", versions: [0, 32767], required: true },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
     {
       name: "subscribedTopicNames",

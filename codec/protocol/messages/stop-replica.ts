@@ -734,35 +734,36 @@ export const StopReplicaServer: ServerApi<StopReplicaRequest, StopReplicaRespons
 
 const stopReplicaRequestPartitionV0Shape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 0] },
-    { name: "partitionIndex", type: "int32", versions: [0, 0] },
+    { name: "topicName", type: "string", versions: [0, 0], required: true },
+    { name: "partitionIndex", type: "int32", versions: [0, 0], required: true },
   ],
 };
 
 const stopReplicaRequestTopicV1Shape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [1, 2] },
-    { name: "partitionIndexes", type: "int32", array: true, versions: [1, 2] },
+    { name: "name", type: "string", versions: [1, 2], required: true },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [1, 2], required: true },
   ],
 };
 
 const stopReplicaRequestPartitionStateShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [3, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [3, 32767], required: true },
     { name: "leaderEpoch", type: "int32", versions: [3, 32767], default: -1 },
-    { name: "deletePartition", type: "bool", versions: [3, 32767] },
+    { name: "deletePartition", type: "bool", versions: [3, 32767], required: true },
   ],
 };
 
 const stopReplicaRequestTopicStateShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [3, 32767] },
+    { name: "topicName", type: "string", versions: [3, 32767], required: true },
     {
       name: "partitionStates",
       type: "struct",
       array: true,
       versions: [3, 32767],
       struct: stopReplicaRequestPartitionStateShape,
+      required: true,
     },
   ],
 };
@@ -773,9 +774,9 @@ export const stopReplicaRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 4,
   fields: [
-    { name: "controllerId", type: "int32", versions: [0, 32767] },
+    { name: "controllerId", type: "int32", versions: [0, 32767], required: true },
     { name: "isKRaftController", type: "bool", versions: [4, 32767] },
-    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [1, 32767], default: -1n, ignorable: true },
     { name: "deletePartitions", type: "bool", versions: [0, 2] },
     {

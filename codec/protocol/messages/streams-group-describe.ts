@@ -154,8 +154,10 @@ export interface StreamsGroupDescribeRequest {
 export interface StreamsGroupDescribeRequestInit {
   /** See {@linkcode StreamsGroupDescribeRequest.groupIds}. */
   groupIds: readonly string[];
-  /** See {@linkcode StreamsGroupDescribeRequest.includeAuthorizedOperations}. */
-  includeAuthorizedOperations: boolean;
+  /**
+   * See {@linkcode StreamsGroupDescribeRequest.includeAuthorizedOperations}. Default: false.
+   */
+  includeAuthorizedOperations?: boolean | undefined;
   /** See {@linkcode StreamsGroupDescribeRequest.includeTopologyDescription}. */
   includeTopologyDescription?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
@@ -183,7 +185,7 @@ function writeStreamsGroupDescribeRequest(
 ): void {
   const {
     groupIds,
-    includeAuthorizedOperations,
+    includeAuthorizedOperations = false,
     includeTopologyDescription = false,
     unknownTaggedFields,
   } = m;
@@ -1862,7 +1864,7 @@ export const streamsGroupDescribeRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupIds", type: "string", array: true, versions: [0, 32767] },
+    { name: "groupIds", type: "string", array: true, versions: [0, 32767], required: true },
     { name: "includeAuthorizedOperations", type: "bool", versions: [0, 32767] },
     { name: "includeTopologyDescription", type: "bool", versions: [1, 32767] },
   ],

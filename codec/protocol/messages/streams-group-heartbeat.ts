@@ -12,6 +12,7 @@ import {
   COMPACT,
   decodeCachedText,
   type DecodeOptions,
+  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
@@ -293,16 +294,26 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
   subtopologyId: string;
   /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopics}. */
   sourceTopics: readonly string[];
-  /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopicRegex}. */
-  sourceTopicRegex: readonly string[];
-  /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.stateChangelogTopics}. */
-  stateChangelogTopics: readonly StreamsGroupHeartbeatRequestTopicInfoInit[];
-  /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.repartitionSinkTopics}. */
-  repartitionSinkTopics: readonly string[];
-  /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.repartitionSourceTopics}. */
-  repartitionSourceTopics: readonly StreamsGroupHeartbeatRequestTopicInfoInit[];
-  /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.copartitionGroups}. */
-  copartitionGroups: readonly StreamsGroupHeartbeatRequestCopartitionGroupInit[];
+  /**
+   * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopicRegex}. Default: empty.
+   */
+  sourceTopicRegex?: readonly string[] | undefined;
+  /**
+   * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.stateChangelogTopics}. Default: empty.
+   */
+  stateChangelogTopics?: readonly StreamsGroupHeartbeatRequestTopicInfoInit[] | undefined;
+  /**
+   * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.repartitionSinkTopics}. Default: empty.
+   */
+  repartitionSinkTopics?: readonly string[] | undefined;
+  /**
+   * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.repartitionSourceTopics}. Default: empty.
+   */
+  repartitionSourceTopics?: readonly StreamsGroupHeartbeatRequestTopicInfoInit[] | undefined;
+  /**
+   * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.copartitionGroups}. Default: empty.
+   */
+  copartitionGroups?: readonly StreamsGroupHeartbeatRequestCopartitionGroupInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -887,11 +898,11 @@ function writeStreamsGroupHeartbeatRequestSubtopologyList(
     const {
       subtopologyId,
       sourceTopics,
-      sourceTopicRegex,
-      stateChangelogTopics,
-      repartitionSinkTopics,
-      repartitionSourceTopics,
-      copartitionGroups,
+      sourceTopicRegex = EMPTY,
+      stateChangelogTopics = EMPTY,
+      repartitionSinkTopics = EMPTY,
+      repartitionSourceTopics = EMPTY,
+      copartitionGroups = EMPTY,
       unknownTaggedFields,
     } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
@@ -1756,38 +1767,45 @@ export const StreamsGroupHeartbeatServer: ServerApi<
 
 const streamsGroupHeartbeatRequestKeyValueShape: StructShape = {
   fields: [
-    { name: "key", type: "string", versions: [0, 32767] },
-    { name: "value", type: "string", versions: [0, 32767] },
+    { name: "key", type: "string", versions: [0, 32767], required: true },
+    { name: "value", type: "string", versions: [0, 32767], required: true },
   ],
 };
 
 const streamsGroupHeartbeatRequestTopicInfoShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "partitions", type: "int32", versions: [0, 32767] },
-    { name: "replicationFactor", type: "int16", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "partitions", type: "int32", versions: [0, 32767], required: true },
+    { name: "replicationFactor", type: "int16", versions: [0, 32767], required: true },
     {
       name: "topicConfigs",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: streamsGroupHeartbeatRequestKeyValueShape,
+      required: true,
     },
   ],
 };
 
 const streamsGroupHeartbeatRequestCopartitionGroupShape: StructShape = {
   fields: [
-    { name: "sourceTopics", type: "int16", array: true, versions: [0, 32767] },
-    { name: "sourceTopicRegex", type: "int16", array: true, versions: [0, 32767] },
-    { name: "repartitionSourceTopics", type: "int16", array: true, versions: [0, 32767] },
+    { name: "sourceTopics", type: "int16", array: true, versions: [0, 32767], required: true },
+    { name: "sourceTopicRegex", type: "int16", array: true, versions: [0, 32767], required: true },
+    {
+      name: "repartitionSourceTopics",
+      type: "int16",
+      array: true,
+      versions: [0, 32767],
+      required: true,
+    },
   ],
 };
 
 const streamsGroupHeartbeatRequestSubtopologyShape: StructShape = {
   fields: [
-    { name: "subtopologyId", type: "string", versions: [0, 32767] },
-    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767] },
+    { name: "subtopologyId", type: "string", versions: [0, 32767], required: true },
+    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767], required: true },
     { name: "sourceTopicRegex", type: "string", array: true, versions: [0, 32767] },
     {
       name: "stateChangelogTopics",
@@ -1816,36 +1834,37 @@ const streamsGroupHeartbeatRequestSubtopologyShape: StructShape = {
 
 const streamsGroupHeartbeatRequestTopologyShape: StructShape = {
   fields: [
-    { name: "epoch", type: "int32", versions: [0, 32767] },
+    { name: "epoch", type: "int32", versions: [0, 32767], required: true },
     {
       name: "subtopologies",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: streamsGroupHeartbeatRequestSubtopologyShape,
+      required: true,
     },
   ],
 };
 
 const streamsGroupHeartbeatRequestTaskIdsShape: StructShape = {
   fields: [
-    { name: "subtopologyId", type: "string", versions: [0, 32767] },
-    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    { name: "subtopologyId", type: "string", versions: [0, 32767], required: true },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const streamsGroupHeartbeatRequestEndpointShape: StructShape = {
   fields: [
-    { name: "host", type: "string", versions: [0, 32767] },
-    { name: "port", type: "uint16", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767], required: true },
+    { name: "port", type: "uint16", versions: [0, 32767], required: true },
   ],
 };
 
 const streamsGroupHeartbeatRequestTaskOffsetShape: StructShape = {
   fields: [
-    { name: "subtopologyId", type: "string", versions: [0, 32767] },
-    { name: "partition", type: "int32", versions: [0, 32767] },
-    { name: "offset", type: "int64", versions: [0, 32767] },
+    { name: "subtopologyId", type: "string", versions: [0, 32767], required: true },
+    { name: "partition", type: "int32", versions: [0, 32767], required: true },
+    { name: "offset", type: "int64", versions: [0, 32767], required: true },
   ],
 };
 
@@ -1855,10 +1874,10 @@ export const streamsGroupHeartbeatRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
-    { name: "memberId", type: "string", versions: [0, 32767] },
-    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
-    { name: "endpointInformationEpoch", type: "int32", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    { name: "memberId", type: "string", versions: [0, 32767], required: true },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "endpointInformationEpoch", type: "int32", versions: [0, 32767], required: true },
     {
       name: "instanceId",
       type: "string",

@@ -801,9 +801,9 @@ export const StreamsGroupTopologyDescriptionUpdateServer: ServerApi<
 
 const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "nodeType", type: "int8", versions: [0, 32767] },
-    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "nodeType", type: "int8", versions: [0, 32767], required: true },
+    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767], required: true },
     {
       name: "sinkTopic",
       type: "string",
@@ -811,20 +811,21 @@ const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape: 
       nullable: [0, 32767],
       default: null,
     },
-    { name: "stores", type: "string", array: true, versions: [0, 32767] },
-    { name: "successors", type: "string", array: true, versions: [0, 32767] },
+    { name: "stores", type: "string", array: true, versions: [0, 32767], required: true },
+    { name: "successors", type: "string", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyShape: StructShape = {
   fields: [
-    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "subtopologyId", type: "string", versions: [0, 32767], required: true },
     {
       name: "nodes",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape,
+      required: true,
     },
   ],
 };
@@ -836,12 +837,14 @@ const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore
       type: "struct",
       versions: [0, 32767],
       struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape,
+      required: true,
     },
     {
       name: "processor",
       type: "struct",
       versions: [0, 32767],
       struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape,
+      required: true,
     },
   ],
 };
@@ -854,6 +857,7 @@ const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionShape: Stru
       array: true,
       versions: [0, 32767],
       struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyShape,
+      required: true,
     },
     {
       name: "globalStores",
@@ -861,6 +865,7 @@ const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionShape: Stru
       array: true,
       versions: [0, 32767],
       struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreShape,
+      required: true,
     },
   ],
 };
@@ -873,14 +878,15 @@ export const streamsGroupTopologyDescriptionUpdateRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
-    { name: "memberId", type: "string", versions: [0, 32767] },
-    { name: "topologyEpoch", type: "int32", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    { name: "memberId", type: "string", versions: [0, 32767], required: true },
+    { name: "topologyEpoch", type: "int32", versions: [0, 32767], required: true },
     {
       name: "topologyDescription",
       type: "struct",
       versions: [0, 32767],
       struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionShape,
+      required: true,
     },
   ],
 };

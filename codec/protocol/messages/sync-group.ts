@@ -11,6 +11,7 @@ import {
   type Bytes,
   decodeCachedText,
   type DecodeOptions,
+  EMPTY,
   type InvalidText,
   type MessageCodec,
   readBytes,
@@ -177,8 +178,8 @@ export interface SyncGroupRequestInit {
   protocolType?: string | null | undefined;
   /** See {@linkcode SyncGroupRequest.protocolName}. */
   protocolName?: string | null | undefined;
-  /** See {@linkcode SyncGroupRequest.assignments}. */
-  assignments: readonly SyncGroupRequestAssignmentInit[];
+  /** See {@linkcode SyncGroupRequest.assignments}. Default: empty. */
+  assignments?: readonly SyncGroupRequestAssignmentInit[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -252,7 +253,7 @@ function writeSyncGroupRequest(w: Writer, m: SyncGroupRequestInit, version: numb
     groupInstanceId = null,
     protocolType = null,
     protocolName = null,
-    assignments,
+    assignments = EMPTY,
     unknownTaggedFields,
   } = m;
   writeString(w, "groupId", groupId, flexible);
@@ -429,8 +430,8 @@ export const SyncGroupServer: ServerApi<SyncGroupRequest, SyncGroupResponseInit>
 
 const syncGroupRequestAssignmentShape: StructShape = {
   fields: [
-    { name: "memberId", type: "string", versions: [0, 32767] },
-    { name: "assignment", type: "bytes", versions: [0, 32767] },
+    { name: "memberId", type: "string", versions: [0, 32767], required: true },
+    { name: "assignment", type: "bytes", versions: [0, 32767], required: true },
   ],
 };
 
@@ -440,9 +441,9 @@ export const syncGroupRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 5,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
-    { name: "generationId", type: "int32", versions: [0, 32767] },
-    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    { name: "generationId", type: "int32", versions: [0, 32767], required: true },
+    { name: "memberId", type: "string", versions: [0, 32767], required: true },
     {
       name: "groupInstanceId",
       type: "string",

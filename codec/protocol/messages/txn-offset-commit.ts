@@ -141,8 +141,8 @@ export interface TxnOffsetCommitRequestPartitionInit {
   committedOffset: bigint;
   /** See {@linkcode TxnOffsetCommitRequestPartition.committedLeaderEpoch}. */
   committedLeaderEpoch?: number | undefined;
-  /** See {@linkcode TxnOffsetCommitRequestPartition.committedMetadata}. */
-  committedMetadata: string | null;
+  /** See {@linkcode TxnOffsetCommitRequestPartition.committedMetadata}. Default: "". */
+  committedMetadata?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -344,7 +344,7 @@ function writeTxnOffsetCommitRequestPartitionList(
       partitionIndex,
       committedOffset,
       committedLeaderEpoch = -1,
-      committedMetadata,
+      committedMetadata = "",
       unknownTaggedFields,
     } = m;
     const atPartitionIndex = w.reserve(12);
@@ -707,6 +707,15 @@ export const TxnOffsetCommit: Api<TxnOffsetCommitRequestInit, TxnOffsetCommitRes
   maxVersion: 6,
   flexibleFrom: 3,
   throttlesFrom: 1,
+  topicIds: {
+    from: 6,
+    request: [
+      { path: ["topics"], nameField: "name" },
+    ],
+    response: [
+      { path: ["topics"], nameField: "name" },
+    ],
+  },
   encodeRequest: encodeTxnOffsetCommitRequest,
   decodeResponse: decodeTxnOffsetCommitResponse,
 };
@@ -727,8 +736,8 @@ export const TxnOffsetCommitServer: ServerApi<
 
 const txnOffsetCommitRequestPartitionShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "committedOffset", type: "int64", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "committedOffset", type: "int64", versions: [0, 32767], required: true },
     {
       name: "committedLeaderEpoch",
       type: "int32",
@@ -750,6 +759,7 @@ const txnOffsetCommitRequestTopicShape: StructShape = {
       array: true,
       versions: [0, 32767],
       struct: txnOffsetCommitRequestPartitionShape,
+      required: true,
     },
   ],
 };
@@ -760,10 +770,10 @@ export const txnOffsetCommitRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 6,
   fields: [
-    { name: "transactionalId", type: "string", versions: [0, 32767] },
-    { name: "groupId", type: "string", versions: [0, 32767] },
-    { name: "producerId", type: "int64", versions: [0, 32767] },
-    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
+    { name: "transactionalId", type: "string", versions: [0, 32767], required: true },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
+    { name: "producerId", type: "int64", versions: [0, 32767], required: true },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767], required: true },
     { name: "generationIdOrMemberEpoch", type: "int32", versions: [3, 32767], default: -1 },
     { name: "memberId", type: "string", versions: [3, 32767] },
     {
@@ -779,6 +789,7 @@ export const txnOffsetCommitRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: txnOffsetCommitRequestTopicShape,
+      required: true,
     },
   ],
 };

@@ -280,7 +280,7 @@ export const unregisterBrokerRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 

@@ -292,7 +292,7 @@ export const unregisterControllerRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "controllerId", type: "int32", versions: [0, 32767] },
+    { name: "controllerId", type: "int32", versions: [0, 32767], required: true },
   ],
 };
 

@@ -504,8 +504,8 @@ export const UpdateFeaturesServer: ServerApi<UpdateFeaturesRequest, UpdateFeatur
 
 const updateFeaturesRequestFeatureUpdateKeyShape: StructShape = {
   fields: [
-    { name: "feature", type: "string", versions: [0, 32767] },
-    { name: "maxVersionLevel", type: "int16", versions: [0, 32767] },
+    { name: "feature", type: "string", versions: [0, 32767], required: true },
+    { name: "maxVersionLevel", type: "int16", versions: [0, 32767], required: true },
     { name: "allowDowngrade", type: "bool", versions: [0, 0] },
     { name: "upgradeType", type: "int8", versions: [1, 32767], default: 1 },
   ],
@@ -524,6 +524,7 @@ export const updateFeaturesRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: updateFeaturesRequestFeatureUpdateKeyShape,
+      required: true,
     },
     { name: "validateOnly", type: "bool", versions: [1, 32767] },
   ],

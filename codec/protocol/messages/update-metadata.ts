@@ -868,20 +868,20 @@ export const UpdateMetadataServer: ServerApi<UpdateMetadataRequest, UpdateMetada
 const updateMetadataRequestPartitionStateShape: StructShape = {
   fields: [
     { name: "topicName", type: "string", versions: [0, 4], ignorable: true },
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
-    { name: "leader", type: "int32", versions: [0, 32767] },
-    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
-    { name: "isr", type: "int32", array: true, versions: [0, 32767] },
-    { name: "zkVersion", type: "int32", versions: [0, 32767] },
-    { name: "replicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "leader", type: "int32", versions: [0, 32767], required: true },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "isr", type: "int32", array: true, versions: [0, 32767], required: true },
+    { name: "zkVersion", type: "int32", versions: [0, 32767], required: true },
+    { name: "replicas", type: "int32", array: true, versions: [0, 32767], required: true },
     { name: "offlineReplicas", type: "int32", array: true, versions: [4, 32767], ignorable: true },
   ],
 };
 
 const updateMetadataRequestTopicStateShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [5, 32767] },
+    { name: "topicName", type: "string", versions: [5, 32767], required: true },
     { name: "topicId", type: "uuid", versions: [7, 32767], ignorable: true },
     {
       name: "partitionStates",
@@ -889,22 +889,23 @@ const updateMetadataRequestTopicStateShape: StructShape = {
       array: true,
       versions: [5, 32767],
       struct: updateMetadataRequestPartitionStateShape,
+      required: true,
     },
   ],
 };
 
 const updateMetadataRequestEndpointShape: StructShape = {
   fields: [
-    { name: "port", type: "int32", versions: [1, 32767] },
-    { name: "host", type: "string", versions: [1, 32767] },
+    { name: "port", type: "int32", versions: [1, 32767], required: true },
+    { name: "host", type: "string", versions: [1, 32767], required: true },
     { name: "listener", type: "string", versions: [3, 32767], ignorable: true },
-    { name: "securityProtocol", type: "int16", versions: [1, 32767] },
+    { name: "securityProtocol", type: "int16", versions: [1, 32767], required: true },
   ],
 };
 
 const updateMetadataRequestBrokerShape: StructShape = {
   fields: [
-    { name: "id", type: "int32", versions: [0, 32767] },
+    { name: "id", type: "int32", versions: [0, 32767], required: true },
     { name: "v0Host", type: "string", versions: [0, 0], ignorable: true },
     { name: "v0Port", type: "int32", versions: [0, 0], ignorable: true },
     {
@@ -925,10 +926,10 @@ export const updateMetadataRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 8,
   fields: [
-    { name: "controllerId", type: "int32", versions: [0, 32767] },
+    { name: "controllerId", type: "int32", versions: [0, 32767], required: true },
     { name: "isKRaftController", type: "bool", versions: [8, 32767] },
     { name: "type", type: "int8", versions: [8, 32767], tagged: [8, 32767] },
-    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "brokerEpoch", type: "int64", versions: [5, 32767], default: -1n, ignorable: true },
     {
       name: "ungroupedPartitionStates",
@@ -950,6 +951,7 @@ export const updateMetadataRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: updateMetadataRequestBrokerShape,
+      required: true,
     },
   ],
 };

@@ -604,16 +604,16 @@ export const UpdateRaftVoterServer: ServerApi<
 
 const updateRaftVoterRequestListenerShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "host", type: "string", versions: [0, 32767] },
-    { name: "port", type: "uint16", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "host", type: "string", versions: [0, 32767], required: true },
+    { name: "port", type: "uint16", versions: [0, 32767], required: true },
   ],
 };
 
 const updateRaftVoterRequestKRaftVersionFeatureShape: StructShape = {
   fields: [
-    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
-    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767], required: true },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767], required: true },
   ],
 };
 
@@ -623,22 +623,30 @@ export const updateRaftVoterRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 0,
   fields: [
-    { name: "clusterId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
-    { name: "currentLeaderEpoch", type: "int32", versions: [0, 32767] },
-    { name: "voterId", type: "int32", versions: [0, 32767] },
-    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      required: true,
+    },
+    { name: "currentLeaderEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "voterId", type: "int32", versions: [0, 32767], required: true },
+    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "listeners",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: updateRaftVoterRequestListenerShape,
+      required: true,
     },
     {
       name: "kRaftVersionFeature",
       type: "struct",
       versions: [0, 32767],
       struct: updateRaftVoterRequestKRaftVersionFeatureShape,
+      required: true,
     },
   ],
 };

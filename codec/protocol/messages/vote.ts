@@ -755,26 +755,27 @@ export const VoteServer: ServerApi<VoteRequest, VoteResponseInit> = {
 
 const voteRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
-    { name: "replicaEpoch", type: "int32", versions: [0, 32767] },
-    { name: "replicaId", type: "int32", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767], required: true },
+    { name: "replicaEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "replicaId", type: "int32", versions: [0, 32767], required: true },
     { name: "replicaDirectoryId", type: "uuid", versions: [1, 32767], ignorable: true },
     { name: "voterDirectoryId", type: "uuid", versions: [1, 32767], ignorable: true },
-    { name: "lastOffsetEpoch", type: "int32", versions: [0, 32767] },
-    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastOffsetEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "lastOffset", type: "int64", versions: [0, 32767], required: true },
     { name: "preVote", type: "bool", versions: [2, 32767] },
   ],
 };
 
 const voteRequestTopicDataShape: StructShape = {
   fields: [
-    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: voteRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
@@ -799,6 +800,7 @@ export const voteRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: voteRequestTopicDataShape,
+      required: true,
     },
   ],
 };

@@ -737,19 +737,19 @@ export const WriteShareGroupStateServer: ServerApi<
 
 const writeShareGroupStateRequestStateBatchShape: StructShape = {
   fields: [
-    { name: "firstOffset", type: "int64", versions: [0, 32767] },
-    { name: "lastOffset", type: "int64", versions: [0, 32767] },
-    { name: "deliveryState", type: "int8", versions: [0, 32767] },
-    { name: "deliveryCount", type: "int16", versions: [0, 32767] },
+    { name: "firstOffset", type: "int64", versions: [0, 32767], required: true },
+    { name: "lastOffset", type: "int64", versions: [0, 32767], required: true },
+    { name: "deliveryState", type: "int8", versions: [0, 32767], required: true },
+    { name: "deliveryCount", type: "int16", versions: [0, 32767], required: true },
   ],
 };
 
 const writeShareGroupStateRequestPartitionDataShape: StructShape = {
   fields: [
-    { name: "partition", type: "int32", versions: [0, 32767] },
-    { name: "stateEpoch", type: "int32", versions: [0, 32767] },
-    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
-    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767], required: true },
+    { name: "stateEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], required: true },
+    { name: "startOffset", type: "int64", versions: [0, 32767], required: true },
     {
       name: "deliveryCompleteCount",
       type: "int32",
@@ -763,19 +763,21 @@ const writeShareGroupStateRequestPartitionDataShape: StructShape = {
       array: true,
       versions: [0, 32767],
       struct: writeShareGroupStateRequestStateBatchShape,
+      required: true,
     },
   ],
 };
 
 const writeShareGroupStateRequestWriteStateDataShape: StructShape = {
   fields: [
-    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], required: true },
     {
       name: "partitions",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: writeShareGroupStateRequestPartitionDataShape,
+      required: true,
     },
   ],
 };
@@ -786,13 +788,14 @@ export const writeShareGroupStateRequestShape: Shape = {
   minVersion: 0,
   maxVersion: 1,
   fields: [
-    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: writeShareGroupStateRequestWriteStateDataShape,
+      required: true,
     },
   ],
 };

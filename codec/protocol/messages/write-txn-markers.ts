@@ -713,24 +713,25 @@ export const WriteTxnMarkersServer: ServerApi<
 
 const writeTxnMarkersRequestWritableTxnMarkerTopicShape: StructShape = {
   fields: [
-    { name: "name", type: "string", versions: [0, 32767] },
-    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], required: true },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767], required: true },
   ],
 };
 
 const writeTxnMarkersRequestWritableTxnMarkerShape: StructShape = {
   fields: [
-    { name: "producerId", type: "int64", versions: [0, 32767] },
-    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
-    { name: "transactionResult", type: "bool", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767], required: true },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767], required: true },
+    { name: "transactionResult", type: "bool", versions: [0, 32767], required: true },
     {
       name: "topics",
       type: "struct",
       array: true,
       versions: [0, 32767],
       struct: writeTxnMarkersRequestWritableTxnMarkerTopicShape,
+      required: true,
     },
-    { name: "coordinatorEpoch", type: "int32", versions: [0, 32767] },
+    { name: "coordinatorEpoch", type: "int32", versions: [0, 32767], required: true },
     { name: "transactionVersion", type: "int8", versions: [2, 32767], ignorable: true },
   ],
 };
@@ -747,6 +748,7 @@ export const writeTxnMarkersRequestShape: Shape = {
       array: true,
       versions: [0, 32767],
       struct: writeTxnMarkersRequestWritableTxnMarkerShape,
+      required: true,
     },
   ],
 };

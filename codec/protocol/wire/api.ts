@@ -22,10 +22,30 @@ export interface Api<Req, Res> {
    * (KIP-219). It is absent if the client never has to wait.
    */
   readonly throttlesFrom?: number;
+  /**
+   * Present if later versions identify topics by ID instead of by name (KIP-516). Clients use it to
+   * convert between the two.
+   */
+  readonly topicIds?: {
+    /** The first version that has IDs. */
+    readonly from: number;
+    /** The lists of topics in a request. */
+    readonly request: readonly TopicList[];
+    /** The lists of topics in a response. */
+    readonly response: readonly TopicList[];
+  };
   /** Encodes a request body, without size prefix or header. */
   encodeRequest(message: Req, version: number): Uint8Array;
   /** Decodes a response body, without size prefix or header. */
   decodeResponse(body: Uint8Array, version: number, options?: DecodeOptions): Res;
+}
+
+/** The location of a list of topics in a message. Each entry has a name and a `topicId`. */
+export interface TopicList {
+  /** The nested arrays that lead to the entries, such as `["groups", "topics"]`. */
+  readonly path: readonly string[];
+  /** The field of an entry that has the topic's name. */
+  readonly nameField: string;
 }
 
 /**

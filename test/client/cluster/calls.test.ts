@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Route } from "../../../codec/client/cluster/mod.ts";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
 import {
   ClusterHarness,
@@ -78,11 +77,6 @@ describe("Cluster call results", () => {
       ["is too large", { message: { statesFilter: ["x".repeat(1_000)] } }, {
         reason: "FRAME_TOO_LARGE",
         sent: "no",
-      }],
-      ["is a Produce with acks=0", { api: Produce, message: { acks: 0 } }, {
-        reason: "ENCODE",
-        sent: "no",
-        detail: expect.stringContaining("acks=0"),
       }],
       ["gets a response that cannot be decoded", { api: { ...ListGroups, decodeResponse } }, {
         reason: "DECODE",

@@ -520,7 +520,7 @@ describe("BrokerClient.send", () => {
       await getRejection(client.send(Echo, "x")),
     ] as Error[];
     expect(errors.map(String)).toEqual([
-      "TypeError: Cannot call Produce with acks=0: the broker sends no response. Use BrokerClient.send() instead.",
+      "TypeError: Cannot call Produce with acks=0: the broker sends no response. Use send() instead.",
       ...["Produce", "Produce", "Echo"].map((name) =>
         `TypeError: Cannot send ${name}: send() is only for Produce with acks=0. Use call() instead.`
       ),

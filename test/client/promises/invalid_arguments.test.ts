@@ -52,7 +52,7 @@ describe("a cluster client", () => {
   it("rejects an invalid redirector with an OptionsError", async () => {
     const client = await openCluster();
     await client.close();
-    expect(() => client.setRedirector("a:1 => b:2" as never)).toThrow(OptionsError);
+    expect(() => client.setRedirector(5 as never)).toThrow(OptionsError);
   });
 
   it("rejects a topic name that cannot be encoded with an OptionsError", async () => {

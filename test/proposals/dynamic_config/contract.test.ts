@@ -142,7 +142,7 @@ describe("DynamicConfig input validation", () => {
       { ...START, config: undefined },
       { ...START, config: null },
       ...[2, "1"].map((acks) => withConfig({ acks })),
-      ...[undefined, null, { effective: true }, { explicit: true }]
+      ...[null, { effective: true }, { explicit: true }]
         .map((acksLocked) => withConfig({ acksLocked })),
       ...[NaN, 1.5].map((sessionTimeoutMs) => withConfig({ sessionTimeoutMs })),
       withConfig({ heartbeatIntervalMs: "3000" }),

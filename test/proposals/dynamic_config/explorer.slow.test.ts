@@ -75,12 +75,12 @@ class Model implements Subject<State> {
   readonly random = new FixedRandom();
   readonly first: State;
   readonly #options: typeof SHORT_TIMEOUTS & DynamicConfigOptions;
-  readonly #config: StaticConfig;
+  readonly #config: Required<StaticConfig>;
   readonly #role: Role;
   readonly #staticValues: Record<string, number>;
   readonly #inputs: Record<string, DynamicConfigInput>;
 
-  constructor(role: Role, config: StaticConfig, options: Partial<DynamicConfigOptions>) {
+  constructor(role: Role, config: Required<StaticConfig>, options: Partial<DynamicConfigOptions>) {
     this.#role = role;
     this.#config = config;
     this.#options = { ...SHORT_TIMEOUTS, ...options };
@@ -268,7 +268,7 @@ function chooseHealthyInput(observed: Observed): string {
 }
 
 const NO_DELAYS = { gateMs: 0, metadataMaxAgeMs: 0, retryBackoffMs: 0, retryBackoffMaxMs: 0 };
-const SCENARIOS: [name: string, Role, StaticConfig, Partial<DynamicConfigOptions>][] = [
+const SCENARIOS: [name: string, Role, Required<StaticConfig>, Partial<DynamicConfigOptions>][] = [
   ["a producer", "producer", STATIC, {}],
   ["a producer with a generated ID", "producer", STATIC, {
     enabled: true,

@@ -178,6 +178,20 @@ describe("followConfig", () => {
     expect(clock.pending).toBe(0);
   });
 
+  it("needs only the settings of its role", async () => {
+    const producer = await new Fixture().start("producer", { config: { acks: 1 } });
+    expect(producer.follower.values.acks).toBe(1);
+    producer.store!.put("shop", "acks", "0");
+    await producer.poll();
+    expect(producer.follower.values.acks).toBe(0);
+    await producer.end();
+
+    const config = { sessionTimeoutMs: 10_000 };
+    const consumer = await new Fixture().start("consumer", { config });
+    expect(consumer.follower.values).toMatchObject({ ...config, heartbeatIntervalMs: 3_000 });
+    await consumer.end();
+  });
+
   it("rejects an invalid client and unknown or invalid options", () => {
     const call = () => Promise.reject(new Error("Unexpected call"));
     const options = { clientId: "shop", role: "producer", config: STATIC } as const;

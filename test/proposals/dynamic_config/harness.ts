@@ -18,7 +18,7 @@ export const SESSION = "session.timeout.ms";
 export const HEARTBEAT = "heartbeat.interval.ms";
 export const OPTIONS: DynamicConfigOptions = { seed: 1, clientId: "shop" };
 
-export const STATIC: StaticConfig = {
+export const STATIC: Required<StaticConfig> = {
   acks: 1,
   acksLocked: { effective: false, explicit: false },
   sessionTimeoutMs: 45_000,
@@ -27,14 +27,14 @@ export const STATIC: StaticConfig = {
 };
 
 /** An idempotent producer, which requires `acks=all`. */
-export const LOCKED: StaticConfig = {
+export const LOCKED: Required<StaticConfig> = {
   ...STATIC,
   acks: -1,
   acksLocked: { effective: true, explicit: false },
 };
 
 /** A consumer whose timeouts the broker controls (KIP-848). */
-export const MANAGED: StaticConfig = { ...STATIC, groupProtocol: "consumer" };
+export const MANAGED: Required<StaticConfig> = { ...STATIC, groupProtocol: "consumer" };
 
 /** Returns response entries with the client ID's values, followed by the defaults. */
 export function toEntries(client: Values, defaults: Values = {}): Entry[] {

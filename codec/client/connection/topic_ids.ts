@@ -1,0 +1,145 @@
+// Lets callers name topics although newer versions of some APIs identify them by ID (KIP-516).
+//
+// Kafka's schemas mark both the name and the ID as ignorable, so an encoder drops the one that the
+// version lacks and writes the default of the other. These functions make sure that it has the one
+// that it needs. They run before the encoder, and leave malformed messages for it to reject.
+
+import { type Api, EncodeError, type TopicList, ZERO_UUID } from "../../protocol/wire/mod.ts";
+import type { VersionTable } from "./effects.ts";
+
+type TopicApi = Omit<Api<never, unknown>, "encodeRequest" | "decodeResponse">;
+type Struct = Record<string, unknown>;
+
+/** One entry of a list of topics. */
+interface Topic {
+  readonly struct: Struct;
+  readonly nameField: string;
+  /** The location of the entry in its message. */
+  readonly path: readonly (string | number)[];
+  readonly name: string | undefined;
+  readonly id: string | undefined;
+}
+
+/**
+ * Returns the version in which to send a request: `highest`, unless that needs a topic ID that the
+ * request lacks.
+ *
+ * @throws {EncodeError} If no version from `lowest` to `highest` can identify all of its topics.
+ */
+export function selectVersion(
+  api: TopicApi,
+  message: unknown,
+  lowest: number,
+  highest: number,
+): number {
+  if (!api.topicIds) return highest;
+  const { from, request } = api.topicIds;
+  const { topics, selectsAll } = findTopics(message, request);
+  const withoutId = topics.find(({ id }) => id === undefined);
+  const withoutName = topics.find(({ name }) => name === undefined);
+  // The response to a request for all topics would have IDs that the client has never seen.
+  if ((withoutId || selectsAll) && !withoutName && lowest < from) {
+    return Math.min(highest, from - 1);
+  }
+  const invalid = highest < from ? withoutName : withoutId;
+  if (!invalid) return highest;
+  const { name, nameField, path } = invalid;
+  let problem = `set ${nameField} to the name of the topic`;
+  if (highest < from) problem = `version ${highest} identifies topics by name, so ${problem}`;
+  else if (name !== undefined) {
+    problem = `version ${highest} identifies topics by ID, and the ID of ${JSON.stringify(name)} ` +
+      `is unknown. Check that the topic exists, set topicId, or use a version below ${from}.`;
+  }
+  throw new EncodeError(`${api.name}Request`, path, problem);
+}
+
+/** Returns the names of the topics whose IDs must be looked up before a request can be sent. */
+export function listRequiredLookups(
+  api: TopicApi,
+  message: unknown,
+  versions: VersionTable,
+): string[] {
+  const range = versions[api.key];
+  if (!api.topicIds || !range) return [];
+  const { from, request } = api.topicIds;
+  if (Math.min(api.maxVersion, range.max) < from) return [];
+  const { topics } = findTopics(message, request);
+  const canUseNames = Math.max(api.minVersion, range.min) < from &&
+    topics.every(({ name }) => name !== undefined);
+  if (canUseNames) return [];
+  return [...new Set(topics.flatMap(({ name, id }) => id === undefined ? name ?? [] : []))];
+}
+
+/**
+ * Returns a copy of a request with the topic IDs that it lacks and `findId` knows, or the request
+ * itself if there are none.
+ */
+export function addTopicIds(
+  api: TopicApi,
+  message: unknown,
+  findId: (name: string) => string | undefined,
+): unknown {
+  if (!api.topicIds) return message;
+  const copies = new Map<unknown, Struct>();
+  const copy = (value: Struct): Struct => {
+    if (!copies.has(value)) {
+      const created = (Array.isArray(value) ? [...value] : { ...value }) as Struct;
+      copies.set(value, created).set(created, created);
+    }
+    return copies.get(value)!;
+  };
+  for (const { name, id, path } of findTopics(message, api.topicIds.request).topics) {
+    const topicId = id === undefined && name !== undefined ? findId(name) : undefined;
+    if (topicId === undefined || topicId === ZERO_UUID) continue;
+    let parent = copy(message as Struct);
+    for (const key of path) parent = parent[key] = copy(parent[key] as Struct);
+    parent["topicId"] = topicId;
+  }
+  return copies.get(message) ?? message;
+}
+
+/** Sets the missing topic names of a decoded response, from its request or else with `findName`. */
+export function addTopicNames(
+  api: TopicApi,
+  request: unknown,
+  response: unknown,
+  findName: (id: string) => string | undefined,
+): void {
+  if (!api.topicIds) return;
+  const { topics } = findTopics(request, api.topicIds.request);
+  const names = new Map(topics.map(({ id, name }) => [id, name]));
+  for (
+    const { struct, nameField, name, id } of findTopics(response, api.topicIds.response).topics
+  ) {
+    if (name === undefined && id !== undefined) {
+      struct[nameField] = names.get(id) ?? findName(id) ?? "";
+    }
+  }
+}
+
+/** Lists the topics of a message. `selectsAll` is whether one of the lists is `null`. */
+function findTopics(
+  message: unknown,
+  lists: readonly TopicList[],
+): { topics: Topic[]; selectsAll: boolean } {
+  const topics: Topic[] = [];
+  let selectsAll = false;
+  const visit = (value: unknown, list: TopicList, depth: number, path: Topic["path"]): void => {
+    if (typeof value !== "object" || value === null) return;
+    const struct = value as Struct;
+    const key = list.path[depth];
+    if (key === undefined) {
+      const { nameField } = list;
+      const { [nameField]: name, topicId } = struct as Record<string, string | undefined>;
+      const id = topicId === ZERO_UUID ? undefined : topicId;
+      topics.push({ struct, nameField, path, name: name || undefined, id });
+      return;
+    }
+    const elements = struct[key];
+    selectsAll ||= elements === null;
+    if (!Array.isArray(elements)) return;
+    elements.forEach((element, i) => visit(element, list, depth + 1, [...path, key, i]));
+  };
+  for (const list of lists) visit(message, list, 0, []);
+  return { topics, selectsAll };
+}
