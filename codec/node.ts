@@ -1,11 +1,14 @@
 /**
- * The Kafka clients for Node and Bun, connected through `node:net` and `node:tls`.
+ * The Kafka clients for Node and Bun, connected through `node:net` and `node:tls`, and the
+ * cryptography for decrypting captures.
  *
  * @module
  */
+import { createDecipheriv, createHmac } from "node:crypto";
 import { lookup } from "node:dns/promises";
 import { connect as connectTcp, type Socket } from "node:net";
 import { checkServerIdentity, connect as connectTls } from "node:tls";
+import type { TlsCrypto } from "./capture/tls/crypto.ts";
 import { abortable } from "./client/dialers/abortable.ts";
 import type { Dialer, Duplex } from "./client/dialers/dialer.ts";
 import { pushDuplex } from "./client/dialers/push_duplex.ts";
@@ -159,3 +162,29 @@ function isCertificateError(code: unknown): boolean {
   if (typeof code !== "string") return false;
   return code.startsWith("ERR_") ? code.startsWith("ERR_TLS_CERT") : /^[A-Z]+_/.test(code);
 }
+
+const TAG_BYTES = 16;
+
+/**
+ * Implements the `tlsCrypto` option of `kafka-wire/capture` with `node:crypto`. It also works on
+ * Deno.
+ */
+export const tlsCrypto: TlsCrypto = {
+  hmac: (hash, key, data) => createHmac(hash, key).update(data).digest(),
+  decrypt(cipher, key, nonce, additionalData, ciphertext) {
+    // The three ciphers have the same methods, but each has its own overload.
+    const decipher = createDecipheriv(cipher as "aes-128-gcm", key, nonce, {
+      authTagLength: TAG_BYTES,
+    });
+    decipher.setAAD(additionalData);
+    decipher.setAuthTag(ciphertext.subarray(-TAG_BYTES));
+    const plaintext = decipher.update(ciphertext.subarray(0, -TAG_BYTES));
+    try {
+      decipher.final();
+    } catch {
+      return undefined;
+    }
+    // Decoded messages contain views of this array, and a Buffer's slice() does not copy.
+    return new Uint8Array(plaintext.buffer, plaintext.byteOffset, plaintext.length);
+  },
+};

@@ -42,13 +42,13 @@ export interface FrameHeader {
 
 /** The location of an event's bytes. */
 export interface ByteRange {
-  /** The offset of the first byte within its direction of the connection. */
+  /** The offset of the first byte within its direction of the connection, after any decryption. */
   readonly stream: number;
   /** The number of bytes, including the size prefix and any missing bytes. */
   readonly length: number;
   /** The number of bytes that were not captured, or that were discarded to save memory. */
   readonly missing: number;
-  /** The ranges of the file that contain the bytes, in stream order. Empty if they are unknown. */
+  /** The ranges of the file that contain the bytes, in order. Empty if unknown or encrypted. */
   readonly file: readonly (readonly [offset: number, length: number])[];
 }
 
@@ -274,6 +274,9 @@ export interface TcpConnectionEvent extends ConnectionEventBase {
    *
    * - `open`: the connection was accepted.
    * - `midstream`: it was opened before the capture started.
+   * - `tls`: it uses TLS. This replaces `open` and `midstream`, whether or not the connection is
+   *   decrypted. It is repeated if the keys arrive late, and is followed by `not-kafka` if the
+   *   plaintext is another protocol.
    * - `closed`: it ended with a FIN, even if an RST followed, or for the cause in `detail`.
    * - `reset`: it ended with an RST.
    * - `refused`: the server or a firewall rejected the SYN with an RST or an ICMP error.
@@ -284,6 +287,7 @@ export interface TcpConnectionEvent extends ConnectionEventBase {
   readonly state:
     | "open"
     | "midstream"
+    | "tls"
     | "closed"
     | "reset"
     | "refused"
@@ -303,13 +307,76 @@ export interface TcpConnectionEvent extends ConnectionEventBase {
    * - `open`: a PROXY protocol header, such as `proxy-v2 203.0.113.7:4711`.
    * - `closed` and `reset`: the cause, such as `fin by client`, `idle` or `end of capture`.
    * - `refused` and `unanswered`: the evidence, such as `ICMP port unreachable`.
-   * - `not-kafka`: the protocol, such as `tls 1.3, SNI broker.example`, `http` or `unknown`.
+   * - `tls`: the contents of `tls` in words, and any PROXY protocol header.
+   * - `not-kafka`: the protocol, such as `http` or `unknown`.
    */
   readonly detail?: string;
-  /** For a TLS connection, an explanation of how to decrypt it. */
+  /** For the state `tls`, the parameters of the connection and whether it is decrypted. */
+  readonly tls?: TlsInfo;
+  /** At the end of a TLS connection, the number of bytes that were not decrypted, if any. */
+  readonly encryptedBytes?: number;
+  /** What to do about a TLS connection that is not decrypted. It depends only on `tls.reason`. */
   readonly advice?: string;
   /** The location of the PROXY protocol header, if there is one. */
   readonly range?: ByteRange;
+}
+
+/** What the handshake of a TLS connection shows, and whether its messages are decoded. */
+export interface TlsInfo {
+  /** The version, such as `1.3`. Without a ServerHello, it is the highest that the client offers. */
+  readonly version?: string;
+  /** IANA's name, such as `TLS_AES_128_GCM_SHA256`, or the number of a rare suite, such as `0xc0ac`. */
+  readonly cipherSuite?: string;
+  /** The host name that the client requested (SNI, RFC 6066). */
+  readonly serverName?: string;
+  /** Whether the application data is decrypted. If it is, its messages follow as ordinary events. */
+  readonly decrypted: boolean;
+  /** Why the connection is not decrypted. */
+  readonly reason?: TlsFailure;
+}
+
+/**
+ * Why a TLS connection is not decrypted. These two reasons are problems of the client or the broker:
+ *
+ * - `no-server-hello`: the server closed the connection after the ClientHello, without sending
+ *   anything. A plaintext listener does that.
+ * - `handshake-failed`: a fatal alert ended the handshake. A `tls-alert` warning follows.
+ *
+ * The others concern only the capture and the keys:
+ *
+ * - `no-key-log`: no key log was supplied, and the capture contains none.
+ * - `no-crypto`: the capture contains a key log, but the `tlsCrypto` option is not set.
+ * - `no-key`: the key log has no secrets for this connection.
+ * - `key-log-full`: like `no-key`, but the key log is so large that its start was dropped.
+ * - `wrong-key`: the secrets for this connection do not decrypt it.
+ * - `unsupported`: it does not use TLS 1.2 or 1.3 with AES-GCM or ChaCha20-Poly1305.
+ * - `no-handshake`: the ClientHello or the ServerHello was not captured.
+ * - `no-data`: the connection or the capture ended before any application data.
+ */
+export type TlsFailure =
+  | "no-server-hello"
+  | "handshake-failed"
+  | "no-key-log"
+  | "no-crypto"
+  | "no-key"
+  | "key-log-full"
+  | "wrong-key"
+  | "unsupported"
+  | "no-handshake"
+  | "no-data";
+
+/** A TLS alert (RFC 8446, section 6). The alerts of a normal shutdown are not reported. */
+export interface TlsAlert {
+  /** The side that sent the alert. */
+  readonly sender: "client" | "server";
+  /**
+   * The name in the RFC, such as `unknown_ca`, `certificate_required` or `handshake_failure`. It is
+   * `encrypted` if a client without a key log ended a TLS 1.3 handshake, which nearly always means
+   * that it rejected the server's certificate.
+   */
+  readonly name: string;
+  /** Whether the alert ends the connection. */
+  readonly fatal: boolean;
 }
 
 /** Bytes of a Kafka connection that are not part of any frame that could be found. */
@@ -328,8 +395,15 @@ export interface GapEvent extends ConnectionEventBase {
    * - `bad-length`: a size prefix is negative or exceeds `limits.frameBytes`.
    * - `capture-start`: the capture starts in the middle of a frame.
    * - `stream-end`: the connection or the capture ends in the middle of a frame.
+   * - `encrypted`: TLS records could not be decrypted. Their bytes count as not captured.
    */
-  readonly cause: "lost-segment" | "snaplen" | "bad-length" | "capture-start" | "stream-end";
+  readonly cause:
+    | "lost-segment"
+    | "snaplen"
+    | "bad-length"
+    | "capture-start"
+    | "stream-end"
+    | "encrypted";
   /** The number of contiguous bytes scanned before the next frame, or null if none was found. */
   readonly resyncedAfter: number | null;
   /** The location of the bytes. */
@@ -356,6 +430,11 @@ export interface WarningEvent {
   readonly count: number;
   /** For `folded`, the size of the suppressed frames. For `given-up`, the bytes discarded. */
   readonly bytes?: number;
+  /**
+   * For `tls-alert`, an alert on a TLS connection. For `tls-required`, the alert with which a TLS
+   * listener responded to a plaintext Kafka client.
+   */
+  readonly alert?: TlsAlert;
   /** For `link-type`, the unsupported link type. `count` is then the number of packets. */
   readonly linkType?: number;
 }

@@ -10,3 +10,5 @@ export { type ConnectionInfo, KafkaTracker } from "./kafka/kafka_tracker.ts";
 export { openBatches } from "./kafka/record_sets.ts";
 export type { CaptureLimits, CaptureOptions } from "./options.ts";
 export type { CaptureTime, TcpEndpoint } from "./packet.ts";
+export type { TlsCrypto } from "./tls/crypto.ts";
+export { KeyLog } from "./tls/key_log.ts";

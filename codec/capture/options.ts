@@ -11,10 +11,13 @@ import {
   type Checks,
   either,
   oneOf,
+  required,
   validateOptions,
 } from "../protocol/options/validate.ts";
 import type { Decompress } from "../protocol/records/mod.ts";
 import type { FrameHeader } from "./event.ts";
+import type { TlsCrypto } from "./tls/crypto.ts";
+import { KeyLog } from "./tls/key_log.ts";
 
 /** Limits on memory and waiting. Durations are in capture time, as given by packet timestamps. */
 export interface CaptureLimits {
@@ -95,6 +98,20 @@ export interface CaptureOptions {
    * records regardless of this option.
    */
   readonly showRecords?: boolean;
+  /**
+   * The contents of a TLS key log (RFC 9850, also known as SSLKEYLOGFILE), never its path. It
+   * requires `tlsCrypto`. The key logs inside a pcapng file are used as well.
+   */
+  readonly keyLog?: string | Uint8Array | KeyLog;
+  /** The cryptography for decrypting TLS, such as `tlsCrypto` from `kafka-wire/node`. */
+  readonly tlsCrypto?: TlsCrypto;
+  /**
+   * Receives decrypted data, and returns the file offset under which `range.file` refers to it. The
+   * inspector uses this to read decrypted frames again.
+   *
+   * @internal
+   */
+  readonly storePlaintext?: (bytes: Uint8Array) => number;
   /** Overrides for the default limits. */
   readonly limits?: Partial<CaptureLimits>;
   /** Which events have `rawBytes`. Defaults to `"on-error"`, meaning the undecodable frames. */
@@ -136,11 +153,26 @@ const CHECKS: Checks<CaptureOptions> = {
   userLinkTypes: anArrayOf(anInteger(0, 65_535)),
   redact: aBoolean,
   showRecords: aBoolean,
+  keyLog: {
+    expected: "a string, a Uint8Array or a KeyLog",
+    test: (value) =>
+      typeof value === "string" || value instanceof Uint8Array || value instanceof KeyLog,
+  },
+  tlsCrypto: {
+    expected: 'an object with the methods hmac and decrypt, such as tlsCrypto of "kafka-wire/node"',
+    test: (value) => {
+      const { hmac, decrypt } = Object(value);
+      return typeof hmac === "function" && typeof decrypt === "function";
+    },
+    secret: true,
+  },
+  storePlaintext: aFunction,
   limits: anObject(Object.fromEntries(Object.keys(DEFAULT_LIMITS).map((key) => [key, aNumber(0)]))),
   keepRaw: oneOf("always", "on-error", "never"),
 };
 
 /** Throws an `OptionsError` if an option is unknown or invalid. */
 export function validateCaptureOptions(options: CaptureOptions): void {
-  validateOptions(options, CHECKS);
+  const tlsCrypto = options?.keyLog === undefined ? CHECKS.tlsCrypto : required(CHECKS.tlsCrypto);
+  validateOptions(options, { ...CHECKS, tlsCrypto });
 }

@@ -50,12 +50,11 @@ export interface CaptureProblem {
 }
 
 /** File metadata that is not a packet. */
-export interface CaptureNote {
-  readonly kind: "note";
-  /** `lost`: the capture tool dropped `count` packets. `tls-keys`: the file has a TLS key log. */
-  readonly note: "lost" | "tls-keys";
-  readonly count: number;
-}
+export type CaptureNote =
+  /** The capture tool dropped `count` packets. */
+  | { readonly kind: "note"; readonly note: "lost"; readonly count: number }
+  /** A view of the TLS key log in a Decryption Secrets Block. */
+  | { readonly kind: "note"; readonly note: "tls-keys"; readonly keyLog: Uint8Array };
 
 /** One direction of a connection. All its packets share the same object. */
 export interface Flow {

@@ -41,8 +41,8 @@ export class PacketTracker {
   push(item: Packet | CaptureNote | CaptureProblem): readonly CaptureEvent[] {
     if (item.kind === "problem") return this.#dispatch(item);
     if (item.kind === "note") {
-      if (item.note === "lost") this.#statistics.lostPackets += item.count;
-      else this.#kafka.noteTlsKeys();
+      if (item.note === "tls-keys") return this.#kafka.addKeyLog(item.keyLog);
+      this.#statistics.lostPackets += item.count;
       return [];
     }
     const statistics = this.#statistics;

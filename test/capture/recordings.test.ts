@@ -70,8 +70,9 @@ function once<T>(create: () => Promise<T>): () => Promise<T> {
   return () => result ??= create();
 }
 
+/** The recordings have no key logs, so their TLS connections stay encrypted. */
 function isNotKafka(event: CaptureEvent): event is TcpConnectionEvent {
-  return event.kind === "connection" && event.state === "not-kafka";
+  return event.kind === "connection" && ["not-kafka", "tls"].includes(event.state);
 }
 
 function sum(numbers: readonly number[]): number {

@@ -12,7 +12,7 @@ const ALLOWED: Record<string, readonly string[]> = {
   analysis: ["protocol", "capture"],
   testing: ["protocol", "client", "proposals"],
   "mod.ts": ["protocol", "client"],
-  "node.ts": ["protocol", "client"],
+  "node.ts": ["protocol", "client", "capture"],
   "deno.ts": ["protocol", "client"],
 };
 

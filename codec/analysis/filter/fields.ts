@@ -77,6 +77,7 @@ const STATES = listMembers<TcpConnectionEvent["state"]>({
   reset: true,
   refused: true,
   unanswered: true,
+  tls: true,
   "not-kafka": true,
 });
 const REASONS = listMembers<UndecodableEvent["reason"] | GapEvent["cause"]>({
@@ -86,6 +87,7 @@ const REASONS = listMembers<UndecodableEvent["reason"] | GapEvent["cause"]>({
   orphan: true,
   "short-header": true,
   "lost-segment": true,
+  encrypted: true,
   snaplen: true,
   "bad-length": true,
   "capture-start": true,
@@ -244,7 +246,7 @@ export const FIELDS: readonly FieldDefinition[] = [
   },
   {
     name: "detail",
-    description: 'detail of the connection state, such as tls or "fin by client"',
+    description: 'detail of the connection state, such as http or "fin by client"',
     type: "string",
     read: (event) => event.kind === "connection" ? toList(event.detail) : [],
   },

@@ -23,6 +23,8 @@ export interface OpenConnection {
   /** The versions in the latest ApiVersions response on this connection. */
   brokerVersions?: SupportedVersions;
   hasKafkaTraffic: boolean;
+  /** The connection uses TLS and is not decrypted. */
+  isEncrypted?: boolean;
   /** Requests that are waiting for a response, by event ID. */
   readonly pending: Map<number, UnansweredRequest>;
 }
@@ -44,11 +46,17 @@ export class ConnectionStatistics {
   }
 
   /** Applies a change in the state of a connection. */
-  update({ connection: id, state, client, server, detail, time }: TcpConnectionEvent): void {
-    if (state === "open" || state === "midstream") {
+  update({ connection: id, state, client, server, detail, time, tls }: TcpConnectionEvent): void {
+    if (state === "open" || state === "midstream" || state === "tls") {
       const connection = this.#getOrAdd(id);
       if (client) connection.clientAddress = client.address;
       if (server) connection.server = formatEndpoint(server);
+      // A second event for the same connection means that its keys arrived late.
+      const change = Number(tls?.decrypted === false) - Number(connection.isEncrypted ?? false);
+      connection.isEncrypted = tls?.decrypted === false;
+      const count = (this.#otherProtocols.get("tls") ?? 0) + change;
+      if (count > 0) this.#otherProtocols.set("tls", count);
+      else this.#otherProtocols.delete("tls");
     } else if (state === "refused" || state === "unanswered") {
       this.#total++;
       this.#failed[state]++;

@@ -55,6 +55,7 @@ const GAP_CAUSES: Readonly<Record<GapEvent["cause"], string>> = {
   "snaplen": "packets were truncated by the snapshot length",
   "bad-length": "invalid frame length",
   "capture-start": "the capture starts in the middle of a frame",
+  "encrypted": "TLS records could not be decrypted",
   "stream-end": "the stream ends in the middle of a frame",
 };
 
@@ -66,6 +67,7 @@ export const CONNECTION_STATES: Readonly<Record<TcpConnectionEvent["state"], str
   "reset": "reset",
   "refused": "refused",
   "unanswered": "unanswered",
+  "tls": "TLS",
   "not-kafka": "not Kafka",
 };
 
@@ -96,7 +98,7 @@ export class EventFormatter {
   readonly #isAbsoluteTime: boolean;
   readonly #statistics: EventFormatterOptions["statistics"];
   #firstTime: CaptureTime | undefined;
-  #lastAdvice: string | undefined;
+  readonly #printedAdvice = new Set<string>();
 
   /**
    * Creates a formatter for one capture.
@@ -159,14 +161,17 @@ export class EventFormatter {
   }
 
   #formatConnection(event: TcpConnectionEvent, { client, server }: KnownConnection): string[] {
-    const { state, detail, advice } = event;
+    const { state, detail, advice, encryptedBytes } = event;
     const endpoints = [client, server].map((end) => end ? formatEndpoint(end) : "?").join(" → ");
-    const description = CONNECTION_STATES[state] + (detail ? `: ${detail}` : "");
+    const description = CONNECTION_STATES[state] + (detail ? `: ${detail}` : "") +
+      (encryptedBytes ? `, ${formatCount(encryptedBytes, "byte")} not decrypted` : "");
     const line = `${this.#formatPrefix(event)} ${endpoints}  ${description}`;
     // Many connections get the same advice, for example on TLS, so it is not repeated.
     const { details, width } = this.#settings;
-    if (advice === undefined || advice === this.#lastAdvice || details === "none") return [line];
-    this.#lastAdvice = advice;
+    if (advice === undefined || this.#printedAdvice.has(advice) || details === "none") {
+      return [line];
+    }
+    this.#printedAdvice.add(advice);
     return [line, ...wrapWords(DETAIL_INDENT, advice.split(" "), width)];
   }
 

@@ -202,10 +202,13 @@ export class PcapngSection {
     return readCounterOption(view, code, from, end, this.#littleEndian);
   }
 
-  #readSecrets({ view, at }: ChunkQueue, length: number): CaptureNote | Fault | undefined {
+  #readSecrets({ bytes, view, at }: ChunkQueue, length: number): CaptureNote | Fault | undefined {
     if (length < SECRETS_FIELDS + TRAILER) return TOO_SHORT;
     if (view.getUint32(at + 8, this.#littleEndian) !== TLS_KEY_LOG) return undefined;
-    return { kind: "note", note: "tls-keys", count: 1 };
+    const size = view.getUint32(at + 12, this.#littleEndian);
+    if (size > length - SECRETS_FIELDS - TRAILER) return TOO_SHORT;
+    const start = at + SECRETS_FIELDS;
+    return { kind: "note", note: "tls-keys", keyLog: bytes.subarray(start, start + size) };
   }
 }
 

@@ -155,7 +155,7 @@ export class ByteQueue {
         bytes: length === bytes.length ? bytes : bytes.subarray(from, from + length),
         missing: 0,
         ...(t && { t }),
-        packets: packet === undefined ? [] : [packet],
+        packets: first.packets ?? (packet === undefined ? [] : [packet]),
         file: fileOffset === undefined ? [] : [[fileOffset + from, length]],
         retransmitted,
       };
@@ -267,12 +267,17 @@ class SliceBuilder {
       this.#missing += count;
       return;
     }
-    if (packet !== undefined && this.#packets.at(-1) !== packet) this.#packets.push(packet);
+    if (chunk.packets) chunk.packets.forEach((each) => this.#addPacket(each));
+    else if (packet !== undefined) this.#addPacket(packet);
     if (retransmitted) this.#retransmitted = true;
     if (fileOffset === undefined) return;
     const last = this.#file.at(-1);
     if (last && last[0] + last[1] === fileOffset + from) last[1] += count;
     else this.#file.push([fileOffset + from, count]);
+  }
+
+  #addPacket(packet: number): void {
+    if (this.#packets.at(-1) !== packet) this.#packets.push(packet);
   }
 
   build(start: number, length: number): StreamSlice {

@@ -10,10 +10,14 @@ export interface Chunk {
   readonly length: number;
   readonly t?: CaptureTime;
   readonly packet?: number;
+  /** For a decrypted TLS record that spans packets, all of them. */
+  readonly packets?: readonly number[];
   readonly fileOffset?: number;
   readonly retransmitted?: boolean;
   /** Present only for a hole. */
-  readonly cause?: "lost-segment" | "snaplen";
+  readonly cause?: "lost-segment" | "snaplen" | "encrypted" | "stream-end";
+  /** The hole stands for TLS records, whose plaintext is shorter by an unknown amount. */
+  readonly isEstimate?: boolean;
 }
 
 /** Returns a chunk without its first `count` bytes. */

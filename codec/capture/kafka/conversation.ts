@@ -7,6 +7,7 @@ import type { ByteRange, Direction, TcpConnectionEvent } from "../event.ts";
 import { formatEndpoint } from "../format.ts";
 import type { CaptureTime } from "../packet.ts";
 import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
+import { readLeadingAlert } from "../tls/record.ts";
 import type { Chunk } from "./chunk.ts";
 import type { CaptureContext } from "./context.ts";
 import { ErrorThrottle } from "./error_throttle.ts";
@@ -58,6 +59,7 @@ export class Conversation {
   readonly #earlyResponses: EarlyResponse[] = [];
   readonly #requestedVersions = new VersionSet();
   #frameCount = 0;
+  #hasResponseBytes = false;
   // These counts exclude Produce with acks=0.
   #requestCount = 0;
   #responseCount = 0;
@@ -96,6 +98,7 @@ export class Conversation {
   }
 
   push(direction: Direction, chunk: Chunk, seq: number): void {
+    if (direction === "response" && !this.#hasResponseBytes) this.#checkForTlsListener(chunk, seq);
     this.#splitters[direction].push(chunk, seq);
   }
 
@@ -147,6 +150,25 @@ export class Conversation {
   expireOldestResponse(): void {
     const oldest = this.#earlyResponses.shift();
     if (oldest) this.#resolveOrphan(oldest);
+  }
+
+  #checkForTlsListener({ bytes, t }: Chunk, seq: number): void {
+    this.#hasResponseBytes = true;
+    const alert = bytes && readLeadingAlert(bytes);
+    if (!alert) return;
+    this.#context.events.add({
+      seq,
+      event: {
+        kind: "warning",
+        ...(t && { time: t }),
+        connection: this.#connection,
+        code: "tls-required",
+        text: `The broker responded to a plaintext request with the TLS alert ${alert.name}, so ` +
+          "this port is a TLS listener. Check the port and the client's security.protocol",
+        count: 1,
+        alert,
+      },
+    });
   }
 
   #handlePart(direction: Direction, part: StreamPart, seq: number): void {

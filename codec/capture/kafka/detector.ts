@@ -6,6 +6,8 @@ import type { Registry } from "../../protocol/wire/mod.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import { readInt32 } from "../bytes.ts";
 import type { Side } from "../packet.ts";
+import { HandshakeType } from "../tls/handshake.ts";
+import { ContentType, readRecordLength, RECORD_HEADER_BYTES } from "../tls/record.ts";
 import type { Chunk } from "./chunk.ts";
 import {
   classifyRequest,
@@ -32,7 +34,14 @@ export interface KafkaDetection {
   readonly proxy?: { readonly detail: string; readonly length: number };
 }
 
-export type Detection = KafkaDetection | { readonly kind: "other"; readonly detail: string };
+export interface TlsDetection extends Omit<KafkaDetection, "kind"> {
+  readonly kind: "tls";
+}
+
+export type Detection = KafkaDetection | TlsDetection | {
+  readonly kind: "other";
+  readonly detail: string;
+};
 
 /** How strongly an address suggests a broker. */
 export const BrokerHint = {
@@ -53,6 +62,8 @@ export interface DetectionHints {
   readonly isOverBudget: boolean;
   /** The connection is the entire input, so it probably carries Kafka. */
   readonly isWholeInput: boolean;
+  /** The bytes have been decrypted. TLS inside TLS is not supported. */
+  readonly isDecrypted: boolean;
 }
 
 const MAX_SEGMENT_STARTS = 64;
@@ -62,8 +73,6 @@ const MAX_MIDSTREAM_BYTES = 4_194_304;
 /** Bounds the memory for tiny chunks, whose overhead exceeds their data. */
 const MAX_CHUNKS = 16_384;
 const MAX_FRAMES = 8;
-/** A TLS record header and the largest plaintext record. */
-const MAX_TLS_RECORD_BYTES = 16_389;
 
 /** The score that each kind of evidence adds when deciding which side is the client. */
 const Score = {
@@ -105,11 +114,11 @@ export class ProtocolDetector {
   detect(hints: DetectionHints, atEnd: boolean): Detection | undefined {
     if (this.bytes === 0) return undefined;
     for (const { bytes } of this.#prefixes) {
-      const other = identifyOtherProtocol(bytes);
-      if (!other) continue;
-      if (other.isIncomplete && !atEnd && bytes.length < MAX_TLS_RECORD_BYTES) return undefined;
-      return { kind: "other", detail: other.detail };
+      const detail = identifyOtherProtocol(bytes);
+      if (detail) return { kind: "other", detail };
     }
+    const tls = hints.isDecrypted ? undefined : this.#detectTls(hints);
+    if (tls) return tls;
     const { opener } = hints;
     const mustDecide = atEnd || hints.isOverBudget || this.received.length > MAX_CHUNKS ||
       this.bytes > (opener === undefined ? MAX_MIDSTREAM_BYTES : MAX_PREFIX_BYTES);
@@ -117,6 +126,25 @@ export class ProtocolDetector {
       ? this.#detectMidstream(hints, mustDecide)
       : this.#detectFromStart(opener, hints, mustDecide);
     return detection ?? (mustDecide ? { kind: "other", detail: "unknown" } : undefined);
+  }
+
+  #detectTls({ opener, broker }: DetectionHints): TlsDetection | undefined {
+    for (const side of [0, 1] as const) {
+      const { bytes } = this.#prefixes[side];
+      const header = readProxyHeader(bytes);
+      const start = header?.length ?? 0;
+      if (readRecordLength(bytes, start) === undefined) continue;
+      if (header) return { kind: "tls", client: side, proxy: { ...header, length: start } };
+      // A TLS listener responds to a plaintext request with an alert.
+      const peer = this.#classify(this.#prefixes[opposite(side)].bytes);
+      if (bytes[0] === ContentType.ALERT && peer === "known") return undefined;
+      const type = bytes[0] === ContentType.HANDSHAKE ? bytes[RECORD_HEADER_BYTES] : undefined;
+      let client = opener ?? (broker[0] > broker[1] ? 1 : 0);
+      if (type === HandshakeType.CLIENT_HELLO) client = side;
+      if (type === HandshakeType.SERVER_HELLO) client = opposite(side);
+      return { kind: "tls", client };
+    }
+    return undefined;
   }
 
   /** With the SYN captured, the client is known and its first bytes must be a request. */

@@ -56,6 +56,11 @@ export class FrameSplitter implements Buffering {
     const { budget } = this.#options;
     const { bytes } = chunk;
     if (bytes) budget.beginInput(bytes);
+    if (chunk.isEstimate) {
+      // Without the exact length of the hole, the end of the current frame is unknown.
+      this.#bytesToSkip = 0;
+      if (!this.#search) this.#startSearch(chunk.cause!);
+    }
     const skipped = Math.min(this.#bytesToSkip, chunk.length);
     this.#bytesToSkip -= skipped;
     if (bytes) this.discardedBytes += skipped;

@@ -14,11 +14,19 @@ import type { CaptureTime, FailedAttempt, Side, TcpChunk, TcpEndpoint } from "..
 import { createStatistics, recordTime, type StatisticsCounters } from "../statistics.ts";
 import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
 import { BrokerPorts, COMMON_BROKER_PORTS, type ConnectionDrafts } from "./broker_ports.ts";
+import { KeyStore } from "../tls/key_store.ts";
+import { TlsSession } from "../tls/session.ts";
+import { describeAlert, describeTls, findTlsAdvice } from "../tls/description.ts";
 import { BufferBudget, maxOverhead } from "./buffer_budget.ts";
 import { type Chunk, CHUNK_OVERHEAD, skipBytes } from "./chunk.ts";
 import type { CaptureContext } from "./context.ts";
 import { Conversation } from "./conversation.ts";
-import { BrokerHint, type KafkaDetection, ProtocolDetector } from "./detector.ts";
+import {
+  BrokerHint,
+  type KafkaDetection,
+  ProtocolDetector,
+  type TlsDetection,
+} from "./detector.ts";
 import { type Barrier, type Draft, EventQueue } from "./event_queue.ts";
 import { FrameDecoder } from "./frame_decoder.ts";
 import type { Mutable } from "./header.ts";
@@ -46,12 +54,13 @@ interface Connection {
   clientSide: Side;
   /** Present while the protocol is being detected. */
   detector?: ProtocolDetector | undefined;
-  barrier?: Barrier;
+  barrier?: Barrier | undefined;
+  /** Present for a TLS connection. The detector and the conversation then get its plaintext. */
+  tls?: TlsSession;
   /** Present once the connection is known to carry Kafka and has data. */
   conversation?: Conversation;
   isOtherProtocol?: boolean;
   /** For another protocol, whether the server has sent anything. */
-  hasServerData?: boolean;
   isWholeInput?: boolean;
   openedAt?: CaptureTime | undefined;
   lastActivity?: CaptureTime;
@@ -104,7 +113,7 @@ export class KafkaTracker {
   readonly #brokerPorts: ReadonlySet<number>;
   /** The addresses from the `servers` option, and the endpoints that have served Kafka. */
   readonly #brokers: Set<string>;
-  #hasTlsKeys = false;
+  readonly #keys: KeyStore;
   // The data buffered by all detectors.
   #undetectedBytes = 0;
   #undetectedChunks = 0;
@@ -126,6 +135,7 @@ export class KafkaTracker {
     const limits = captureLimits(options.limits);
     this.#brokerPorts = new Set(options.ports);
     this.#brokers = new Set(options.servers);
+    this.#keys = new KeyStore(options, limits.connections);
     this.#context = {
       registry,
       options,
@@ -267,7 +277,7 @@ export class KafkaTracker {
       return this.#flush(t);
     }
     const state = this.#connections.get(number);
-    if (state?.detector && opener !== undefined) state.opener = opener;
+    if (state?.detector && !state.tls && opener !== undefined) state.opener = opener;
     if (input.kind === "close") {
       const { how, by, found = t, attempt } = input;
       // The last packet counts as activity even if it had no payload.
@@ -330,12 +340,16 @@ export class KafkaTracker {
   }
 
   /**
-   * Notes that the file contains a TLS key log, which changes the advice for TLS connections.
+   * Adds a TLS key log that is part of the capture.
    *
    * @internal
    */
-  noteTlsKeys(): void {
-    this.#hasTlsKeys = true;
+  addKeyLog(keyLog: Uint8Array): readonly CaptureEvent[] {
+    const count = this.#keys.addEmbedded(keyLog);
+    if (count === 0) return [];
+    const text = "The capture contains TLS keys after the packets that need them. To decrypt " +
+      "those packets, pass the uncompressed capture as its own key log with --keylog";
+    return this.warn({ code: "tls-late-keys", text, count });
   }
 
   /**
@@ -381,13 +395,23 @@ export class KafkaTracker {
     // Expire first, so that a request that comes too late is not paired with an early response.
     this.#advanceTime(t);
     this.#expire();
-    if (state.isOtherProtocol) this.#skipOtherProtocol(state, toSide(direction), chunk);
+    if (state.isOtherProtocol) this.#statistics.skipped.otherProtocolBytes += chunk.length;
     if (state.isOtherProtocol || chunk.length === 0) return this.#flush(t);
 
-    const { events, budget } = this.#context;
+    const { budget } = this.#context;
     const side = toSide(direction);
+    if (state.tls) state.tls.push(side === state.clientSide ? "client" : "server", chunk, seq);
+    else this.#pushPlaintext(state, side, chunk, seq);
+    for (let victim; (victim = budget.findVictim(this.#undetectedBytes)) !== undefined;) {
+      victim.evict(this.#now, seq);
+    }
+    return this.#flush(t);
+  }
+
+  #pushPlaintext(state: Connection, side: Side, chunk: Chunk, seq: number): void {
+    const { t } = chunk;
     if (state.detector) {
-      if (!state.barrier) events.barriers.add(state.barrier = { seq, t });
+      if (!state.barrier) this.#context.events.barriers.add(state.barrier = { seq, t });
       state.detector.push(side, chunk, seq);
       this.#undetectedBytes += chunk.length;
       this.#undetectedChunks++;
@@ -397,15 +421,6 @@ export class KafkaTracker {
         this.#startConversation(state, { kind: "kafka", client: 0 }, seq, t);
       conversation.push(side === state.clientSide ? "request" : "response", chunk, seq);
     }
-    for (let victim; (victim = budget.findVictim(this.#undetectedBytes)) !== undefined;) {
-      victim.evict(this.#now, seq);
-    }
-    return this.#flush(t);
-  }
-
-  #skipOtherProtocol(state: Connection, side: Side, { length }: Chunk): void {
-    this.#statistics.skipped.otherProtocolBytes += length;
-    if (side !== state.clientSide) state.hasServerData = true;
   }
 
   /** Runs the detector. Once it has decided, replays the data that it buffered. */
@@ -415,19 +430,21 @@ export class KafkaTracker {
     const broker = [this.#getBrokerHint(endpoints[0]), this.#getBrokerHint(endpoints[1])] as const;
     const isOverBudget = this.#undetectedBytes >= totalPendingBytes ||
       CHUNK_OVERHEAD * this.#undetectedChunks >= maxOverhead(totalPendingBytes);
-    const detection = detector.detect({ opener, broker, isOverBudget, isWholeInput }, atEnd);
+    const hints = { opener, broker, isOverBudget, isWholeInput, isDecrypted: !!state.tls };
+    const detection = detector.detect(hints, atEnd);
     if (!detection) return;
 
     const { received } = detector;
     const [, { t }, firstSeq] = received[0]!;
     state.detector = undefined;
-    events.barriers.delete(state.barrier!);
+    // The event of a TLS connection keeps its position until the handshake has ended.
+    if (detection.kind !== "tls") events.barriers.delete(state.barrier!);
     this.#undetectedBytes -= detector.bytes;
     this.#undetectedChunks -= received.length;
     if (detection.kind === "other") {
       state.isOtherProtocol = true;
-      const clientSide = state.clientSide = opener ?? (broker[0] > broker[1] ? 1 : 0);
-      for (const [side, chunk] of received) this.#skipOtherProtocol(state, side, chunk);
+      if (!state.tls) state.clientSide = opener ?? (broker[0] > broker[1] ? 1 : 0);
+      this.#statistics.skipped.otherProtocolBytes += detector.bytes;
       const { detail } = detection;
       events.add({
         seq: firstSeq,
@@ -436,22 +453,72 @@ export class KafkaTracker {
           connection: state.number,
           ...(t && { time: t }),
           state: "not-kafka",
-          ...nameEndpoints(endpoints, clientSide),
+          ...nameEndpoints(endpoints, state.clientSide),
           detail,
-          ...(detail.startsWith("tls") && { advice: createTlsAdvice(this.#hasTlsKeys) }),
         },
       });
       return;
     }
-    const conversation = this.#startConversation(state, detection, firstSeq, t);
+    const target = detection.kind === "tls"
+      ? this.#startTls(state, detection)
+      : this.#startConversation(state, detection, firstSeq, t);
     let proxyBytes = detection.proxy?.length ?? 0;
     for (const [side, chunk, seq] of received) {
       const isClient = side === state.clientSide;
       const skipped = isClient ? Math.min(proxyBytes, chunk.length) : 0;
       proxyBytes -= skipped;
       if (skipped === chunk.length) continue;
-      conversation.push(isClient ? "request" : "response", skipBytes(chunk, skipped), seq);
+      const rest = skipBytes(chunk, skipped);
+      if (target instanceof TlsSession) target.push(isClient ? "client" : "server", rest, seq);
+      else target.push(isClient ? "request" : "response", rest, seq);
     }
+  }
+
+  /** Inserts a TLS session before the connection's detector. */
+  #startTls(state: Connection, { client, proxy }: TlsDetection): TlsSession {
+    const { registry, limits, options: { storePlaintext }, events, budget } = this.#context;
+    const connection = state.number;
+    state.clientSide = state.opener = client;
+    return state.tls = new TlsSession(this.#keys, budget, {
+      onOutcome: (tls, currentSeq) => {
+        const { seq, t } = state.barrier ?? { seq: currentSeq, t: this.#now };
+        events.barriers.delete(state.barrier!);
+        state.barrier = undefined;
+        if (tls.decrypted) state.detector = new ProtocolDetector(registry, limits.frameBytes);
+        const advice = findTlsAdvice(tls);
+        events.add({
+          seq,
+          event: {
+            kind: "connection",
+            connection,
+            ...(t && { time: t }),
+            state: "tls",
+            ...nameEndpoints(state.endpoints, client),
+            detail: describeTls(tls) + (proxy ? `, ${proxy.detail}` : ""),
+            tls,
+            ...(advice && { advice }),
+          },
+        });
+      },
+      onAlert: (alert, t, seq) => {
+        const warning = { connection, code: "tls-alert", text: describeAlert(alert), count: 1 };
+        events.add({ seq, event: { kind: "warning", ...(t && { time: t }), ...warning, alert } });
+      },
+      onPlaintext: (sender, chunk, seq) => {
+        if (state.isOtherProtocol) return;
+        // After a hole, the plaintext may start in the middle of a frame.
+        if (!chunk.bytes && sender === "client") state.opener = undefined;
+        const stored = chunk.bytes && storePlaintext
+          ? { ...chunk, fileOffset: storePlaintext(chunk.bytes) }
+          : chunk;
+        this.#pushPlaintext(
+          state,
+          sender === "client" ? client : client === 0 ? 1 : 0,
+          stored,
+          seq,
+        );
+      },
+    });
   }
 
   #getBrokerHint(endpoint: TcpEndpoint | undefined): number {
@@ -473,19 +540,22 @@ export class KafkaTracker {
     const length = proxy?.length ?? 0;
     if (endpoints.server) this.#brokers.add(formatEndpoint(endpoints.server));
     this.#ports.addServer(endpoints.server?.port);
-    this.#context.events.add({
-      seq,
-      event: {
-        kind: "connection",
-        connection: number,
-        ...(t && { time: t }),
-        state: midstream ? "midstream" : "open",
-        ...endpoints,
-        ...(proxy && { detail: proxy.detail, range: { stream: 0, length, missing: 0, file: [] } }),
-      },
-    });
+    if (!state.tls) {
+      this.#context.events.add({
+        seq,
+        event: {
+          kind: "connection",
+          connection: number,
+          ...(t && { time: t }),
+          state: midstream ? "midstream" : "open",
+          ...endpoints,
+          ...(proxy &&
+            { detail: proxy.detail, range: { stream: 0, length, missing: 0, file: [] } }),
+        },
+      });
+    }
     state.clientSide = client;
-    const start = { endpoints, midstream, proxyHeaderBytes: length };
+    const start = { endpoints, midstream: midstream && !state.tls, proxyHeaderBytes: length };
     return state.conversation = new Conversation(this.#context, number, start);
   }
 
@@ -499,9 +569,12 @@ export class KafkaTracker {
     const seq = ++this.#seq;
     const t = at ?? this.#now;
     this.#connections.delete(state.number);
-    if (state.detector) this.#detect(state, state.detector, true);
+    if (state.detector && !state.tls) this.#detect(state, state.detector, true);
+    const { tls } = state;
+    tls?.end(seq, by === undefined ? by : toSide(by) === state.clientSide ? "client" : "server");
+    if (state.detector && tls) this.#detect(state, state.detector, true);
     const { conversation, isOtherProtocol } = state;
-    const isEmpty = !conversation && !isOtherProtocol;
+    const isEmpty = !conversation && !isOtherProtocol && !tls;
     if (isEmpty) state.clientSide = this.#guessClientSide(state);
 
     const { detail, reason } = CLOSE_TEXTS[how];
@@ -517,6 +590,7 @@ export class KafkaTracker {
       state: how === "reset" ? "reset" : "closed",
       ...nameEndpoints(state.endpoints, state.clientSide),
       ...(closedBy && { closedBy }),
+      ...(tls && tls.encryptedBytes > 0 && { encryptedBytes: tls.encryptedBytes }),
       detail: (closedBy ? `${detail} by ${closedBy}` : detail) + (isEmpty ? ", no data" : ""),
     };
     if (conversation) {
@@ -528,10 +602,7 @@ export class KafkaTracker {
       conversation.close(t, seq, reason && reason + suffix);
       this.#context.events.add({ seq, event });
     } else if (isEmpty) this.#closeEmptyConnection(state, event);
-    else if (closedBy === "server" && !state.hasServerData && this.#ports.has(event.server?.port)) {
-      // This is how a plaintext listener responds to TLS.
-      this.#context.events.add({ seq, event });
-    }
+    else if (!isOtherProtocol) this.#context.events.add({ seq, event });
   }
 
   #closeEmptyConnection(state: Connection, close: Draft<TcpConnectionEvent>): void {
@@ -637,12 +708,4 @@ function nameEndpoints(
   const client = endpoints[clientSide];
   const server = endpoints[1 - clientSide];
   return { ...(client && { client }), ...(server && { server }) };
-}
-
-function createTlsAdvice(hasKeys: boolean): string {
-  const keys = hasKeys
-    ? "The file contains a TLS key log."
-    : "Decrypting it requires a TLS key log (jSSLKeyLog, extract-tls-secrets or node --tls-keylog).";
-  return `${keys} Export the plaintext with tshark -U "OSI layer 7" or ` +
-    "tshark -q -z follow,tls,raw,N, and decode the result.";
 }

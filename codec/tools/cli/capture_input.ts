@@ -6,22 +6,32 @@ import type { CaptureEvent } from "../../capture/event.ts";
 import { detectCaptureFormat, MAGIC_BYTES } from "../../capture/files/capture_format.ts";
 import type { CaptureOptions } from "../../capture/options.ts";
 import { peekBytes } from "../../capture/source.ts";
+import { tlsCrypto } from "../../node.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import type { Arguments, Option } from "./arguments.ts";
 import { BROKER_HINT_OPTIONS, parseBrokerHints } from "./command.ts";
 import { decompressors, Input, readError } from "./input.ts";
 import type { CliIo } from "./io.ts";
+import { KeyLogFile } from "./key_log_file.ts";
 import type { Output } from "./output.ts";
 
 /** The options of every command that reads captures. {@linkcode CaptureInput.open} applies them. */
-export const CAPTURE_OPTIONS: readonly Option[] = [...BROKER_HINT_OPTIONS];
+export const CAPTURE_OPTIONS: readonly Option[] = [
+  {
+    name: "keylog",
+    value: "FILE",
+    description: "Decrypt TLS with this key log (SSLKEYLOGFILE). Keys inside a pcapng file are " +
+      "always used.",
+  },
+  ...BROKER_HINT_OPTIONS,
+];
 
 /** The `maxFiles` of a command that reads captures. */
 export const MAX_CAPTURE_FILES = 2;
 
 /** Returns the decoder's options for {@linkcode CAPTURE_OPTIONS}. */
 export function parseCaptureOptions(args: Arguments): CaptureOptions {
-  return { ...parseBrokerHints(args), decompressors };
+  return { ...parseBrokerHints(args), decompressors, tlsCrypto };
 }
 
 /** The files of a command, decoded as one capture. */
@@ -50,11 +60,19 @@ export class CaptureInput {
     output: Output,
     overrides: CaptureOptions = {},
   ): Promise<CaptureInput> {
-    const options = { ...parseCaptureOptions(args), ...overrides };
+    const keyLogPath = args.get("keylog");
+    const keys = keyLogPath === undefined ? undefined : await KeyLogFile.open(keyLogPath, io);
+    const options = {
+      ...parseCaptureOptions(args),
+      ...(keys && { keyLog: keys.keyLog }),
+      ...overrides,
+    };
     const input = await Input.open(args.files, io, output);
     const files = [];
     for (const [index, name] of input.names.entries()) {
-      files.push({ name, ...await peekBytes(input.readChunks(index), MAGIC_BYTES) });
+      const chunks = input.readChunks(index);
+      const source = keys && input.isLive ? keys.follow(chunks) : chunks;
+      files.push({ name, ...await peekBytes(source, MAGIC_BYTES) });
     }
     if (files.every(({ first }) => first.length === 0)) {
       const problem = files.length === 1 ? "it is empty" : "both are empty";

@@ -145,6 +145,11 @@ export class Input {
     );
   }
 
+  /** Whether the input includes a pipe, such as a capture that is still running. */
+  get isLive(): boolean {
+    return this.#files.some(({ size }) => size === undefined);
+  }
+
   /** Yields the contents of a file, and shows the progress. */
   async *readChunks(index: number): AsyncGenerator<Uint8Array> {
     const { source, size } = this.#files[index]!;
@@ -186,11 +191,13 @@ export function readError(fileName: string, problem: string): CliError {
   return new CliError(`Cannot read ${fileName}: ${problem}`);
 }
 
-function describeFile(name: string): string {
+/** Returns the name of a file for messages. */
+export function describeFile(name: string): string {
   return name === "-" ? "standard input" : escapeControls(name);
 }
 
-function systemError(fileName: string, error: unknown): CliError {
+/** Returns the error for a file that the operating system cannot open or read. */
+export function systemError(fileName: string, error: unknown): CliError {
   const { code = "", name, message } = error as Error & { code?: string };
   return readError(fileName, SYSTEM_ERRORS[name] ?? SYSTEM_ERRORS[code] ?? message);
 }

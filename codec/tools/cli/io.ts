@@ -25,4 +25,6 @@ export interface InputFile {
   readonly source: ByteSource;
   /** The size in bytes. Absent for a pipe. */
   readonly size?: number | undefined;
+  /** Reads a regular file again from `offset` to its current end. */
+  readonly readFrom?: (offset: number) => ByteSource;
 }

@@ -17,7 +17,8 @@ export function createProcessIo(): CliIo {
       if (name === "-") return { source: readStandardInput() };
       // Files in /proc report a size of 0.
       const size = stats.isFile() && stats.size > 0 ? stats.size : undefined;
-      return { source: readFile(name), size };
+      const readFrom = (offset: number) => readFile(name, offset);
+      return { source: readFile(name), size, ...(stats.isFile() && { readFrom }) };
     },
     writeOutput: (text) =>
       new Promise((resolve, reject) => {
@@ -30,13 +31,14 @@ export function createProcessIo(): CliIo {
   };
 }
 
-async function* readFile(name: string): AsyncGenerator<Uint8Array> {
+async function* readFile(name: string, offset?: number): AsyncGenerator<Uint8Array> {
   const file = await open(name);
   try {
     for (;;) {
       const buffer = new Uint8Array(CHUNK_BYTES);
-      const { bytesRead } = await file.read(buffer, 0, CHUNK_BYTES, null);
+      const { bytesRead } = await file.read(buffer, 0, CHUNK_BYTES, offset ?? null);
       if (bytesRead === 0) return;
+      if (offset !== undefined) offset += bytesRead;
       yield buffer.subarray(0, bytesRead);
     }
   } finally {

@@ -196,7 +196,8 @@ describe("PacketReader with pcapng", () => {
       secretsBlock("CLIENT_RANDOM 00 00"),
       secretsBlock("wireguard", 0x57474b4c),
     ));
-    expect(items).toEqual([{ kind: "note", note: "tls-keys", count: 1 }]);
+    const keyLog = new TextEncoder().encode("CLIENT_RANDOM 00 00");
+    expect(items).toEqual([{ kind: "note", note: "tls-keys", keyLog }]);
   });
 
   it("continues after a malformed block", () => {

@@ -216,7 +216,10 @@ describe("Protocol detection reports other protocols", () => {
     const lines = await describeCapture(
       createCapture({ requests: [clientHello("broker.example")] }),
     );
-    expect(lines).toEqual(["1 0 not-kafka tls 1.3, SNI broker.example"]);
+    expect(lines).toEqual([
+      "1 0 tls 1.3, SNI broker.example, not decrypted (no application data)",
+      "2 0 closed fin by client",
+    ]);
   });
 
   it("TLS, with advice on using the key log in the file", async () => {
@@ -227,12 +230,12 @@ describe("Protocol detection reports other protocols", () => {
       secretsBlock("CLIENT_HANDSHAKE_TRAFFIC_SECRET 00 00\n"),
       ...packets.map((packet) => enhancedPacket(packet)),
     );
-    const events = await decodeAll(source);
+    const events = (await decodeAll(source)).filter((event) => "tls" in event);
     expect(events.length).toBe(4);
     for (const event of events) {
-      expect(event).toMatchObject({ kind: "connection", state: "not-kafka", detail: "tls 1.3" });
+      expect(event).toMatchObject({ state: "tls", tls: { version: "1.3", reason: "no-crypto" } });
       expect((event as { advice: string }).advice).toMatch(
-        /^The file contains a TLS key log.*tshark/,
+        /^The capture contains a TLS key log.*tlsCrypto/,
       );
     }
   });

@@ -90,7 +90,9 @@ export function findUnaccountedBytes(
   const reported = countEventBytes(events);
   const notKafka = new Set(
     events.flatMap((event) =>
-      event.kind === "connection" && event.state === "not-kafka" ? [event.connection] : []
+      event.kind === "connection" && ["not-kafka", "tls"].includes(event.state)
+        ? [event.connection]
+        : []
     ),
   );
   return [...new Set([...captured.keys(), ...reported.keys()])].flatMap((connection) => {

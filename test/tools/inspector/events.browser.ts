@@ -236,7 +236,7 @@ browserTest("The Connections tab explains why a TLS connection cannot be decoded
   await inspector.open(`${CAPTURES}/tls.pcap`);
   await inspector.page.click("#tab-connections");
   await inspector.page.locator("#connections [data-index='0']").click();
-  expect(await inspector.getText("#connection-status")).toMatch(/not Kafka: tls 1\.3.*tshark/);
+  expect(await inspector.getText("#connection-status")).toMatch(/TLS: 1\.3.*no key log.*--keylog/);
 });
 
 browserTest("The timeline has a bar for each request, which links to its event", async () => {

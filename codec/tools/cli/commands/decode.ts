@@ -40,6 +40,7 @@ The format of FILE is detected from its content. It can be:
 Examples:
   tcpdump -i any -U -w - 'tcp port 9092' | kafka-wire decode -
   kafka-wire decode --filter 'api==Metadata && error' kafka.pcap
+  kafka-wire decode --keylog keys.log tls.pcap
   kafka-wire decode --ndjson kafka.pcap | jq 'select(.apiName == "Produce")'`,
   options: [
     {

@@ -44,9 +44,11 @@ export class ConnectionTracker {
       case "connection":
         totals.client ??= event.client;
         totals.server ??= event.server;
+        // How an encrypted connection ended is less important than why it has no messages.
+        if (totals.advice && !event.tls) break;
         totals.state = CONNECTION_STATES[event.state] + (event.detail ? `: ${event.detail}` : "");
         if (event.state === "refused" || event.state === "unanswered") totals.problems++;
-        totals.advice = event.advice ?? totals.advice;
+        totals.advice = event.advice ?? "";
         break;
       case "message":
       case "undecodable":

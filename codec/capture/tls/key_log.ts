@@ -1,0 +1,97 @@
+// The key log format, also known as SSLKEYLOGFILE or the NSS key log format (RFC 9850).
+
+const LABELS = [
+  "CLIENT_RANDOM",
+  "CLIENT_HANDSHAKE_TRAFFIC_SECRET",
+  "SERVER_HANDSHAKE_TRAFFIC_SECRET",
+  "CLIENT_TRAFFIC_SECRET_0",
+  "SERVER_TRAFFIC_SECRET_0",
+] as const;
+
+/** The labels of the secrets that are used. `CLIENT_RANDOM` labels a TLS 1.2 master secret. */
+export type SecretLabel = typeof LABELS[number];
+
+// A secret need not start a line. That finds the secrets after a line that a crashed client left
+// unfinished, after a logger's prefix, and inside a pcapng file.
+const SECRET_PATTERN = /* @__PURE__ */ new RegExp(
+  `(${LABELS.join("|")})[ \\t]{1,8}([0-9a-fA-F]{64})[ \\t]{1,8}` +
+    "([0-9a-fA-F]{96}|[0-9a-fA-F]{64}(?![0-9a-fA-F]))",
+  "g",
+);
+/** More than the longest text that the pattern matches. */
+const MAX_LINE_LENGTH = 256;
+const DECODE_BYTES = 1_048_576;
+/** They use about 160 MB, and cover 250,000 connections with TLS 1.3. */
+export const MAX_SECRETS = 1_000_000;
+
+/**
+ * The secrets of a TLS key log (RFC 9850) that is read in chunks or is still growing. Pass it as
+ * the `keyLog` option. Secrets that are added during the decoding apply to the later packets.
+ *
+ * Anything that is not a secret is ignored. The last 1,000,000 secrets are kept.
+ *
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { KeyLog } from "kafka-wire/capture";
+ *
+ * const keyLog = new KeyLog();
+ * keyLog.push(`# A comment\nCLIENT_RANDOM ${"01".repeat(32)} `);
+ * keyLog.push(`${"02".repeat(48)}\n`);
+ * assert.equal(keyLog.size, 1);
+ * ```
+ */
+export class KeyLog {
+  /** Keys and values have one character per byte, which needs far less memory than arrays. */
+  readonly #secrets = new Map<string, string>();
+  /** Kept between evictions, because a new iterator would step over every deleted entry. */
+  #oldest: Iterator<string> | undefined;
+  #unfinishedLine = "";
+
+  /** The number of secrets. A connection has one with TLS 1.2, and four with TLS 1.3. */
+  get size(): number {
+    return this.#secrets.size;
+  }
+
+  /** Adds the next part of the key log, which may start or end in the middle of a line. */
+  push(chunk: string | Uint8Array): void {
+    if (typeof chunk === "string") return this.#parse(chunk);
+    const decoder = new TextDecoder();
+    for (let at = 0; at < chunk.length; at += DECODE_BYTES) {
+      // Browsers cannot decode a view of a SharedArrayBuffer, so decode a copy.
+      this.#parse(decoder.decode(chunk.slice(at, at + DECODE_BYTES)));
+    }
+  }
+
+  /**
+   * Returns a secret of the connection whose ClientHello has this random value.
+   *
+   * @internal
+   */
+  find(label: SecretLabel, clientRandom: Uint8Array): Uint8Array | undefined {
+    const secret = this.#secrets.get(String.fromCharCode(LABELS.indexOf(label), ...clientRandom));
+    return secret === undefined ? undefined : Uint8Array.from(secret, (c) => c.charCodeAt(0));
+  }
+
+  #parse(chunk: string): void {
+    // The last line may lack its line break, so it is parsed now and again with the next chunk.
+    const text = this.#unfinishedLine + chunk;
+    const end = text.slice(-MAX_LINE_LENGTH);
+    this.#unfinishedLine = end.slice(end.lastIndexOf("\n") + 1);
+    for (const [, label, random, secret] of text.matchAll(SECRET_PATTERN)) {
+      const key = String.fromCharCode(LABELS.indexOf(label as SecretLabel), ...parseHex(random!));
+      const value = String.fromCharCode(...parseHex(secret!));
+      // A secret of 48 bytes that was cut short can look like one of 32 bytes.
+      if (value.length >= (this.#secrets.get(key)?.length ?? 0)) this.#secrets.set(key, value);
+      if (this.#secrets.size > MAX_SECRETS) {
+        this.#secrets.delete((this.#oldest ??= this.#secrets.keys()).next().value);
+      }
+    }
+  }
+}
+
+function parseHex(hex: string): number[] {
+  const bytes: number[] = [];
+  for (let i = 0; i < hex.length; i += 2) bytes.push(parseInt(hex.slice(i, i + 2), 16));
+  return bytes;
+}

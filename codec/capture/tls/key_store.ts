@@ -1,0 +1,115 @@
+// The secrets that all TLS connections of a capture share.
+
+import type { CaptureOptions } from "../options.ts";
+import type { CipherSuite } from "./cipher_suites.ts";
+import type { TlsCrypto } from "./crypto.ts";
+import type { KeySource } from "./decryptor.ts";
+import { KeyLog, MAX_SECRETS, type SecretLabel } from "./key_log.ts";
+import { deriveTls12Key, deriveTls13Key } from "./traffic_key.ts";
+
+const SECRET_BYTES = { sha256: 32, sha384: 48 } as const;
+const MASTER_SECRET_BYTES = 48;
+const TLS_13_LABELS = {
+  client: ["CLIENT_HANDSHAKE_TRAFFIC_SECRET", "CLIENT_TRAFFIC_SECRET_0"],
+  server: ["SERVER_HANDSHAKE_TRAFFIC_SECRET", "SERVER_TRAFFIC_SECRET_0"],
+} as const;
+/** The number of recent connections without keys that are checked when more keys arrive. */
+const MAX_MISSING = 1_000;
+
+/** The random values that identify the keys of a TLS 1.2 connection. */
+export interface Tls12Randoms {
+  readonly client: Uint8Array;
+  readonly server: Uint8Array;
+  /** For a resumed session, the client random of its full handshake, if that was captured. */
+  readonly original: Uint8Array | undefined;
+}
+
+export class KeyStore {
+  readonly crypto: TlsCrypto | undefined;
+  readonly #supplied: KeyLog | undefined;
+  /** The secrets from the Decryption Secrets Blocks of a pcapng file. */
+  #embedded: KeyLog | undefined;
+  /** The client random of the full handshake, by TLS 1.2 session ID or ticket ID. */
+  readonly #sessions = new Map<string, Uint8Array>();
+  readonly #maxSessions: number;
+  /** The client randoms of recent connections for which there were no keys. */
+  #missing: Uint8Array[] = [];
+
+  constructor({ keyLog, tlsCrypto }: CaptureOptions, maxSessions: number) {
+    this.crypto = tlsCrypto;
+    this.#maxSessions = maxSessions;
+    if (keyLog === undefined || keyLog instanceof KeyLog) this.#supplied = keyLog;
+    else (this.#supplied = new KeyLog()).push(keyLog);
+  }
+
+  get hasKeyLog(): boolean {
+    return this.#supplied !== undefined || this.#embedded !== undefined;
+  }
+
+  /** Whether a key log has reached its limit, and so may have dropped secrets. */
+  get isFull(): boolean {
+    return this.#supplied?.size === MAX_SECRETS || this.#embedded?.size === MAX_SECRETS;
+  }
+
+  /** Adds a key log from the capture. Returns the number of earlier connections that needed it. */
+  addEmbedded(keyLog: Uint8Array): number {
+    const embedded = this.#embedded ??= new KeyLog();
+    const sizeBefore = embedded.size;
+    embedded.push(keyLog);
+    embedded.push("\n");
+    if (embedded.size === sizeBefore) return 0;
+    const { length } = this.#missing;
+    this.#missing = this.#missing.filter((random) =>
+      !embedded.find("CLIENT_RANDOM", random) && !embedded.find("CLIENT_TRAFFIC_SECRET_0", random)
+    );
+    return length - this.#missing.length;
+  }
+
+  /** Notes a connection that was reported as having no keys. */
+  addMissing(clientRandom: Uint8Array): void {
+    if (this.#missing.push(clientRandom) > MAX_MISSING) this.#missing.shift();
+  }
+
+  /** Remembers a TLS 1.2 session, because a connection that resumes it may not be in the key log. */
+  addSession(id: string, clientRandom: Uint8Array): void {
+    if (id === "") return;
+    this.#sessions.set(id, clientRandom);
+    if (this.#sessions.size <= this.#maxSessions) return;
+    // Dropping the older half at once keeps the cost per session constant.
+    for (const old of this.#sessions.keys()) {
+      if (this.#sessions.size <= this.#maxSessions / 2) break;
+      this.#sessions.delete(old);
+    }
+  }
+
+  /** Returns the client random of the full handshake that created a TLS 1.2 session. */
+  findSession(id: string | undefined): Uint8Array | undefined {
+    return id === undefined ? undefined : this.#sessions.get(id);
+  }
+
+  getTls13Keys(suite: CipherSuite, random: Uint8Array, sender: "client" | "server"): KeySource {
+    return (epoch, previous) => {
+      const label = TLS_13_LABELS[sender][epoch];
+      if (!label) return previous?.update?.();
+      const secret = this.#findSecret(label, random, SECRET_BYTES[suite.hash]);
+      return secret && this.crypto && deriveTls13Key(this.crypto, suite, secret);
+    };
+  }
+
+  getTls12Keys(suite: CipherSuite, randoms: Tls12Randoms, sender: "client" | "server"): KeySource {
+    const find = (random?: Uint8Array) =>
+      random && this.#findSecret("CLIENT_RANDOM", random, MASTER_SECRET_BYTES);
+    return (epoch) => {
+      const secret = epoch === 0 ? find(randoms.client) ?? find(randoms.original) : undefined;
+      return secret && this.crypto && deriveTls12Key(this.crypto, suite, secret, randoms, sender);
+    };
+  }
+
+  #findSecret(label: SecretLabel, random: Uint8Array, length: number): Uint8Array | undefined {
+    for (const keyLog of [this.#supplied, this.#embedded]) {
+      const secret = keyLog?.find(label, random);
+      if (secret?.length === length) return secret;
+    }
+    return undefined;
+  }
+}

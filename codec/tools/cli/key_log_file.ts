@@ -1,0 +1,58 @@
+// Reads the file of `--keylog`, which may still be growing during a live capture.
+
+import { KeyLog } from "../../capture/tls/key_log.ts";
+import type { ByteSource } from "../../protocol/records/byte_source.ts";
+import { readChunks } from "../../protocol/records/byte_source.ts";
+import { CliError } from "./errors.ts";
+import { describeFile, systemError } from "./input.ts";
+import type { CliIo, InputFile } from "./io.ts";
+
+export class KeyLogFile {
+  readonly keyLog = new KeyLog();
+  readonly #name: string;
+  readonly #file: InputFile;
+  #bytesRead = 0;
+
+  private constructor(name: string, file: InputFile) {
+    this.#name = name;
+    this.#file = file;
+  }
+
+  /**
+   * Reads the secrets that the file has now.
+   *
+   * @throws {CliError} If the file cannot be read.
+   */
+  static async open(path: string, io: CliIo): Promise<KeyLogFile> {
+    // Without this check, the error for a missing file would print the secrets.
+    if (/[0-9a-f]{64}\s+[0-9a-f]{64}/i.test(path)) {
+      throw new CliError("--keylog takes the name of a file, not its contents.");
+    }
+    const name = describeFile(path);
+    const file = await io.open(path).catch((error) => {
+      throw systemError(name, error);
+    });
+    const result = new KeyLogFile(name, file);
+    await result.#read(file.source);
+    return result;
+  }
+
+  /** Passes on the chunks of a live capture, and reads any new secrets before each one. */
+  async *follow(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      if (this.#file.readFrom) await this.#read(this.#file.readFrom(this.#bytesRead));
+      yield chunk;
+    }
+  }
+
+  async #read(source: ByteSource): Promise<void> {
+    try {
+      for await (const chunk of readChunks(source)) {
+        this.#bytesRead += chunk.length;
+        this.keyLog.push(chunk);
+      }
+    } catch (error) {
+      throw systemError(this.#name, error);
+    }
+  }
+}
