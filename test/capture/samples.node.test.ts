@@ -155,13 +155,14 @@ if (samples !== undefined) {
           const reading = decodeCapture(sample("reader-negative", name), registry, { decap });
           const summary = new Summary(reading);
           const kinds: string[] = [];
+          const encrypted = new Set<number>();
           for await (const event of reading) {
+            if (event.kind === "connection" && event.tls) encrypted.add(event.connection);
+            else if (event.kind === "connection" && encrypted.has(event.connection)) continue;
             kinds.push(event.kind === "connection" ? event.state : event.kind);
           }
           expect(
-            kinds.filter((kind) =>
-              kind !== "warning" && kind !== "refused" && kind !== "not-kafka"
-            ),
+            kinds.filter((kind) => !["warning", "refused", "not-kafka", "tls"].includes(kind)),
           ).toEqual([]);
           expect(summary.read().connections.kafka).toBe(0);
         }

@@ -110,7 +110,7 @@ export class TlsSession implements Buffering {
   /** Ends the connection. `closer` is the side that closed it, if one did. */
   end(seq: number, closer: Sender | undefined): void {
     const server = this.#server.records;
-    const isRejected = closer === "server" && this.#client.hello !== undefined &&
+    const isRejected = closer === "server" && !this.#client.isEncrypted &&
       server.position + server.length === 0;
     for (const stream of [this.#client, this.#server]) stream.holeCause ??= "stream-end";
     this.evict();
