@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
-import type { SaslAuthenticator } from "../../codec/client/promises/mod.ts";
+import type { SaslAuthenticator } from "../../codec/client/mod.ts";
 import {
   type BrokerClient,
   ClientError,
@@ -41,7 +41,7 @@ const TOPIC = "described";
 const broker = await Broker.start();
 const address = `127.0.0.1:${broker.port}`;
 const listeners = { ports: { plaintext: broker.port, ...broker.ports }, ca: broker.ca };
-const SSL = { securityProtocol: "SSL", tls: { ca: broker.ca } } as const;
+const SSL = { tls: { ca: broker.ca } } as const;
 
 function connect(options: Partial<ConnectOptions> = {}): Promise<BrokerClient> {
   return connectBroker({ host: "localhost", port: broker.port, ...options });
@@ -218,8 +218,8 @@ describe("connectBroker", () => {
         "the broker has not enabled the SASL mechanism",
         {
           port: broker.ports.saslPlaintext,
-          securityProtocol: "SASL_PLAINTEXT",
-          authenticator: gssapi,
+          tls: false,
+          sasl: gssapi,
         },
         "SASL_UNSUPPORTED",
         "ERROR_33",

@@ -1,7 +1,8 @@
 // Tests the SCRAM authenticator directly against a real broker.
 
 import { describe, expect, it } from "vitest";
-import { type SaslAuthenticator, scram } from "../../codec/client/promises/mod.ts";
+import type { PasswordOptions } from "../../codec/client/mod.ts";
+import { startScram } from "../../codec/client/sasl/scram.ts";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import {
@@ -22,10 +23,10 @@ const broker = await Broker.start({
 /** Performs a SASL exchange and returns the broker's last response. */
 async function authenticate(
   client: RawClient,
-  authenticator: SaslAuthenticator,
+  authenticator: PasswordOptions,
 ): Promise<SaslAuthenticateResponse> {
   await client.call(SaslHandshake, { mechanism: authenticator.mechanism }, 1);
-  const exchange = authenticator.start();
+  const exchange = startScram(authenticator, crypto.randomUUID());
   let response: SaslAuthenticateResponse | undefined;
   for (;;) {
     const { token, done } = await exchange.respond(response?.authBytes ?? null);
@@ -39,7 +40,7 @@ for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
   describe(`${mechanism} against a real broker`, () => {
     it("authenticates and then reauthenticates on the same connection (KIP-368)", async () => {
       const client = await RawClient.connect(broker.ports.saslPlaintext);
-      const authenticator = scram({ mechanism, username: "alice", password: "alice-secret" });
+      const authenticator = { mechanism, username: "alice", password: "alice-secret" };
       for (let i = 0; i < 2; i++) {
         expect(await authenticate(client, authenticator))
           .toMatchObject({ errorCode: ErrorCode.NONE, sessionLifetimeMs: SESSION_LIFETIME_MS });
@@ -51,7 +52,7 @@ for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
 
     it("fails with a wrong password", async () => {
       const client = await RawClient.connect(broker.ports.saslPlaintext);
-      const authenticator = scram({ mechanism, username: "alice", password: "wrong" });
+      const authenticator = { mechanism, username: "alice", password: "wrong" };
       const { errorCode } = await authenticate(client, authenticator);
       expect(errorCode).toBe(ErrorCode.SASL_AUTHENTICATION_FAILED);
       client.close();

@@ -13,7 +13,7 @@ const ALLOWED: Record<string, readonly string[]> = {
   testing: ["protocol", "client", "proposals"],
   "mod.ts": ["protocol", "client"],
   "node.ts": ["protocol", "client", "capture"],
-  "deno.ts": ["protocol", "client"],
+  "deno.ts": ["protocol", "client", "node.ts"],
 };
 
 const ownEntries: Record<string, string> = JSON.parse(readFileSync("deno.json", "utf8")).imports;

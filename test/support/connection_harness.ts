@@ -42,13 +42,13 @@ export const NO_JITTER: Partial<ConnectionOptions> = {
 };
 
 export const PLAIN: Partial<ConnectionOptions> = {
-  securityProtocol: "SASL_PLAINTEXT",
-  sasl: { mechanism: "PLAIN", plain: { username: "alice", password: "alice-secret" } },
+  tls: false,
+  sasl: { mechanism: "PLAIN", username: "alice", password: "alice-secret" },
 };
 
 /** A SASL mechanism that the driver has to evaluate. */
 export const SCRAM: Partial<ConnectionOptions> = {
-  securityProtocol: "SASL_PLAINTEXT",
+  tls: false,
   sasl: { mechanism: "SCRAM-SHA-256" },
 };
 
@@ -353,7 +353,7 @@ export function connectionIn(
     case "tcp":
       return openingConnection(steady);
     case "tls": {
-      const conn = openingConnection({ ...steady, securityProtocol: "SSL" });
+      const conn = openingConnection({ ...steady, tls: true });
       conn.opened();
       return conn;
     }

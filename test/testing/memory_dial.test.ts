@@ -52,7 +52,7 @@ describe("memoryDial()", () => {
   });
   it("accepts a client that is configured for TLS", async () => {
     const dial = memoryDial(new FakeBroker());
-    const client = await connectBroker(dial, { ...local, securityProtocol: "SSL" });
+    const client = await connectBroker(dial, { ...local, tls: true });
     expect((await client.call(Metadata, { topics: [] })).brokers.length).toBe(1);
     await client.close();
   });

@@ -249,12 +249,12 @@ describe("A client of a FakeBroker with SASL", () => {
   const connectAs = (password: string) => {
     const clock = new VirtualClock();
     const dial = memoryDial(new FakeBroker({ sasl }), { clock });
-    const credentials = { mechanism: "PLAIN", plain: { username: "alice", password } };
+    const credentials = { mechanism: "PLAIN", username: "alice", password } as const;
     return clock.run(connectBroker(dial, {
       host: "localhost",
       port: 9092,
       clock,
-      securityProtocol: "SASL_PLAINTEXT",
+      tls: false,
       sasl: credentials,
     }));
   };

@@ -1,24 +1,13 @@
 // Formats counts and untrusted strings for a terminal or a web page.
 
 import { formatNumber } from "../../capture/format.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 
-/** Control and format characters (such as bidi overrides), lone surrogates and line separators. */
-const UNSAFE_CHARACTER = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/gu;
+export { escapeControls };
+
 const PLAIN_WORD = /^[\w.:/@+*-]+$/;
 const REDACTION_PLACEHOLDER = /^«\d{1,15} bytes»$/;
 const MAX_STRING_LENGTH = 40;
-
-/**
- * Replaces characters that could move the cursor or hide text with `\uXXXX` escapes. Applied to
- * JSON, it does not change the parsed value.
- */
-export function escapeControls(text: string): string {
-  const escapeUnit = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  return text.replace(
-    UNSAFE_CHARACTER,
-    (character) => character.split("").map(escapeUnit).join(""),
-  );
-}
 
 /**
  * Returns an untrusted string escaped, limited to 40 characters, and quoted unless it is one word.

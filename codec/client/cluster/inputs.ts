@@ -1,5 +1,5 @@
 import type { Api } from "../../protocol/wire/mod.ts";
-import type { ConnectionReport } from "../connection/mod.ts";
+import type { ConnectionReport } from "../connection/inputs.ts";
 import type { Redirector } from "../redirect/mod.ts";
 
 /** Selects the node that receives a call. */

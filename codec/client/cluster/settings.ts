@@ -12,17 +12,19 @@ import {
   oneOf,
   throwOnErrors,
 } from "../../protocol/options/validate.ts";
-import { parseClientProperties } from "../connection/properties.ts";
+import { parseClientProperties, parsePortableSecurity } from "../connection/properties.ts";
 import { findConflicts, SHARED_OPTIONS } from "../connection/settings.ts";
 import {
   applyDefaults,
   getProperty,
+  type Properties,
   setting,
   settingError,
   type SettingsTable,
   validateProperties,
 } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/decision.ts";
+import type { SaslOptions } from "../sasl/options.ts";
 import { parseBootstrapList } from "./bootstrap.ts";
 import type { ClusterOptions } from "./options.ts";
 
@@ -121,9 +123,10 @@ function findClusterConflicts(options: Partial<ClusterOptions>): OptionIssue[] {
  * Converts Kafka properties, such as `bootstrap.servers`, to the options of a cluster.
  *
  * It also reads the properties that `parseConnectionProperties` reads, except `expect.cluster.id`
- * and `expect.node.id`. Other properties are ignored.
+ * and `expect.node.id`. Other properties are ignored, unless they are security settings.
  *
- * @throws {OptionsError} If a value is invalid. The message never contains credentials.
+ * @throws {OptionsError} If a value is invalid or a security setting cannot be applied. The message
+ *   never contains credentials.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -139,10 +142,19 @@ function findClusterConflicts(options: Partial<ClusterOptions>): OptionIssue[] {
  */
 export function parseClusterProperties(
   properties: { readonly [name: string]: string },
-): Partial<ClusterOptions> {
+): Partial<ClusterOptions> & { readonly sasl?: SaslOptions } {
   validateProperties(properties);
-  const lists: { bootstrapServers?: string; bootstrapControllers?: string } = {};
   const issues: OptionIssue[] = [];
+  const security = parsePortableSecurity(properties, issues);
+  return { ...parseClusterSettings(properties, issues), ...security };
+}
+
+/** Parses all properties but the security settings, and throws their issues after `issues`. */
+export function parseClusterSettings(
+  properties: Properties,
+  issues: OptionIssue[],
+): Omit<Partial<ClusterOptions>, "sasl"> {
+  const lists: { bootstrapServers?: string; bootstrapControllers?: string } = {};
   for (const [name, property] of BOOTSTRAP_PROPERTIES) {
     const list = getProperty(properties, property);
     if (list === undefined) continue;

@@ -462,16 +462,11 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     });
   }
 
-  /** Whether the security protocol includes TLS. */
-  private get usesTls(): boolean {
-    return this.options.securityProtocol.endsWith("SSL");
-  }
-
   /** Emits `open` for the next address and starts the connect timeout. */
   private openSocket(cause: string): void {
     const { engine, history } = this;
     const { host, serverName, verifyName } = this.addresses.target;
-    const opensWithTls = this.usesTls && this.options.transport?.tls === "with-open";
+    const opensWithTls = this.options.tls && this.options.transport?.tls === "with-open";
     engine.emit({
       type: "open",
       host,
@@ -489,7 +484,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.engine.timers.clear("connectTimeout");
     this.remote = remote;
     this.requests.open(attempt);
-    if (secured || !this.usesTls) return this.startHandshake("opened");
+    if (secured || !this.options.tls) return this.startHandshake("opened");
     if (this.options.transport?.tls === "with-open") {
       return this.fail(
         driverFailure('"opened" must set "secured" if the transport opens with TLS'),
@@ -507,7 +502,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
    * first to learn the versions of the SASL requests, and again after authenticating.
    */
   private startHandshake(cause: string): void {
-    if (!this.options.securityProtocol.startsWith("SASL")) return this.negotiate(cause);
+    if (!this.options.sasl) return this.negotiate(cause);
     if (this.negotiator.start(Infinity) === "done") this.session.start(this.versions);
     this.enter("sasl", cause);
   }

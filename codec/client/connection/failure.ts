@@ -115,7 +115,7 @@ export function tlsFailure(
     return { reason: "TLS_IDENTITY", code, message };
   }
   if (NOT_TLS_CODES.includes(code)) {
-    const message = "the listener does not use TLS; check securityProtocol";
+    const message = "the listener does not use TLS; check the tls option";
     return { reason: "TLS_HANDSHAKE", code: "PEER_NOT_TLS", message };
   }
   return { reason: "TLS_HANDSHAKE", code, message: `the TLS handshake failed: ${code}` };

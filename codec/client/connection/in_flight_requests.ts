@@ -328,7 +328,7 @@ function frameSizeFailure({ reason, offset, message }: DecodeError, maxSize: num
   }
   const protocol = reason === "not-kafka" && offset === 0 && /TLS|HTTP|SSH/.exec(message)?.[0];
   if (protocol) {
-    const advice = protocol === "TLS" ? "check securityProtocol" : "check the host and port";
+    const advice = protocol === "TLS" ? "set the tls option" : "check the host and port";
     return protocolFailure(
       `PEER_SPEAKS_${protocol}`,
       `the server responded with ${protocol}; ${advice}`,

@@ -11,6 +11,8 @@ export {
   type Tick,
   timerDelayMs,
 } from "../machine/machine.ts";
+export type { OAuthBearerOptions, PasswordOptions, SaslOptions } from "../sasl/options.ts";
+export type { SaslAuthenticator, SaslExchange } from "../sasl/authenticator.ts";
 export { createSendCommand, readResponse } from "./calls.ts";
 export { Connection } from "./connection.ts";
 export type {
@@ -33,10 +35,5 @@ export type {
   ConnectionReport,
   SendCommand,
 } from "./inputs.ts";
-export type {
-  ConnectionOptions,
-  ConnectionSettings,
-  SaslOptions,
-  TransportCapabilities,
-} from "./options.ts";
+export type { ConnectionOptions, ConnectionSettings, TransportCapabilities } from "./options.ts";
 export { parseConnectionProperties } from "./properties.ts";

@@ -1,4 +1,5 @@
 import type { RedirectInput, Redirector } from "../redirect/decision.ts";
+import type { SaslOptions } from "../sasl/options.ts";
 import type { AddressFamily, VersionTable } from "./effects.ts";
 
 /**
@@ -41,8 +42,6 @@ export interface ConnectionSettings {
   readonly expectClusterId?: string | null;
   /** The node ID that the broker must confirm (KIP-1242). Defaults to `nodeId`. */
   readonly expectNodeId?: number | null;
-  /** Whether to use TLS, SASL or both. Default `"PLAINTEXT"`. */
-  readonly securityProtocol?: "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
 }
 
 /** The options of a {@linkcode Connection}. */
@@ -65,8 +64,16 @@ export interface ConnectionOptions extends ConnectionSettings {
   readonly pod?: string | null;
   /** Rewrites the advertised address before each attempt (`broker.redirector`). */
   readonly redirector?: Redirector | null;
-  /** How to authenticate. Required if `securityProtocol` is `SASL_PLAINTEXT` or `SASL_SSL`. */
-  readonly sasl?: SaslOptions;
+  /**
+   * Whether to encrypt the connection. Default `false`, but it is required together with `sasl`, so
+   * that credentials are never sent unencrypted by accident.
+   */
+  readonly tls?: boolean;
+  /**
+   * How to authenticate. The connection implements PLAIN itself. For any other mechanism it needs
+   * only the name, and emits an `evaluateChallenge` action for each token.
+   */
+  readonly sasl?: SaslOptions | { readonly mechanism: string };
   /** The API versions that the broker supports. Required if `negotiation` is `"skip"`. */
   readonly staticVersions?: VersionTable;
   /** What the driver's transport can do. */
@@ -81,15 +88,4 @@ export interface TransportCapabilities {
   readonly tls?: "upgrade" | "with-open";
   /** Set to `false` if the transport cannot override the TLS server name or the name to verify. */
   readonly tlsNames?: boolean;
-}
-
-/** How a connection authenticates. */
-export interface SaslOptions {
-  /** The SASL mechanism, such as `PLAIN` or `SCRAM-SHA-512`. */
-  readonly mechanism: string;
-  /**
-   * Credentials for PLAIN (RFC 4616), which is built in. Without them, the connection emits an
-   * `evaluateChallenge` action for each token that it needs.
-   */
-  readonly plain?: { readonly username: string; readonly password: string };
 }

@@ -5,20 +5,25 @@ import {
   parseProperties,
   type Properties,
   type Setting,
+  settingError,
   validateProperties,
 } from "../machine/settings.ts";
+import { NEEDS_PLATFORM, parseSecurityProperties } from "../properties/security.ts";
 import { parseRedirector } from "../redirect/parse.ts";
-import type { ConnectionOptions, SaslOptions } from "./options.ts";
+import type { SaslOptions } from "../sasl/options.ts";
+import type { ConnectionOptions } from "./options.ts";
 import { CONNECTION_SETTINGS } from "./settings.ts";
 
 /**
  * Converts Kafka properties, such as `connect.timeout.ms`, to the options of a connection.
  *
- * It reads every property of {@linkcode ConnectionSettings}, `client.id`, `broker.redirector` and
- * `sasl.mechanism`. PLAIN credentials come from `sasl.jaas.config`, or from librdkafka's
- * `sasl.username` and `sasl.password`. Other properties are ignored.
+ * It reads every property of {@linkcode ConnectionSettings}, `client.id`, `broker.redirector`,
+ * `security.protocol`, and the credentials for PLAIN and SCRAM. Other properties are ignored, unless
+ * they are security settings. For trust stores and key stores, use `readClientProperties` from
+ * `kafka-wire/node` or `kafka-wire/deno`.
  *
- * @throws {OptionsError} If a value is invalid. The message never contains credentials.
+ * @throws {OptionsError} If a value is invalid or a security setting cannot be applied. The message
+ *   never contains credentials.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -30,13 +35,25 @@ import { CONNECTION_SETTINGS } from "./settings.ts";
  */
 export function parseConnectionProperties(
   properties: { readonly [name: string]: string },
-): Partial<ConnectionOptions> {
+): Partial<ConnectionOptions> & { readonly sasl?: SaslOptions } {
   validateProperties(properties);
-  return parseClientProperties(CONNECTION_SETTINGS, properties, []);
+  const issues: OptionIssue[] = [];
+  const security = parsePortableSecurity(properties, issues);
+  return { ...parseClientProperties(CONNECTION_SETTINGS, properties, issues), ...security };
+}
+
+/** Parses the security properties that need neither files nor the TLS API of a runtime. */
+export function parsePortableSecurity(
+  properties: Properties,
+  issues: OptionIssue[],
+): { readonly tls?: boolean; readonly sasl?: SaslOptions } {
+  const { tls, ...sasl } = parseSecurityProperties(properties, issues);
+  if (typeof tls === "object") issues.push(settingError("UNSUPPORTED", "ssl.*", NEEDS_PLATFORM));
+  return typeof tls === "boolean" ? { tls, ...sasl } : sasl;
 }
 
 /**
- * Parses the properties in `table`, and the client ID, SASL and redirector properties.
+ * Parses the properties in `table`, and `client.id` and `broker.redirector`.
  *
  * @param earlierIssues Issues that the caller has found, to be thrown in the same error.
  */
@@ -44,12 +61,10 @@ export function parseClientProperties(
   table: { readonly [option: string]: Setting },
   properties: Properties,
   earlierIssues: readonly OptionIssue[],
-): Partial<ConnectionOptions> {
+): Omit<Partial<ConnectionOptions>, "sasl"> {
   const { options, issues } = parseProperties(table, properties);
   const clientId = getProperty(properties, "client.id");
   if (clientId !== undefined) options["clientId"] = clientId;
-  const sasl = parseSasl(properties, String(options["securityProtocol"]).startsWith("SASL"));
-  if (sasl) options["sasl"] = sasl;
   const rules = getProperty(properties, "broker.redirector");
   try {
     if (rules) options["redirector"] = parseRedirector(rules);
@@ -59,24 +74,4 @@ export function parseClientProperties(
   }
   throwOnErrors([...earlierIssues, ...issues]);
   return options;
-}
-
-function parseSasl(properties: Properties, usesSasl: boolean): SaslOptions | undefined {
-  const mechanism = getProperty(properties, "sasl.mechanism") ??
-    getProperty(properties, "sasl.mechanisms");
-  // GSSAPI is the Java client's default, so it appears in configuration dumps that use no SASL.
-  if (mechanism === undefined || mechanism === "GSSAPI" && !usesSasl) return undefined;
-  const jaas = getProperty(properties, "sasl.jaas.config") ?? "";
-  const username = findJaasOption(jaas, "username") ?? getProperty(properties, "sasl.username");
-  const password = findJaasOption(jaas, "password") ?? getProperty(properties, "sasl.password");
-  if (mechanism !== "PLAIN" || username === undefined || password === undefined) {
-    return { mechanism };
-  }
-  return { mechanism, plain: { username, password } };
-}
-
-/** Reads an option from a JAAS entry such as `PlainLoginModule required username="alice";`. */
-function findJaasOption(jaas: string, name: string): string | undefined {
-  const quoted = new RegExp(`\\b${name}\\s*=\\s*"((?:[^"\\\\]|\\\\.)*)"`).exec(jaas)?.[1];
-  return quoted?.replace(/\\(.)/g, "$1");
 }

@@ -7,7 +7,7 @@ import type { ConnectionEngine } from "./engine.ts";
 import { driverFailure, type Failure } from "./failure.ts";
 import type { InFlightRequests, InternalResponse } from "./in_flight_requests.ts";
 import type { InputOf } from "./inputs.ts";
-import type { SaslOptions } from "./options.ts";
+import type { ResolvedSasl } from "./settings.ts";
 import type { StepResult } from "./version_negotiator.ts";
 
 const MAX_BROKER_MESSAGE_LENGTH = 255;
@@ -32,12 +32,12 @@ export class SaslSession {
   private exchange: Exchange | undefined = undefined;
   private renewAtMs = Infinity;
   private expiresAtMs = Infinity;
-  private readonly options: SaslOptions | undefined;
+  private readonly options: ResolvedSasl | undefined;
   private readonly engine: ConnectionEngine;
   private readonly requests: InFlightRequests;
 
   constructor(
-    options: SaslOptions | undefined,
+    options: ResolvedSasl | undefined,
     engine: ConnectionEngine,
     requests: InFlightRequests,
   ) {

@@ -23,18 +23,27 @@ import {
   withDefault,
 } from "../machine/settings.ts";
 import type { RedirectInput, Redirector } from "../redirect/decision.ts";
-import type { ConnectionOptions, ConnectionSettings, SaslOptions } from "./options.ts";
+import { findSaslIssues, isAuthenticator, type PasswordOptions } from "../sasl/options.ts";
+import type { ConnectionOptions, ConnectionSettings } from "./options.ts";
 
 type NodeOptions = "host" | "port" | "nodeId" | "purpose" | "rack" | "pod";
-type WithoutDefault = "sasl" | "staticVersions" | "transport";
+type WithoutDefault = "staticVersions" | "transport";
 
 /** The options that all connections of a cluster have in common. */
 export type SharedOptions = Omit<ConnectionOptions, NodeOptions>;
 
 /** Connection options with their defaults filled in. */
 export type ResolvedOptions =
-  & Required<Omit<ConnectionOptions, WithoutDefault>>
-  & Pick<ConnectionOptions, WithoutDefault>;
+  & Required<Omit<ConnectionOptions, WithoutDefault | "sasl">>
+  & Pick<ConnectionOptions, WithoutDefault>
+  & { readonly sasl?: ResolvedSasl };
+
+/** What a connection keeps of the `sasl` option. */
+export interface ResolvedSasl {
+  readonly mechanism: string;
+  /** The credentials, if the connection performs PLAIN itself. */
+  readonly plain?: Pick<PasswordOptions, "username" | "password">;
+}
 
 /** What a cluster shares with its connections. They read it at the start of every attempt. */
 export interface ClusterInfo extends Pick<RedirectInput, "clusterId" | "generation"> {
@@ -62,14 +71,6 @@ const aVersionTable: Check = {
   test: (value) =>
     typeof value === "object" && value !== null &&
     Object.values(value).every((range) => range?.min <= range?.max),
-};
-
-/** PLAIN separates its fields with NUL characters (RFC 4616). */
-const aPlainCredential: Check = {
-  expected: "a string without NUL characters",
-  test: (value) => typeof value === "string" && !value.includes("\0"),
-  required: true,
-  secret: true,
 };
 
 /** The options that have a Kafka property. */
@@ -118,11 +119,6 @@ export const CONNECTION_SETTINGS: SettingsTable<ConnectionSettings> = /* @__PURE
   ),
   expectClusterId: setting("expect.cluster.id", nullable(aProtocolString), null),
   expectNodeId: setting("expect.node.id", nullable(anInteger(0)), null),
-  securityProtocol: setting(
-    "security.protocol",
-    oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
-    "PLAINTEXT",
-  ),
 }))();
 
 /** All options except those that identify the broker. */
@@ -131,16 +127,12 @@ export const SHARED_OPTIONS: SettingsTable<SharedOptions> = /* @__PURE__ */ (() 
   seed: aSeed,
   clientId: withDefault(nullable(aProtocolString), null),
   redirector: withDefault(aRedirector, null),
-  sasl: {
-    ...anObject({
-      mechanism: required(aProtocolString),
-      plain: {
-        ...anObject({ username: aPlainCredential, password: aPlainCredential }),
-        secret: true,
-      },
-    }),
+  tls: withDefault({
+    expected: "true or false (only kafka-wire/node and kafka-wire/deno take TLS settings)",
+    test: aBoolean.test,
     secret: true,
-  },
+  }, false),
+  sasl: { ...anObject(), secret: true },
   staticVersions: aVersionTable,
   transport: anObject({
     resolve: aBoolean,
@@ -176,7 +168,10 @@ export function resolveOptions(options: ConnectionOptions): ResolvedOptions {
 }
 
 /** Returns a copy whose credentials `console.log` and `JSON.stringify` skip. */
-function hideCredentials({ mechanism, plain }: SaslOptions): SaslOptions {
+function hideCredentials(sasl: NonNullable<ConnectionOptions["sasl"]>): ResolvedSasl {
+  const { mechanism, username, password } = sasl as PasswordOptions;
+  const isPlain = mechanism === "PLAIN" && password !== undefined && !isAuthenticator(sasl);
+  const plain = isPlain ? { username, password } : undefined;
   return Object.freeze(Object.defineProperty({ mechanism }, "plain", { value: plain }));
 }
 
@@ -186,8 +181,8 @@ function hideCredentials({ mechanism, plain }: SaslOptions): SaslOptions {
  */
 export function findConflicts(options: Partial<SharedOptions>): OptionIssue[] {
   const settings = applyDefaults<ResolvedOptions>(SHARED_OPTIONS, options);
-  const { connectTimeoutMs, connectTimeoutMaxMs, sasl, redirector, transport } = settings;
-  const protocol = String(settings.securityProtocol);
+  const { connectTimeoutMs, connectTimeoutMaxMs, tls, redirector, transport } = settings;
+  const { sasl } = options;
   const issues: OptionIssue[] = [];
   if (
     connectTimeoutMs !== null && connectTimeoutMaxMs >= 1 && connectTimeoutMaxMs < connectTimeoutMs
@@ -195,12 +190,15 @@ export function findConflicts(options: Partial<SharedOptions>): OptionIssue[] {
     const expected = `at least connectTimeoutMs (${connectTimeoutMs})`;
     issues.push(invalidOption("connectTimeoutMaxMs", expected, connectTimeoutMaxMs));
   }
-  if (protocol.startsWith("SASL") && (sasl === undefined || sasl?.mechanism === "")) {
-    const message = `securityProtocol ${protocol} requires a SASL mechanism`;
-    issues.push(settingError("REQUIRED", "sasl.mechanism", message));
-  } else if (protocol.startsWith("SASL") && sasl?.plain && sasl.mechanism !== "PLAIN") {
-    const message = `sasl.plain can only be used with PLAIN, not with ${sasl.mechanism}`;
-    issues.push(settingError("SASL_PLAIN", "sasl.mechanism", message));
+  if (sasl && anObject().test(sasl)) {
+    if (!sasl.mechanism || !aProtocolString.test(sasl.mechanism)) {
+      issues.push(invalidOption("sasl.mechanism", "the name of a mechanism", sasl.mechanism));
+    } else if (Object.keys(sasl).length > 1) issues.push(...findSaslIssues(sasl));
+    if (options.tls === undefined) {
+      const message = "it is required with sasl. Set tls: true to encrypt the connection " +
+        "(SASL_SSL), or tls: false to send the credentials unencrypted (SASL_PLAINTEXT)";
+      issues.push(settingError("REQUIRED", "tls", message));
+    }
   }
   if (settings.negotiation === "skip" && settings.staticVersions === undefined) {
     issues.push(
@@ -209,7 +207,7 @@ export function findConflicts(options: Partial<SharedOptions>): OptionIssue[] {
   }
   if (typeof redirector === "object" && redirector !== null && aRedirector.test(redirector)) {
     const tlsNames = transport?.tlsNames ?? true;
-    issues.push(...redirector.checkTransport({ tls: protocol.endsWith("SSL"), tlsNames }));
+    issues.push(...redirector.checkTransport({ tls, tlsNames }));
   }
   return issues;
 }

@@ -36,6 +36,8 @@ export type Dial = (target: DialTarget, signal: AbortSignal) => Promise<Duplex>;
 export interface Dialer {
   /** Limitations of the connections, other than a missing `resolve` or `secure` method. */
   readonly capabilities?: TransportCapabilities;
+  /** Set if the dialer has TLS settings, so that a client without `tls: true` is rejected. */
+  readonly requiresTls?: boolean;
   /** Returns the IP addresses of a host. Without this method, `open` receives the host name. */
   resolve?(host: string, family: AddressFamily, signal: AbortSignal): Promise<readonly string[]>;
   /** Opens a connection, as a {@linkcode Dial} function does. */

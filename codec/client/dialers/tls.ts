@@ -1,61 +1,68 @@
 // TLS options and errors that several dialers share.
 
 import {
+  aBoolean,
   anArrayOf,
-  anObject,
   aString,
+  type Check,
   type Checks,
   either,
-  findOptionIssues,
-  invalidOption,
-  throwOnErrors,
+  oneOf,
 } from "../../protocol/options/validate.ts";
+import { isBytes } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
-import type { TlsNames } from "../connection/effects.ts";
 
-/** TLS settings for Node and Deno. They require `securityProtocol` to be `SSL` or `SASL_SSL`. */
+/** TLS settings for Node, Bun and Deno. Certificates and keys are PEM, as text or as bytes. */
 export interface TlsOptions {
+  /** The certificate authorities to trust instead of the runtime's. */
+  readonly ca?: string | Uint8Array | readonly (string | Uint8Array)[];
+  /** The client's certificate, followed by any intermediate certificates. It requires `key`. */
+  readonly cert?: string | Uint8Array;
+  /** The private key of `cert`. */
+  readonly key?: string | Uint8Array;
+  /** The password of `key`, if it is encrypted (`ssl.key.password`). */
+  readonly passphrase?: string;
   /**
-   * The certificate authorities to trust, as PEM text. Node trusts them instead of its default
-   * authorities; Deno trusts them in addition.
+   * Set to `false` to accept a trusted certificate that was issued for another host, like an empty
+   * `ssl.endpoint.identification.algorithm`. Any holder of such a certificate can then impersonate
+   * the broker. Default `true`.
    */
-  readonly ca?: string | readonly string[];
-}
-
-/**
- * Separates the `tls` option of a platform entry from the options of the portable client.
- *
- * @throws {OptionsError} If `tls` is invalid, or the connection would not be encrypted.
- */
-export function splitTlsOption<Options extends { readonly securityProtocol?: string }>(
-  options: Options & { readonly tls?: TlsOptions },
-): [TlsOptions | undefined, Options] {
-  // The client reports these options as invalid.
-  if (!anObject().test(options)) return [undefined, options];
-  const { tls, ...clientOptions } = options;
-  if (tls !== undefined) {
-    const issues = findOptionIssues(tls, TLS_CHECKS, "tls");
-    const { securityProtocol = "PLAINTEXT" } = options;
-    if (securityProtocol !== "SSL" && securityProtocol !== "SASL_SSL") {
-      const expected = '"SSL" or "SASL_SSL" because the tls option is set';
-      issues.push(invalidOption("securityProtocol", expected, securityProtocol));
-    }
-    throwOnErrors(issues);
-  }
-  return [tls, clientOptions as unknown as Options];
+  readonly verifyHostname?: boolean;
+  /** The oldest protocol version to allow. Default `"TLSv1.2"`. */
+  readonly minVersion?: "TLSv1.2" | "TLSv1.3";
+  /** The newest protocol version to allow. Default `"TLSv1.3"`. */
+  readonly maxVersion?: "TLSv1.2" | "TLSv1.3";
 }
 
 /** The valid values of {@linkcode TlsOptions}. */
-export const TLS_CHECKS: Checks<TlsOptions> = { ca: either(aString, anArrayOf(aString)) };
+export const TLS_CHECKS: Checks<TlsOptions> = /* @__PURE__ */ (() => {
+  // The runtimes skip text that is not PEM, such as a file name, without an error.
+  const aPem = (label: string): Check => ({
+    expected: `the contents of a PEM file with a ${label.toLowerCase()}`,
+    test: (value) =>
+      (typeof value === "string" || isBytes(value)) && toText(value).includes(`${label}-----`),
+    secret: true,
+  });
+  const aCertificate = aPem("CERTIFICATE");
+  const aList = anArrayOf(aCertificate);
+  const aVersion = oneOf("TLSv1.2", "TLSv1.3");
+  return {
+    ca: either(aCertificate, {
+      expected: "a non-empty array of them",
+      test: (value) => aList.test(value) && (value as unknown[]).length > 0,
+    }),
+    cert: aCertificate,
+    key: aPem("PRIVATE KEY"),
+    passphrase: { ...aString, secret: true },
+    verifyHostname: aBoolean,
+    minVersion: aVersion,
+    maxVersion: aVersion,
+  };
+})();
 
-/** Throws if the SNI name differs from the name to verify, which only Node supports. */
-export function requireOneTlsName({ serverName, verifyName }: TlsNames): void {
-  if (serverName === null || serverName === verifyName) return;
-  throw new ClientError(
-    `Cannot send "${serverName}" as the TLS server name and verify "${verifyName}": ` +
-      "this runtime uses one name for both.",
-    { reason: "TLS_HANDSHAKE", code: "TLS_NAMES_DIFFER" },
-  );
+/** Returns PEM as text. */
+export function toText(pem: string | Uint8Array): string {
+  return typeof pem === "string" ? pem : new TextDecoder().decode(pem);
 }
 
 /** Returns the error for a certificate that is expired, untrusted or issued for another name. */

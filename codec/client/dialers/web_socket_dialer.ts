@@ -34,9 +34,9 @@ const DRAIN_POLL_MS = 5;
  * Returns a dialer that reaches brokers through a WebSocket tunnel, for example from a browser. The
  * tunnel must relay the bytes of the broker's TCP connection as binary messages.
  *
- * With `securityProtocol` `SSL` or `SASL_SSL` the URL must use `wss:`, and the tunnel's certificate
- * is verified instead of the broker's. WebSockets have no backpressure for reading, so received
- * data is buffered without limit until the client reads it.
+ * With `tls: true` the URL must use `wss:`, and the tunnel's certificate is verified instead of the
+ * broker's. WebSockets have no backpressure for reading, so received data is buffered without limit
+ * until the client reads it.
  *
  * Failures have the code `NOT_ENCRYPTED`, `TEXT_FRAME`, or the close code, such as `CLOSE_1006`.
  *
@@ -65,7 +65,7 @@ export function webSocketDialer(
       const url = getUrl(target);
       if (target.tls && !/^wss:/i.test(url)) {
         throw new ClientError(
-          "The security protocol requires TLS. Use a wss: URL for the tunnel.",
+          "The tls option is set. Use a wss: URL for the tunnel.",
           {
             reason: "UNREACHABLE",
             code: "NOT_ENCRYPTED",

@@ -1,7 +1,7 @@
 import { ClientError } from "../client_error.ts";
 import { abortable } from "./abortable.ts";
 import type { Dialer, Duplex } from "./dialer.ts";
-import { requireOneTlsName, untrustedCertificate } from "./tls.ts";
+import { untrustedCertificate } from "./tls.ts";
 
 /** The members of a `cloudflare:sockets` socket that {@linkcode workersDialer} uses. */
 export interface WorkersSocket extends Duplex {
@@ -49,9 +49,15 @@ export function workersDialer(
         return new ClientError(`Cannot connect to ${host}:${port}.`, details);
       });
     },
-    async secure(duplex, names, signal) {
-      requireOneTlsName(names);
-      const options = { expectedServerHostname: names.verifyName };
+    async secure(duplex, { serverName, verifyName }, signal) {
+      if (serverName !== null && serverName !== verifyName) {
+        throw new ClientError(
+          `Cannot send "${serverName}" as the TLS server name and verify "${verifyName}": ` +
+            "this runtime uses one name for both.",
+          { reason: "TLS_HANDSHAKE", code: "TLS_NAMES_DIFFER" },
+        );
+      }
+      const options = { expectedServerHostname: verifyName };
       return await waitUntilOpen((duplex as WorkersSocket).startTls(options), signal, (cause) => {
         const code = "TLS_FAILED";
         return /certificate/i.test(Object(cause).message)

@@ -2,6 +2,7 @@ import { isBytes } from "../../protocol/wire/mod.ts";
 import type { ConnectionAction, ConnectionState } from "../connection/effects.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
 import type { RedirectInput } from "../redirect/decision.ts";
+import { startExchange } from "../sasl/mechanisms.ts";
 import { DeadlineTimer } from "./clock.ts";
 import type { ClientConfig } from "./options.ts";
 import { type ActionOf, type Report, Transport } from "./transport.ts";
@@ -164,7 +165,7 @@ export class Driver<Input, Event extends MachineEvent> {
     const transport = this.#getTransport(action);
     let report: Report;
     try {
-      if (round === 0) transport.saslExchange = this.#config.authenticator!.start();
+      if (round === 0) transport.saslExchange = startExchange(this.#config.sasl!, transport.signal);
       const { token, done } = await transport.saslExchange!.respond(challenge);
       if (!isBytes(token)) throw new TypeError("The SASL token must be a Uint8Array.");
       report = { type: "saslToken", round, token, ...(done && { done: true }) };

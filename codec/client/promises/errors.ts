@@ -10,7 +10,8 @@ export type Failure = ConstructorParameters<typeof ClientError>[1] & {
 };
 
 const CHECK_ADDRESS = "Check the address and the network, or add a redirect rule.";
-const CHECK_LISTENER = "Check that the port is a Kafka listener that matches securityProtocol.";
+const CHECK_LISTENER =
+  "Check that the port is a Kafka listener that matches the tls and sasl options.";
 const CHECK_REDIRECTOR = "Check the redirector option.";
 
 /** What the user can do about a failure. */
@@ -21,7 +22,7 @@ const ADVICE: { readonly [Reason in ClientErrorReason]?: string } = {
   CONNECT_REFUSED: "Check that the broker is running and listens on this address.",
   UNREACHABLE: CHECK_ADDRESS,
   CONNECT_TIMEOUT: "Check the address and the network, or increase connectTimeoutMs.",
-  SETUP_TIMEOUT: "Check securityProtocol, or increase socketConnectionSetupTimeoutMs.",
+  SETUP_TIMEOUT: "Check the tls and sasl options, or increase socketConnectionSetupTimeoutMs.",
   TLS_HANDSHAKE: CHECK_LISTENER,
   TLS_IDENTITY: "Check the host name and the trusted certificate authorities (tls.ca).",
   SASL_UNSUPPORTED: "Use a mechanism that the listener enables.",

@@ -21,7 +21,7 @@ import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { settingError } from "../machine/settings.ts";
 import type { RedirectDecision, RedirectInput, Redirector } from "../redirect/decision.ts";
 import { parseRedirector } from "../redirect/parse.ts";
-import type { SaslAuthenticator } from "../sasl/authenticator.ts";
+import { findSaslIssues, type SaslOptions } from "../sasl/options.ts";
 import { aClock, type Clock, systemClock } from "./clock.ts";
 
 /** The options that `connectBroker` and `connectCluster` add to those of their state machine. */
@@ -31,13 +31,16 @@ export interface ClientOptions {
    * `requestTimeoutMs` if that is larger.
    */
   readonly defaultApiTimeoutMs?: number;
-  /** A SASL mechanism other than PLAIN, such as the result of `scram()`. It replaces `sasl`. */
-  readonly authenticator?: SaslAuthenticator;
   /**
    * Rewrites advertised addresses (`broker.redirector`). It is a function, the result of
    * `parseRedirector`, or rules for it: `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`.
    */
   readonly redirector?: Redirector | string | { readonly [from: string]: string } | null;
+  /**
+   * How to authenticate, such as `{ mechanism: "SCRAM-SHA-512", username, password }`. It requires
+   * the `tls` option, which may be `false`.
+   */
+  readonly sasl?: SaslOptions;
   /** An asynchronous redirector. It requires `redirector: "ask-driver"`. */
   readonly decide?: (input: RedirectInput) => Promise<RedirectDecision | null | undefined>;
   /**
@@ -102,13 +105,8 @@ export const CALL_OPTIONS: Checks<CallOptions> = /* @__PURE__ */ (() => ({
 
 const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
   defaultApiTimeoutMs: anInteger(1),
-  authenticator: {
-    expected: "an object with a mechanism and a start() method, such as the result of scram()",
-    test: (value: unknown) =>
-      typeof Object(value).mechanism === "string" && aFunction.test(Object(value).start),
-    secret: true,
-  },
   redirector: anyValue, // The machine validates it.
+  sasl: anyValue, // The machine validates it.
   decide: aFunction,
   retry: aBoolean,
   signal: aSignal,
@@ -119,7 +117,7 @@ const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
 /** The machine options that the client needs to read. */
 type CommonOptions =
   & ClientOptions
-  & Pick<ConnectionOptions, "requestTimeoutMs" | "sasl" | "securityProtocol">;
+  & Pick<ConnectionOptions, "requestTimeoutMs" | "tls">;
 
 /** Validated options with defaults filled in. */
 export interface ClientConfig extends ClientOptions {
@@ -157,9 +155,9 @@ export function configure<MachineOptions, Machine>(
   const checks = { ...machineChecks, ...CLIENT_OPTIONS, ...spec.extraChecks };
   const issues = findOptionIssues(options, checks);
   if (!anObject().test(options)) throwOnErrors(issues);
-  issues.push(...findConflicts(options));
+  issues.push(...findConflicts(options, dialer));
 
-  const { authenticator, clock = systemClock, requestTimeoutMs = 0 } = options;
+  const { clock = systemClock, requestTimeoutMs = 0 } = options;
   // The same rule as in Kafka's admin client: the default must not cut a single request short.
   const defaultApiTimeoutMs = options.defaultApiTimeoutMs ??
     Math.max(DEFAULT_API_TIMEOUT_MS, anInteger(1).test(requestTimeoutMs) ? requestTimeoutMs : 0);
@@ -168,7 +166,6 @@ export function configure<MachineOptions, Machine>(
     redirector: toRedirector(options.redirector ?? null),
     defaultApiTimeoutMs,
     seed: options.seed ?? randomSeed(),
-    sasl: options.sasl ?? (authenticator ? { mechanism: `${authenticator.mechanism}` } : undefined),
     transport: {
       ...dialer.capabilities,
       ...(!dialer.resolve && { resolve: false }),
@@ -213,24 +210,17 @@ export function findMissingDecide({ redirector, decide }: CommonOptions): Option
   return [settingError("REQUIRED", "redirector", '"ask-driver" requires the decide option')];
 }
 
-/** Finds options that have no effect without another one, such as credentials without SASL. */
-function findConflicts(options: CommonOptions): OptionIssue[] {
-  const { redirector, decide, sasl, authenticator, securityProtocol = "PLAINTEXT" } = options;
+/** Finds options that have no effect without another one. */
+function findConflicts(options: CommonOptions, dialer: Dialer): OptionIssue[] {
+  const { redirector, decide, sasl, tls } = options;
   const issues = findMissingDecide(options);
   if (decide && redirector !== "ask-driver") {
     issues.push(invalidOption("redirector", '"ask-driver" because decide is set', redirector));
   }
-  if (sasl && !sasl.plain && !authenticator) {
-    const message = "set sasl.plain for PLAIN, or pass an authenticator such as scram()";
-    issues.push(settingError("REQUIRED", "sasl", message));
-  }
-  if (sasl && authenticator && sasl.mechanism !== authenticator.mechanism) {
-    const expected = `the authenticator's mechanism "${authenticator.mechanism}"`;
-    issues.push(invalidOption("sasl.mechanism", expected, sasl.mechanism));
-  }
-  if ((sasl || authenticator) && !`${securityProtocol}`.startsWith("SASL")) {
-    const expected = '"SASL_PLAINTEXT" or "SASL_SSL" because credentials are set';
-    issues.push(invalidOption("securityProtocol", expected, securityProtocol));
+  // A machine also accepts a mechanism without credentials, which its driver has to supply.
+  if (sasl && anObject().test(sasl)) issues.push(...findSaslIssues(sasl));
+  if (dialer.requiresTls && !tls) {
+    issues.push(invalidOption("tls", "true because the dialer has TLS settings", tls));
   }
   return issues;
 }

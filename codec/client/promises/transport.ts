@@ -40,6 +40,11 @@ export class Transport {
     this.#onReport = onReport;
   }
 
+  /** Aborts when the attempt has ended. */
+  get signal(): AbortSignal {
+    return this.#controller.signal;
+  }
+
   async resolve({ host, family }: ActionOf<"resolve">): Promise<void> {
     const report = await this.#callDialer(
       (signal) => this.#dialer.resolve!(host, family, signal),

@@ -1,18 +1,23 @@
 /**
- * The client side of a SASL mechanism. Use `scram()` for SCRAM, or implement this interface for
- * another mechanism. One authenticator can serve any number of connections and clients.
+ * A SASL mechanism of your own, to pass as a client's `sasl` option. One authenticator can serve any
+ * number of connections and clients.
  */
 export interface SaslAuthenticator {
-  /** The mechanism name that is sent in SaslHandshake, such as `SCRAM-SHA-512`. */
+  /** The mechanism name that is sent in SaslHandshake, such as `GSSAPI`. */
   readonly mechanism: string;
-  /** Starts an exchange. Called for every new connection and every re-authentication (KIP-368). */
-  start(): SaslExchange;
+  /**
+   * Starts an exchange. Called for every new connection and every re-authentication (KIP-368).
+   *
+   * @param signal Aborts when the connection ends, for example because its setup has timed out.
+   */
+  start(signal: AbortSignal): SaslExchange;
 }
 
 /** The state of one SASL authentication. */
 export interface SaslExchange {
   /**
-   * Returns the next token to send. A rejection fails the connection with `AUTH_FAILED`.
+   * Returns the next token to send. A rejection fails the connection with `AUTH_FAILED`, and its
+   * message becomes part of that error.
    *
    * Return `done: true` once the broker's last token has been verified. The `token` of that result
    * is not sent.

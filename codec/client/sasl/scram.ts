@@ -1,11 +1,8 @@
-import { aString, oneOf, required, validateOptions } from "../../protocol/options/validate.ts";
 import { formatBase64, parseBase64 } from "../../protocol/wire/base64.ts";
 import type { Bytes } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
-import type { SaslAuthenticator, SaslExchange } from "./authenticator.ts";
-
-/** The credentials that {@linkcode scram} takes. */
-export type ScramCredentials = Parameters<typeof scram>[0];
+import type { SaslExchange } from "./authenticator.ts";
+import type { PasswordOptions } from "./options.ts";
 
 /** The minimum of RFC 7677, section 4. */
 const MIN_ITERATIONS = 4096;
@@ -14,43 +11,8 @@ const MAX_ITERATIONS = 1_000_000;
 /** No channel binding and no authorization identity (RFC 5802, section 7). */
 const GS2_HEADER = "n,,";
 
-/**
- * Returns an authenticator for SCRAM-SHA-256 or SCRAM-SHA-512 (RFC 5802, RFC 7677), to pass as a
- * client's `authenticator` option. It uses the runtime's Web Crypto API.
- *
- * The username and password are read at the start of every exchange. As in Kafka, they are encoded
- * as UTF-8 without SASLprep. Authentication fails if the broker cannot prove that it knows the
- * password, or requests fewer than 4,096 or more than 1,000,000 iterations.
- *
- * @throws {OptionsError} If the mechanism is unknown, or the username or password is missing.
- * @example
- * ```ts
- * import assert from "node:assert/strict";
- * import { scram } from "kafka-wire/client";
- *
- * const authenticator = scram({ mechanism: "SCRAM-SHA-512", username: "alice", password: "secret" });
- * const { token } = await authenticator.start().respond(null);
- * assert.match(new TextDecoder().decode(token), /^n,,n=alice,r=/);
- * ```
- */
-export function scram(credentials: {
-  readonly mechanism: "SCRAM-SHA-256" | "SCRAM-SHA-512";
-  readonly username: string;
-  readonly password: string;
-}): SaslAuthenticator {
-  validateOptions(credentials, {
-    mechanism: required(oneOf("SCRAM-SHA-256", "SCRAM-SHA-512")),
-    username: { ...required(aString), secret: true },
-    password: { ...required(aString), secret: true },
-  });
-  return {
-    mechanism: credentials.mechanism,
-    start: () => startScram(credentials, crypto.randomUUID()),
-  };
-}
-
 /** Starts an exchange with a given client nonce, which must be printable ASCII without commas. */
-export function startScram(credentials: ScramCredentials, nonce: string): SaslExchange {
+export function startScram(credentials: PasswordOptions, nonce: string): SaslExchange {
   const rounds = runExchange(credentials, nonce);
   return {
     async respond(challenge) {
@@ -66,11 +28,11 @@ export function startScram(credentials: ScramCredentials, nonce: string): SaslEx
 
 /** Yields the client's messages and receives the server's, following RFC 5802, section 3. */
 async function* runExchange(
-  { mechanism, username, password }: ScramCredentials,
+  { mechanism, username, password, delegationToken }: PasswordOptions,
   clientNonce: string,
 ): AsyncGenerator<string, string | undefined, Uint8Array | null> {
   const saslName = username.replaceAll("=", "=3D").replaceAll(",", "=2C");
-  const clientFirst = `n=${saslName},r=${clientNonce}`;
+  const clientFirst = `n=${saslName},r=${clientNonce}${delegationToken ? ",tokenauth=true" : ""}`;
   const serverFirst = decodeServerMessage(yield GS2_HEADER + clientFirst);
 
   const { nonce, salt, iterations } = parseServerFirst(serverFirst, clientNonce);
@@ -105,7 +67,11 @@ function decodeServerMessage(challenge: Uint8Array | null): string {
   if (/(^|,)m=/.test(text)) {
     throw scramError("EXTENSION", "The broker requires a SCRAM extension that is not supported.");
   }
-  if (text.startsWith("e=")) throw scramError("SERVER_ERROR", "The broker reported a SCRAM error.");
+  if (text.startsWith("e=")) {
+    // The reasons of RFC 5802 are lower-case words with hyphens. Other text may quote the exchange.
+    const reason = /^e=([a-z8-]{1,64})(,|$)/.exec(text)?.[1] ?? "unknown reason";
+    throw scramError("SERVER_ERROR", `The broker reported a SCRAM error: ${reason}.`);
+  }
   return text;
 }
 
@@ -115,12 +81,12 @@ function parseServerFirst(
 ): { nonce: string; salt: Bytes; iterations: number } {
   const match = /^r=([^,]*),s=([^,]*),i=(\d+)(?:,|$)/.exec(message);
   const salt = match && parseBase64(match[2]!);
-  if (!salt || formatBase64(salt) !== match[2]) {
+  if (!salt) {
     throw scramError("MALFORMED", "The broker's first SCRAM message is malformed.");
   }
   const nonce = match[1]!;
-  if (!nonce.startsWith(clientNonce) || nonce === clientNonce) {
-    throw scramError("NONCE", "The broker's SCRAM nonce does not extend the client's nonce.");
+  if (!nonce.startsWith(clientNonce)) {
+    throw scramError("NONCE", "The broker's SCRAM nonce does not start with the client's nonce.");
   }
   const iterations = Number(match[3]);
   if (iterations < MIN_ITERATIONS || iterations > MAX_ITERATIONS) {

@@ -81,7 +81,7 @@ describe("Cluster.handle with malformed input", () => {
   });
 
   it("throws an OptionsError for rules that the transport cannot apply, and keeps the old ones", () => {
-    const h = startCluster({ transport: { tlsNames: false }, securityProtocol: "SSL" });
+    const h = startCluster({ transport: { tlsNames: false }, tls: true });
     const redirector = parseRedirector("b1.test => gw.test tls=original");
     expect(() => h.submit({ type: "setRedirector", redirector })).toThrow(OptionsError);
     expect(h.connect(1).dials).toEqual(["n:1/main b1.test:9092"]);

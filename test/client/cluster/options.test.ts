@@ -100,7 +100,7 @@ describe("Cluster options", () => {
       transport: { tlsNames: false },
     };
     expect(check(options)).toEqual([]);
-    expect(check({ ...options, securityProtocol: "SSL" }).join()).toContain(
+    expect(check({ ...options, tls: true }).join()).toContain(
       "TLS_NAMES_UNSUPPORTED",
     );
   });
@@ -110,14 +110,14 @@ describe("Cluster options", () => {
       bootstrapServers: "b1, b2:0",
       metadataMaxAgeMs: -1,
       seed: "s",
-      securityProtocol: "SASL_SSL",
+      sasl: { mechanism: "X" },
     };
     expect(check(options)).toEqual([
       "metadataMaxAgeMs RANGE",
       "seed RANGE",
       "bootstrapServers NO_PORT",
       "bootstrapServers BAD_PORT",
-      "sasl.mechanism REQUIRED",
+      "tls REQUIRED",
     ]);
   });
 });

@@ -90,7 +90,7 @@ describe("Connection address selection", () => {
     }
   });
   it("moves to the next address without resolving again after a failed TLS handshake", () => {
-    const conn = attempt(new Harness({ ...NO_JITTER, securityProtocol: "SSL" }), [
+    const conn = attempt(new Harness({ ...NO_JITTER, tls: true }), [
       "10.0.0.1",
       "10.0.0.2",
     ]);
@@ -101,7 +101,7 @@ describe("Connection address selection", () => {
     expect(resolvedHosts(conn).length).toBe(1);
   });
   it("retries the same address after a certificate error", () => {
-    const conn = attempt(new Harness({ ...NO_JITTER, securityProtocol: "SSL" }), [
+    const conn = attempt(new Harness({ ...NO_JITTER, tls: true }), [
       "10.0.0.1",
       "10.0.0.2",
     ]);
@@ -136,7 +136,7 @@ describe("Connection address selection", () => {
     });
   }
   it("mentions the addresses that addressFamily excluded in every failure message", () => {
-    const conn = new Harness({ ...NO_JITTER, addressFamily: 4, securityProtocol: "SSL" });
+    const conn = new Harness({ ...NO_JITTER, addressFamily: 4, tls: true });
     failOpen(attempt(conn, ["10.0.0.1", "fd00::1", "10.0.0.2", "10.0.0.3", "fd00::2", "10.0.0.4"]));
     failOpen(attempt(conn));
     attempt(conn);
@@ -251,7 +251,7 @@ describe("Connection with a redirector", () => {
   it("applies stage:address rules to resolved addresses without changing the TLS names", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => 127.0.0.1:+1");
     const conn = attempt(
-      new Harness({ ...NO_JITTER, redirector, securityProtocol: "SSL" }),
+      new Harness({ ...NO_JITTER, redirector, tls: true }),
       ["10.0.0.1"],
     );
     expect(conn.lastAction("open")).toMatchObject({

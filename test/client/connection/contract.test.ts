@@ -43,7 +43,7 @@ class Recorder extends Harness {
 function recordSession(): Recorder {
   const conn = new Recorder({
     ...PLAIN,
-    securityProtocol: "SASL_SSL",
+    tls: true,
     seed: 7,
     clientId: "c",
     nodeId: 1,

@@ -35,7 +35,7 @@ function secondAttempt(options: Partial<ConnectionOptions> = {}): Harness {
 /** Continues that second attempt up to `state`. */
 function secondAttemptIn(state: "tls" | "sasl" | "negotiating" | "ready", options = {}): Harness {
   const more = {
-    tls: { securityProtocol: "SSL" },
+    tls: { tls: true },
     sasl: SCRAM,
     negotiating: {},
     ready: {},

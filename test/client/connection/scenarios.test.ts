@@ -134,14 +134,14 @@ describe("Connection to an advertised address that is unreachable", () => {
   });
   it("verifies the certificate against the advertised host after a redirect", () => {
     const redirector = (): RedirectDecision => ({ type: "to", host: "gw.example.com" });
-    const upgraded = resolveHost(dial({ redirector, securityProtocol: "SSL" }));
+    const upgraded = resolveHost(dial({ redirector, tls: true }));
     upgraded.opened();
     expect(upgraded.lastAction("secure")).toMatchObject({
       serverName: "b1.internal",
       verifyName: "b1.internal",
     });
     const withOpen = resolveHost(
-      dial({ redirector, securityProtocol: "SSL", transport: { tls: "with-open" } }),
+      dial({ redirector, tls: true, transport: { tls: "with-open" } }),
     );
     expect(withOpen.lastAction("open").tls).toMatchObject({
       serverName: "b1.internal",
@@ -187,7 +187,7 @@ describe("Connection to an advertised address that is unreachable", () => {
   ];
   for (const [options, result] of VECTORS) {
     it(`applies a realistic rule set to ${options.host}:${options.port ?? 9092}`, () => {
-      const conn = resolveHost(dial({ ...options, redirector: RULES, securityProtocol: "SSL" }));
+      const conn = resolveHost(dial({ ...options, redirector: RULES, tls: true }));
       if (typeof result === "string") {
         expect(conn.allOf("open")).toEqual([]);
         expect(conn.allOf("resolve")).toEqual([]);
@@ -207,7 +207,7 @@ describe("Connection to an advertised address that is unreachable", () => {
       host: "127.0.0.1",
       tls: { verifyName: "anything.example.com" },
     });
-    const conn = resolveHost(dial({ redirector, securityProtocol: "SSL" }));
+    const conn = resolveHost(dial({ redirector, tls: true }));
     conn.opened();
     expect(conn.lastAction("secure")).toMatchObject({
       serverName: "b1.internal",
@@ -310,8 +310,8 @@ describe("Connection with a clock that steps back", () => {
 describe("Connection with a fault at each action in turn", () => {
   const CONFIGURATIONS: readonly (readonly [string, Partial<ConnectionOptions>])[] = [
     ["plaintext", NO_JITTER],
-    ["TLS", { ...NO_JITTER, securityProtocol: "SSL" }],
-    ["PLAIN over TLS", { ...NO_JITTER, ...PLAIN, securityProtocol: "SASL_SSL" }],
+    ["TLS", { ...NO_JITTER, tls: true }],
+    ["PLAIN over TLS", { ...NO_JITTER, ...PLAIN, tls: true }],
     ["an external SASL mechanism", { ...NO_JITTER, ...SCRAM }],
     ["a redirector in the driver", { ...NO_JITTER, redirector: "ask-driver" }],
   ];

@@ -7,7 +7,7 @@ import {
 import { CONNECTION_SETTINGS, resolveOptions } from "../../../codec/client/connection/settings.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import { type OptionIssue, OptionsError } from "../../../codec/protocol/options/options_error.ts";
-import { Harness, OPTIONS, SCRAM } from "../../support/connection_harness.ts";
+import { Harness, OPTIONS } from "../../support/connection_harness.ts";
 
 const MAX_INT32 = 2_147_483_647;
 
@@ -47,7 +47,6 @@ const SETTINGS: readonly (readonly [string, unknown, readonly unknown[], readonl
   ["drain.timeout.ms", 30_000, [1, MAX_INT32], [null, ...NOT_POSITIVE]],
   ["expect.cluster.id", null, [null, "c", "", "123"], [1, true]],
   ["expect.node.id", null, [null, 0, MAX_INT32], [-1, "1", 1.5]],
-  ["security.protocol", "PLAINTEXT", ["SSL", "SASL_PLAINTEXT", "SASL_SSL"], ["ssl", "TLS", null]],
 ];
 
 function toCamelCase(property: string): string {
@@ -66,7 +65,7 @@ describe("Connection settings", () => {
     });
     it(`accept the valid values of ${option} and reject the others`, () => {
       for (const value of valid) {
-        expect(findIssues({ sasl: SCRAM.sasl, staticVersions: {}, [option]: value })).toEqual([]);
+        expect(findIssues({ staticVersions: {}, [option]: value })).toEqual([]);
       }
       for (const value of invalid) {
         expect([value, ...new Set(invalidOptions({ [option]: value }))]).toEqual([value, option]);
@@ -116,14 +115,11 @@ describe("Connection option validation", () => {
     expect(invalidOptions({ negotiation: "skip" })).toEqual(["negotiation"]);
     expect([withMax(8), withMax(9)]).toEqual([["staticVersions"], []]);
   });
-  it("requires a mechanism for SASL, and the PLAIN mechanism for PLAIN credentials", () => {
-    const plain = { username: "u", password: "p" };
-    for (const securityProtocol of ["SASL_PLAINTEXT", "SASL_SSL"]) {
-      for (const sasl of [undefined, { mechanism: "" }, { mechanism: "SCRAM-SHA-256", plain }]) {
-        expect(invalidOptions({ securityProtocol, sasl })).toEqual(["sasl.mechanism"]);
-      }
-      expect(invalidOptions({ securityProtocol, sasl: { mechanism: "X" } })).toEqual([]);
-    }
+  it("accepts any mechanism by name, but only with the tls option", () => {
+    const sasl = { mechanism: "X" };
+    expect(invalidOptions({ sasl })).toEqual(["tls"]);
+    expect(invalidOptions({ sasl, tls: false })).toEqual([]);
+    expect(invalidOptions({ sasl: { mechanism: "" }, tls: true })).toEqual(["sasl.mechanism"]);
   });
   it("rejects an invalid host, port or seed", () => {
     for (const host of ["", 7]) expect(invalidOptions({ host })).toEqual(["host"]);
@@ -138,7 +134,14 @@ describe("Connection option validation", () => {
       expect(invalidOptions({ clientId })).toEqual([]);
     }
     for (const text of ["\ud800", "x".repeat(32_768), "é".repeat(16_384), 7]) {
-      expect(invalidOptions({ expectClusterId: text, clientId: text, sasl: { mechanism: text } }))
+      expect(
+        invalidOptions({
+          expectClusterId: text,
+          clientId: text,
+          tls: true,
+          sasl: { mechanism: text },
+        }),
+      )
         .toEqual(["expectClusterId", "clientId", "sasl.mechanism"]);
     }
   });
@@ -155,21 +158,19 @@ describe("Connection option validation", () => {
       port: 0,
       connectTimeoutMs: 0,
       negotiation: "skip",
-      securityProtocol: "SASL_SSL",
+      sasl: { mechanism: "X" },
     };
     expect(invalidOptions(options)).toEqual([
       "port",
       "connectTimeoutMs",
-      "sasl.mechanism",
+      "tls",
       "negotiation",
     ]);
   });
   it("keeps credentials out of its messages", () => {
-    for (const plain of [{ username: "alice", password: "alice-\0secret" }, "alice:secret"]) {
-      const issues = findIssues({
-        securityProtocol: "SASL_SSL",
-        sasl: { mechanism: "PLAIN", plain },
-      });
+    const plain = { mechanism: "PLAIN", username: "alice", password: "alice-\0secret" };
+    for (const sasl of [plain, "alice:secret"]) {
+      const issues = findIssues({ tls: true, sasl });
       expect(issues.length).toBe(1);
       expect(JSON.stringify(issues)).not.toMatch(/alice|secret/);
     }
@@ -181,30 +182,8 @@ describe("parseConnectionProperties", () => {
     expect(parseConnectionProperties({ "group.id": "g", "bootstrap.servers": "b" })).toEqual({});
     expect(parseConnectionProperties(Object.create({ "connect.timeout.ms": "3000" }))).toEqual({});
   });
-  it("reads client.id, the SASL mechanism and PLAIN credentials in both formats", () => {
-    const sasl = { mechanism: "PLAIN", plain: { username: "alice", password: 'a"s' } };
-    expect(parseConnectionProperties({
-      "client.id": "c1",
-      "sasl.mechanism": "PLAIN",
-      "sasl.jaas.config":
-        'org.apache.kafka.common.security.plain.PlainLoginModule required username="alice" password="a\\"s";',
-    })).toEqual({ clientId: "c1", sasl });
-    expect(
-      parseConnectionProperties({
-        "sasl.mechanisms": "PLAIN",
-        "sasl.username": "alice",
-        "sasl.password": 'a"s',
-      }),
-    )
-      .toEqual({ sasl });
-    expect(parseConnectionProperties({ "sasl.mechanism": "SCRAM-SHA-512" }))
-      .toEqual({ sasl: { mechanism: "SCRAM-SHA-512" } });
-  });
-  it("ignores the Java client's default mechanism unless SASL is enabled", () => {
-    const dump = { "sasl.mechanism": "GSSAPI", "security.protocol": "PLAINTEXT" };
-    expect(parseConnectionProperties(dump)).toEqual({ securityProtocol: "PLAINTEXT" });
-    expect(parseConnectionProperties({ ...dump, "security.protocol": "sasl_ssl" }))
-      .toEqual({ securityProtocol: "SASL_SSL", sasl: { mechanism: "GSSAPI" } });
+  it("reads client.id", () => {
+    expect(parseConnectionProperties({ "client.id": "c1" })).toEqual({ clientId: "c1" });
   });
   it("parses the rules in broker.redirector", () => {
     const conn = new Harness(parseConnectionProperties({ "broker.redirector": "* => 127.0.0.1" }));

@@ -190,7 +190,7 @@ describe("Connection connect and setup timeouts", () => {
     });
   }
   it("keep one setup deadline through DNS, TCP and TLS", () => {
-    const conn = new Harness({ securityProtocol: "SSL", connectTimeoutMs: null });
+    const conn = new Harness({ tls: true, connectTimeoutMs: null });
     conn.step({ type: "connect" });
     const { deadlineMs } = conn.machine;
     conn.now = 100;

@@ -14,7 +14,7 @@ import {
   withoutSeq,
 } from "../../support/connection_harness.ts";
 
-const TLS: Partial<ConnectionOptions> = { ...NO_JITTER, securityProtocol: "SSL" };
+const TLS: Partial<ConnectionOptions> = { ...NO_JITTER, tls: true };
 
 /** Returns the TLS names of a connection that is redirected to another host. */
 function namesFor(host: string, tls?: RedirectTarget["tls"]): object {
@@ -74,7 +74,7 @@ describe("Connection TLS", () => {
     ]);
   });
   it("comes before SASL with SASL_SSL", () => {
-    const conn = openingConnection({ ...NO_JITTER, ...SCRAM, securityProtocol: "SASL_SSL" });
+    const conn = openingConnection({ ...NO_JITTER, ...SCRAM, tls: true });
     expect(effectTypes(conn.opened())).toEqual(["secure", "tcp>tls"]);
     expect(effectTypes(conn.report("secured", {}))).toEqual(["write", "tls>sasl"]);
   });

@@ -592,7 +592,7 @@ describe("Connection state changes", () => {
     expect(conn.machine.deadlineMs).toBe(250);
   });
   it("skips the tls state if the socket opens already secured", () => {
-    const conn = connectionIn("tcp", { securityProtocol: "SSL" });
+    const conn = connectionIn("tcp", { tls: true });
     expect(effectTypes(conn.opened({ secured: true }))).toEqual(["write", "tcp>negotiating"]);
   });
   it("enters sasl when the socket opens with SASL_PLAINTEXT", () => {

@@ -9,13 +9,16 @@ const results = JSON.parse(
   await runDeno("test/client/dialers/deno_program.ts", input).finally(stop),
 );
 
+/** EAI_AGAIN occurs on machines without a DNS server. */
+const UNKNOWN_HOST = expect.stringMatching(/^(ENOTFOUND|EAI_AGAIN)$/);
+
 describe("denoDialer", () => {
   it("opens a TCP connection", () => {
     expect(results.echo).toBe("hello");
   });
 
   it("rejects with a code for a refused connection or an unknown host", () => {
-    expect(results.cannotOpen).toEqual(["ECONNREFUSED", "NameOrServiceNotKnown"].map(failed));
+    expect(results.cannotOpen).toEqual([failed("ECONNREFUSED"), failed(UNKNOWN_HOST)]);
   });
 
   it("sends an SNI name for a host name but not for an IP address", () => {
@@ -25,17 +28,21 @@ describe("denoDialer", () => {
     ]);
   });
 
-  it("rejects an SNI name that differs from the name to verify", () => {
-    expect(results.twoNames).toEqual(failed("TLS_NAMES_DIFFER"));
+  it("sends an SNI name that differs from the name to verify", () => {
+    expect(results.twoNames).toEqual({ text: "secret", serverName: "router.example" });
   });
 
   it("reports a certificate with the wrong name, issuer or date as untrusted", () => {
-    const codes = ["certificateNotValidForName", "UnknownIssuer", "certificateExpired"];
+    const codes = [
+      "ERR_TLS_CERT_ALTNAME_INVALID",
+      "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
+      "UNABLE_TO_VERIFY_LEAF_SIGNATURE", // Deno has no code for an expired certificate.
+    ];
     expect(results.badCertificates).toEqual(codes.map(untrusted));
   });
 
   it("does not report a certificate error when the server does not use TLS", () => {
-    const codes = ["InvalidContentType", "UnexpectedEof", "ECONNRESET"];
+    const codes = ["ERR_SSL_WRONG_VERSION_NUMBER", "ECONNRESET", "ECONNRESET"];
     expect(results.notTls).toEqual(codes.map(failed));
   });
 
@@ -44,8 +51,8 @@ describe("denoDialer", () => {
       .toEqual(["before", "while opening", "still open", "during the handshake", 0]);
   });
 
-  it("closes both sides when the server closes its side", () => {
-    expect(results.halfClose).toEqual({ text: "bye", received: 0 });
+  it("can still write after the server has closed its side", () => {
+    expect(results.halfClose).toEqual({ text: "bye", received: 1000 });
   });
 
   it("fails reads and writes after a reset", () => {
@@ -66,9 +73,9 @@ describe("denoDialer", () => {
   it("lets connectBroker distinguish DNS, TCP, certificate and handshake failures", () => {
     expect(results.connectFailures).toEqual([
       ["CONNECT_REFUSED", "ECONNREFUSED"],
-      ["UNREACHABLE", "NameOrServiceNotKnown"],
-      ["TLS_IDENTITY", "UnknownIssuer"],
-      ["TLS_IDENTITY", "certificateNotValidForName"],
+      ["UNREACHABLE", UNKNOWN_HOST],
+      ["TLS_IDENTITY", "UNABLE_TO_VERIFY_LEAF_SIGNATURE"],
+      ["TLS_IDENTITY", "ERR_TLS_CERT_ALTNAME_INVALID"],
       "TLS_HANDSHAKE",
     ]);
     expect(results.open).toBe(0);

@@ -15,7 +15,7 @@ console.log(JSON.stringify({
     await probe.echoOverTls(LOCALHOST),
     await probe.echoOverTls({ serverName: null, verifyName: "127.0.0.1", alpn: [] }),
   ],
-  twoNames: await getFailure(probe.openTls("tls", { ...LOCALHOST, serverName: "router.example" })),
+  twoNames: await probe.echoOverTls({ ...LOCALHOST, serverName: "router.example" }),
   badCertificates: [
     await getFailure(probe.openTls("tls", otherName)),
     await getFailure(withoutCa.openTls("tls")),
@@ -35,9 +35,9 @@ console.log(JSON.stringify({
   connectFailures: [
     await probe.connectFailure("closed"),
     await probe.connectFailure("closed", { host: "no-such-host.invalid" }),
-    await withoutCa.connectFailure("tls", { securityProtocol: "SSL" }),
+    await withoutCa.connectFailure("tls", { tls: true }),
     await probe.wrongHostFailure(),
-    (await probe.connectFailure("http", { securityProtocol: "SSL" }))[0],
+    (await probe.connectFailure("http", { tls: true }))[0],
   ],
   open: await probe.openConnections(),
 }));

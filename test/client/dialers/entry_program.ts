@@ -8,7 +8,7 @@ const { connectBroker, connectCluster, parseRedirector } = "Deno" in globalThis
   : await import("../../../codec/node.ts");
 
 const [plainPort, tlsPort, ca] = JSON.parse(process.argv[2]!) as [number, number, string];
-const tlsOptions = { securityProtocol: "SSL", tls: { ca } } as const;
+const tlsOptions = { tls: { ca } } as const;
 const redirector = parseRedirector(`localhost:9092 => 127.0.0.1:${tlsPort}`);
 
 for (
@@ -21,5 +21,5 @@ for (
   console.log((await client.call(Metadata, { topics: [] })).clusterId);
   await client.close();
 }
-await connectBroker({ host: "127.0.0.1", port: tlsPort, securityProtocol: "SSL" })
+await connectBroker({ host: "127.0.0.1", port: tlsPort, tls: true })
   .catch(({ reason }) => console.log(reason));

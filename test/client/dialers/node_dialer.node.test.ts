@@ -1,6 +1,9 @@
+import { createPrivateKey } from "node:crypto";
 import { Socket } from "node:net";
 import { mock } from "node:test";
+import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
+import * as portable from "../../../codec/client/mod.ts";
 import { connectBroker, connectCluster, nodeDialer } from "../../../codec/node.ts";
 import { readPem, startServers } from "./loopback.ts";
 import { failed, getFailure, LOCALHOST, MB, Probe, untrusted } from "./probe.ts";
@@ -101,7 +104,7 @@ describe("nodeDialer", () => {
   });
 
   it("lets connectBroker distinguish DNS, TCP, certificate and handshake failures", async () => {
-    const tls = { securityProtocol: "SSL", addressFamily: 4 } as const;
+    const tls = { tls: true, addressFamily: 4 } as const;
     const [reason] = await probe.connectFailure("closed", { host: "no-such-host.invalid" });
     expect(reason).toBe("DNS_FAILED");
     expect([
@@ -122,22 +125,45 @@ describe("nodeDialer", () => {
 describe("kafka-wire/node", () => {
   const address = { host: "localhost", port: ports.closed };
 
-  it("rejects the tls option on a connection that would not be encrypted", async () => {
-    const message = 'Invalid securityProtocol: expected "SSL" or "SASL_SSL" because the tls option';
-    await expect(connectBroker({ ...address, tls: {} })).rejects.toThrow(message);
-    await expect(connectCluster({ bootstrapServers: "b:1", tls: {} })).rejects.toThrow(message);
+  const connect = (tls: unknown) => connectBroker({ ...address, tls: tls as never });
+  const [cert, key] = [readPem("cert"), readPem("key")];
+  const encrypted = createPrivateKey(key)
+    .export({ type: "pkcs8", format: "pem", cipher: "aes-128-cbc", passphrase: "right" });
+
+  it("rejects a dialer with TLS settings for a client without TLS", async () => {
+    await expect(portable.connectBroker(nodeDialer({ cert, key }), address))
+      .rejects.toThrow("Invalid tls: expected true because the dialer has TLS settings");
   });
 
-  it("rejects a TLS option that it would otherwise ignore", () => {
-    expect(() => nodeDialer({ cert: "" } as never)).toThrow('Unknown option "cert".');
-  });
-
-  it("rejects unknown or invalid TLS settings, and missing options", async () => {
-    const connect = (tls: unknown) =>
-      connectBroker({ ...address, securityProtocol: "SSL", tls: tls as never });
-    await expect(connect({ key: "" })).rejects.toThrow('Unknown option "tls.key"');
-    await expect(connect({ ca: 1 })).rejects.toThrow("Invalid tls.ca: expected a string");
-    await expect(connect(true)).rejects.toThrow("Invalid tls: expected an object");
+  it("rejects missing options, and TLS options that it would otherwise ignore", async () => {
     await expect(connectBroker(undefined as never)).rejects.toThrow("an object");
+    expect(() => nodeDialer({ pfx: "" } as never)).toThrow('Unknown option "tls.pfx".');
+    await expect(
+      connectCluster({ bootstrapServers: "b:1", tls: { rejectUnauthorized: false } as never }),
+    )
+      .rejects.toThrow('Unknown option "tls.rejectUnauthorized"');
+  });
+
+  it("explains TLS settings that cannot work, without showing them", async () => {
+    const cases: [tls: unknown, message: string][] = [
+      [null, "tls: expected an object"],
+      [{ ca: "ca.pem" }, "tls.ca: expected the contents of a PEM file"],
+      [{ ca: [] }, "tls.ca: expected"],
+      [{ ca: key }, "tls.ca: expected"],
+      [{ cert }, "tls.key: it is required"],
+      [{ key }, "tls.cert: it is required"],
+      [{ cert: key, key: cert }, "tls.cert: expected"],
+      [{ cert: cert.replace("MI", "AA"), key }, "tls.cert: the certificate is damaged"],
+      [{ cert, key: key.replace("\nM", "\nA") }, "tls.key: the private key is damaged"],
+      [{ cert: readPem("ca"), key }, "tls.key: it does not belong"],
+      [{ cert, key: encrypted }, "tls.passphrase: it is required"],
+      [{ cert, key: encrypted, passphrase: "hunter2" }, "tls.passphrase: it does not decrypt"],
+      [{ minVersion: "TLSv1.3", maxVersion: "TLSv1.2" }, "tls.minVersion: it is newer"],
+    ];
+    for (const [tls, message] of cases) {
+      const error = await connect(tls).catch((error) => error);
+      expect(error.message).toContain(`Invalid ${message}`);
+      expect(inspect(error)).not.toMatch(/hunter2|BEGIN/);
+    }
   });
 });

@@ -222,7 +222,7 @@ export class Probe {
   wrongHostFailure(): Promise<unknown[]> {
     const host = "elsewhere.example";
     const redirector = parseRedirector(`${host} => 127.0.0.1:${this.#ports.tls}`);
-    return this.connectFailure("tls", { host, redirector, securityProtocol: "SSL" });
+    return this.connectFailure("tls", { host, redirector, tls: true });
   }
 }
 

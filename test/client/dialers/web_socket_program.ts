@@ -42,7 +42,7 @@ console.log(JSON.stringify({
   read: await probe.readSlowly(),
   connectFailures: [
     await probe.connectFailure("closed", { host: "127.0.0.1" }),
-    await probe.connectFailure("tls", { host: "127.0.0.1", securityProtocol: "SSL" }),
+    await probe.connectFailure("tls", { host: "127.0.0.1", tls: true }),
   ],
   open: await probe.openConnections(),
 }));

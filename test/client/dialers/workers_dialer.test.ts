@@ -166,7 +166,7 @@ it("connectBroker reports a certificate failure on Workers as TLS_IDENTITY", asy
   const connecting = connectBroker(workersDialer(platform.connect), {
     host: "b1.internal",
     port: 9093,
-    securityProtocol: "SSL",
+    tls: true,
   }).catch(({ reason, code }) => [reason, code]);
   platform.socket.open();
   while (platform.sockets.length < 2) await new Promise((resolve) => setTimeout(resolve, 0));

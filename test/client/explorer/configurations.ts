@@ -67,12 +67,12 @@ export const DEFAULT_TIMING: Timing = {
 };
 
 const SKIP = { negotiation: "skip", staticVersions: BROKER_VERSIONS } as const;
-const TLS = { securityProtocol: "SSL" } as const;
+const TLS = { tls: true } as const;
 const PLAIN = {
-  securityProtocol: "SASL_PLAINTEXT",
-  sasl: { mechanism: "PLAIN", plain: { username: "u", password: "p" } },
+  tls: false,
+  sasl: { mechanism: "PLAIN", username: "u", password: "p" },
 } as const;
-const EXTERNAL = { securityProtocol: "SASL_PLAINTEXT", sasl: { mechanism: "EXTERNAL" } } as const;
+const EXTERNAL = { tls: false, sasl: { mechanism: "EXTERNAL" } } as const;
 /** Requests can outlast a 7 ms session, so that it expires before it can be renewed. */
 const RENEWAL = {
   ...SKIP,
@@ -121,7 +121,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
   {
     name: "an external mechanism over TLS",
     states: 452,
-    options: { ...EXTERNAL, securityProtocol: "SASL_SSL" },
+    options: { ...EXTERNAL, tls: true },
   },
   {
     name: "two addresses",

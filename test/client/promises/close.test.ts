@@ -109,7 +109,7 @@ describe("BrokerClient.close", () => {
       const broker = new TestBroker();
       const world = await connected(
         {
-          securityProtocol: "SSL",
+          tls: true,
           redirector: "ask-driver",
           decide: () => overrides.decide?.() ?? Promise.resolve(null),
         },

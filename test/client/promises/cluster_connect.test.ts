@@ -165,14 +165,14 @@ describe("connectCluster when the bootstrap servers fail", () => {
 });
 
 describe("connectCluster with SASL", () => {
-  const SASL = { securityProtocol: "SASL_PLAINTEXT" } as const;
+  const SASL = { tls: false } as const;
 
   function withSasl(...nodes: FakeNodeOptions[]): ClusterWorld {
     return new ClusterWorld({ sasl: { users: { alice: "secret" } } }, nodes);
   }
 
   function plain(password: string): Partial<ClusterClientOptions> {
-    return { ...SASL, sasl: { mechanism: "PLAIN", plain: { username: "alice", password } } };
+    return { ...SASL, sasl: { mechanism: "PLAIN", username: "alice", password } };
   }
 
   it("rejects if every server rejects the credentials, even with the retry option", async () => {
@@ -214,7 +214,7 @@ describe("connectCluster with SASL", () => {
       exchanges.push(state);
       return { respond: () => Promise.resolve({ token, done: ++state.rounds === 3 }) };
     };
-    const { client } = await world.begin({ ...SASL, authenticator: { mechanism: "TWO", start } });
+    const { client } = await world.begin({ ...SASL, sasl: { mechanism: "TWO", start } });
     const calls = [1, 2, 3].map((node) =>
       client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } })
     );
@@ -231,7 +231,7 @@ describe("connectCluster with SASL", () => {
     const options = {
       ...SASL,
       bootstrapServers: "b1:9091",
-      authenticator: { mechanism: "PLAIN", start },
+      sasl: { mechanism: "PLAIN", start },
     };
     const connecting = world.connecting(options);
     expect((await world.failure(connecting))["lastFailure"]).toBe("AUTH_FAILED");

@@ -76,7 +76,7 @@ describe("connectBroker", () => {
   });
 
   it("treats an undefined option as absent", async () => {
-    const names = "seed clock authenticator sasl decide retry signal redirector";
+    const names = "seed clock tls sasl decide retry signal redirector";
     const absent = Object.fromEntries(names.split(" ").map((name) => [name, undefined]));
     const broker = new TestBroker();
     const client = await connectBroker(broker.dial, { ...ADVERTISED, ...absent } as BrokerOptions);

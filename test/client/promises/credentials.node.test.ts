@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import { connectBroker, connectCluster, scram } from "../../../codec/client/mod.ts";
+import { connectBroker, connectCluster } from "../../../codec/client/mod.ts";
 import * as node from "../../../codec/node.ts";
 import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
 import { getRejection } from "./kit.ts";
@@ -9,10 +9,10 @@ const PASSWORD = "correct-horse";
 
 const CREDENTIALS = {
   "the sasl option": {
-    sasl: { mechanism: "PLAIN", plain: { username: "alice", password: PASSWORD } },
+    sasl: { mechanism: "PLAIN", username: "alice", password: PASSWORD },
   },
   "a field of the authenticator": {
-    authenticator: {
+    sasl: {
       mechanism: "PLAIN",
       password: PASSWORD,
       start: () => ({
@@ -24,7 +24,7 @@ const CREDENTIALS = {
       }),
     },
   },
-};
+} as const;
 
 function print(value: unknown): string {
   return inspect(value, { depth: Infinity, showHidden: true }) + JSON.stringify(value);
@@ -34,7 +34,7 @@ describe("a password", () => {
   for (const [place, credentials] of Object.entries(CREDENTIALS)) {
     it(`in ${place} appears in neither console.log nor JSON.stringify of a client`, async () => {
       const dial = memoryDial(new FakeBroker({ sasl: { users: { alice: PASSWORD } } }));
-      const options = { securityProtocol: "SASL_PLAINTEXT", ...credentials } as const;
+      const options = { tls: false, ...credentials } as const;
       const clients = [
         await connectBroker(dial, { host: "localhost", port: 9092, ...options }),
         await connectCluster(dial, { bootstrapServers: "localhost:9092", ...options }),
@@ -46,12 +46,14 @@ describe("a password", () => {
   }
 
   const text = `alice:${PASSWORD}` as never;
-  const address = { host: "localhost", port: 9092, securityProtocol: "SSL" } as const;
+  const address = { host: "localhost", port: 9092, tls: true } as const;
   const mistakes = {
     "the options of connectBroker": () => node.connectBroker(text),
     "the options of connectCluster": () => node.connectCluster(text),
     "the tls option": () => node.connectBroker({ ...address, tls: text }),
-    "the credentials of scram": () => scram(text),
+    "the sasl option": () => node.connectBroker({ ...address, sasl: text }),
+    "the tls option of a portable client": () =>
+      connectBroker(memoryDial(new FakeBroker()), { ...address, tls: text }),
     "a fake broker's sasl option": () => new FakeBroker({ sasl: text }),
     "a fake broker's users": () => new FakeBroker({ sasl: { users: text } }),
   };

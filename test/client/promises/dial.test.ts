@@ -55,7 +55,7 @@ async function connectFailure(other: Partial<Dialer>, options: Partial<BrokerOpt
 }
 
 const DIALLED = { host: ADDRESS, port: 9092 };
-const SSL: Partial<BrokerOptions> = { securityProtocol: "SSL" };
+const SSL: Partial<BrokerOptions> = { tls: true };
 const NAMES: TlsNames = { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] };
 
 describe("connectBroker with a dialer that has resolve(), open() and secure()", () => {

@@ -97,7 +97,7 @@ describe("a BrokerClient tolerates a dialer that", () => {
 
   async function failureWith(other: Partial<Dialer>): Promise<Record<string, unknown>> {
     const attempt = await connecting(
-      { securityProtocol: "SSL" },
+      { tls: true },
       (broker) => threeStepDialer(broker, other),
     );
     expect(attempt.connecting.error).toBeInstanceOf(ClientError);

@@ -5,7 +5,7 @@ import { ClusterWorld } from "./cluster_kit.ts";
 import { connected, getRejection, never, TestBroker, threeStepDialer } from "./kit.ts";
 
 const authenticator = { mechanism: "SCRAM-SHA-512", start: () => ({ respond: never }) };
-const plain = { mechanism: "PLAIN", plain: { username: "alice", password: "alice-secret" } };
+const plain = { mechanism: "PLAIN", username: "alice", password: "alice-secret" };
 
 for (
   const [connect, address] of [
@@ -51,17 +51,18 @@ for (
     });
 
     it("get a suggestion if their name is misspelled", async () => {
-      expect((await getError({ conectTimeoutMs: 1, authenticatr: 1 })).message).toBe(
+      expect((await getError({ conectTimeoutMs: 1, ssl: 1 })).message).toBe(
         'Unknown option "conectTimeoutMs". Did you mean "connectTimeoutMs"?\n' +
-          'Unknown option "authenticatr". Did you mean "authenticator"?',
+          'Unknown option "ssl". Did you mean "sasl"?',
       );
     });
 
-    it("are rejected if the signal, clock, authenticator or transport is invalid", async () => {
+    it("are rejected if the signal, clock, sasl, tls or transport is invalid", async () => {
       const invalid = {
         signal: [new AbortController(), {}],
         clock: [null, {}, { nowMs: () => 0 }],
-        authenticator: ["PLAIN", { mechanism: "PLAIN" }, () => authenticator],
+        sasl: ["PLAIN", null, () => authenticator],
+        tls: ["true", null, { ca: "" }],
         decide: [5],
         transport: [{}],
         topics: ["orders", [""]],
@@ -73,24 +74,34 @@ for (
       }
     });
 
-    it("are rejected if credentials are set without a SASL security protocol", async () => {
-      for (const credentials of [{ sasl: plain }, { authenticator }]) {
-        for (const securityProtocol of [undefined, "PLAINTEXT", "SSL"]) {
-          expect(await getSettings({ ...credentials, securityProtocol })).toEqual([
-            "securityProtocol",
-          ]);
-        }
+    it("are rejected if sasl is set and tls is missing or undefined", async () => {
+      for (const sasl of [plain, authenticator]) {
+        expect(await getSettings({ sasl })).toEqual(["tls"]);
+        expect(await getSettings({ sasl, tls: undefined })).toEqual(["tls"]);
       }
     });
 
-    it("are rejected if SASL has no credentials or two different mechanisms", async () => {
-      const securityProtocol = "SASL_SSL";
-      const sasl = { mechanism: "SCRAM-SHA-256" };
-      expect(await getSettings({ securityProtocol })).toEqual(["sasl.mechanism"]);
-      expect(await getSettings({ securityProtocol, sasl })).toEqual(["sasl"]);
-      expect(await getSettings({ securityProtocol, sasl, authenticator })).toEqual([
-        "sasl.mechanism",
-      ]);
+    it("are rejected if sasl does not fit its mechanism", async () => {
+      const oauth = { mechanism: "OAUTHBEARER", token: () => "t" };
+      const cases: [sasl: object, ...settings: string[]][] = [
+        [{}, "mechanism"],
+        [{ mechanism: "GSSAPI" }, "mechanism"],
+        [{ ...plain, mechanism: "plain" }, "mechanism"],
+        [{ mechanism: "SCRAM-SHA-256" }, "username", "password"],
+        [{ ...plain, password: "" }, "password"],
+        [{ ...plain, delegationToken: true }, "delegationToken"],
+        [{ ...oauth, token: "alice-secret" }, "token"],
+        [{ ...oauth, extensions: { auth: "x" } }, "extensions"],
+        [{ ...oauth, extensions: { a: "alice-secret\x01b=c" } }, "extensions"],
+        [{ ...oauth, extensions: new Map([["a", "b"]]) }, "extensions"],
+      ];
+      for (const [sasl, ...settings] of cases) {
+        const { issues, message } = await getError({ tls: true, sasl });
+        expect(issues.map(({ setting }) => setting)).toEqual(
+          settings.map((name) => `sasl.${name}`),
+        );
+        expect(message).not.toContain("secret");
+      }
     });
 
     it("are rejected if decide is set but would never be called", async () => {
@@ -98,8 +109,8 @@ for (
     });
 
     it("do not leak an invalid password into the error", async () => {
-      const sasl = { ...plain, plain: { username: "alice", password: "alice\0secret" } };
-      const error = await getError({ securityProtocol: "SASL_SSL", sasl });
+      const sasl = { ...plain, password: "alice\0secret" };
+      const error = await getError({ tls: true, sasl });
       expect(error.message + JSON.stringify(error)).not.toContain("secret");
     });
 
@@ -116,7 +127,7 @@ for (
 describe("the capabilities of a dialer", () => {
   const getUsage = async (createDialer: (broker: TestBroker) => Dialer) => {
     const broker = new TestBroker();
-    const { client } = await connected({ securityProtocol: "SSL" }, broker, createDialer(broker));
+    const { client } = await connected({ tls: true }, broker, createDialer(broker));
     await client.close();
     const { address, tls } = broker.targets[0]!;
     return { resolves: address !== null, upgrades: tls === undefined };

@@ -3,7 +3,7 @@ import type { BrokerOptions } from "../../../codec/client/promises/broker_client
 import { decodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
 import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../../codec/protocol/messages/sasl-handshake.ts";
-import type { SaslExchange } from "../../../codec/client/promises/mod.ts";
+import type { SaslExchange } from "../../../codec/client/mod.ts";
 import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { rfc7677 } from "../sasl/exchanges.ts";
 import {
@@ -21,8 +21,8 @@ import {
 
 const PASSWORD = "alice-secret";
 const PLAIN: Partial<BrokerOptions> = {
-  securityProtocol: "SASL_PLAINTEXT",
-  sasl: { mechanism: "PLAIN", plain: { username: "alice", password: PASSWORD } },
+  tls: false,
+  sasl: { mechanism: "PLAIN", username: "alice", password: PASSWORD },
 };
 
 /** Sends the SaslHandshake response. */
@@ -58,8 +58,8 @@ function tokens({ broker }: Attempt): string[] {
 /** Returns the options for a custom mechanism. */
 function mechanism(respond: SaslExchange["respond"]): Partial<BrokerOptions> {
   return {
-    securityProtocol: "SASL_PLAINTEXT",
-    authenticator: { mechanism: "TEST", start: () => ({ respond }) },
+    tls: false,
+    sasl: { mechanism: "TEST", start: () => ({ respond }) },
   };
 }
 
@@ -91,11 +91,11 @@ describe("BrokerClient SASL", () => {
   });
 
   it("authenticates with SCRAM and takes the mechanism from the authenticator", async () => {
-    const authenticator = {
+    const sasl = {
       mechanism: "SCRAM-SHA-256",
       start: () => startScram(rfc7677, rfc7677.nonce),
     };
-    const attempt = await connecting({ securityProtocol: "SASL_PLAINTEXT", authenticator });
+    const attempt = await connecting({ tls: false, sasl });
     const { session } = attempt.broker;
     const { body } = decodeRequestFrame(SaslHandshakeServer, session.requests[0]!.frame);
     expect(body.mechanism).toBe("SCRAM-SHA-256");
@@ -120,13 +120,13 @@ describe("BrokerClient SASL", () => {
   });
 
   it("does not retry if the broker's SCRAM signature is wrong", async () => {
-    const authenticator = {
+    const sasl = {
       mechanism: "SCRAM-SHA-256",
       start: () => startScram(rfc7677, rfc7677.nonce),
     };
     const attempt = await connecting({
-      securityProtocol: "SASL_PLAINTEXT",
-      authenticator,
+      tls: false,
+      sasl,
       retry: true,
     });
     await handshake(attempt);

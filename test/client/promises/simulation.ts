@@ -72,7 +72,7 @@ class Run {
       socketConnectionSetupTimeoutMs: 2_000,
       connectionsMaxIdleMs: random.one([-1, 500, 540_000]),
       maxInFlightRequestsPerConnection: random.one([1, 2, 5, 100]),
-      ...(usesSasl && { securityProtocol: "SASL_PLAINTEXT", sasl: { mechanism: "PLAIN", plain } }),
+      ...(usesSasl && { tls: false, sasl: { mechanism: "PLAIN", ...plain } }),
     };
   }
 

@@ -1,9 +1,9 @@
 // SCRAM exchanges from independent implementations.
 
 import type { SaslExchange } from "../../../codec/client/sasl/authenticator.ts";
-import type { ScramCredentials } from "../../../codec/client/sasl/scram.ts";
+import type { PasswordOptions } from "../../../codec/client/sasl/options.ts";
 
-export interface Exchange extends ScramCredentials {
+export interface Exchange extends PasswordOptions {
   readonly source: string;
   readonly nonce: string;
   readonly clientFirst: string;

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { ClientError } from "../../../codec/client/client_error.ts";
 import type { SaslExchange } from "../../../codec/client/sasl/authenticator.ts";
-import { scram, startScram } from "../../../codec/client/sasl/scram.ts";
+import { startExchange } from "../../../codec/client/sasl/mechanisms.ts";
+import { startScram } from "../../../codec/client/sasl/scram.ts";
 import { collectTexts, leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
 import { encode, type Exchange, exchanges, respond, rfc7677 } from "./exchanges.ts";
 
@@ -22,22 +23,26 @@ describe("scram", () => {
 
   it("uses a fresh nonce and the current credentials for each exchange", async () => {
     const credentials = { mechanism: "SCRAM-SHA-512" as const, username: "a", password: "p" };
-    const authenticator = scram(credentials);
-    const first = await respond(authenticator.start(), null);
+    const { signal } = new AbortController();
+    const first = await respond(startExchange(credentials, signal), null);
     credentials.username = "b";
-    const second = await respond(authenticator.start(), null);
-    expect(authenticator.mechanism).toBe("SCRAM-SHA-512");
+    const second = await respond(startExchange(credentials, signal), null);
     expect(first).toMatch(/^n,,n=a,r=[\da-f-]{36}$/);
     expect(second).toMatch(/^n,,n=b,r=[\da-f-]{36}$/);
     expect(second.slice(-36)).not.toBe(first.slice(-36));
   });
 
-  it("rejects an unknown mechanism and invalid credentials without printing them", () => {
-    expect(() => scram({ mechanism: "SCRAM-SHA-1", password: 1234 } as never)).toThrow(
-      'Invalid mechanism: expected one of "SCRAM-SHA-256", "SCRAM-SHA-512", found "SCRAM-SHA-1"\n' +
-        "Invalid username: expected a string, found undefined\n" +
-        "Invalid password: expected a string, found a number",
-    );
+  it("marks a delegation token with the tokenauth extension", async () => {
+    const exchange = startScram({ ...rfc7677, delegationToken: true }, "abc");
+    expect(await respond(exchange, null)).toBe("n,,n=user,r=abc,tokenauth=true");
+  });
+
+  it("tolerates, like the Java client, an unchanged nonce and unused bits in the salt", async () => {
+    expect(await respond(await start(), `r=${nonce},s=AB==,i=4096`)).toContain(`r=${nonce},p=`);
+  });
+
+  it("reports the reason of a server error", async () => {
+    await expect(respond(await start(), "e=unknown-user")).rejects.toThrow(": unknown-user.");
   });
 
   it("rejects further challenges after success or failure, even the correct signature", async () => {
@@ -69,8 +74,6 @@ describe("scram", () => {
       expect(error).toBeInstanceOf(ClientError);
       expect([...collectTexts(error), ...collectTexts(exchange)].filter(leaks)).toEqual([]);
     }
-    const authenticator = scram({ mechanism: "SCRAM-SHA-256", username: SECRET, password: SECRET });
-    expect(collectTexts(authenticator).filter(leaks)).toEqual([]);
   });
 });
 
@@ -95,9 +98,9 @@ describe("scram rejects a server-first-message", () => {
       new Uint8Array(524_288).fill(0x41),
     ]],
     [
-      "whose salt is not canonical base64",
+      "whose salt is not base64",
       "MALFORMED",
-      "A,A=,AA,AA=,AA==A,AAA,AAA==,AAAA=,A===,====,AA==AA==,AB==,AAB=,AA-_,AA*A, AAA,AAA\n,AAA\u0141"
+      "A,A=,AA,AA=,AA==A,AAA,AAA==,AAAA=,A===,====,AA==AA==,AA-_,AA*A, AAA,AAA\n,AAA\u0141"
         .split(",").map(withSalt),
     ],
     [
@@ -111,9 +114,9 @@ describe("scram rejects a server-first-message", () => {
       ["0", "1", "4095", "1000001", "2147483647", "4294971392", "9".repeat(400)].map(withCount),
     ],
     [
-      "whose nonce does not extend the client's",
+      "whose nonce does not start with the client's",
       "NONCE",
-      [nonce, nonce.slice(1), `0${nonce}`, `${nonce.toUpperCase()}0`, ""].map(withNonce),
+      [nonce.slice(1), `0${nonce}`, `${nonce.toUpperCase()}0`, ""].map(withNonce),
     ],
     ["that requires an extension", "EXTENSION", [`m=x,${serverFirst}`, `${serverFirst},m=x`]],
     ["that reports an error", "SERVER_ERROR", ["e=unknown-user"]],

@@ -161,8 +161,8 @@ function createOptions(random: Random, isFast: boolean, isHealthy: boolean): Clu
     ...maybe(10, { connectionsMaxIdleMs: -1 }),
     ...maybe(15, { transport: { resolve: false } }),
     ...maybe(8, {
-      securityProtocol: "SASL_PLAINTEXT",
-      sasl: { mechanism: "PLAIN", plain: CREDENTIALS },
+      tls: false,
+      sasl: { mechanism: "PLAIN", ...CREDENTIALS },
     }),
     ...maybe(20, { redirector: random.one(isHealthy ? CORRECT_REDIRECTORS : REDIRECTORS) }),
   };

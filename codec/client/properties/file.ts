@@ -1,0 +1,50 @@
+import { OptionsError } from "../../protocol/options/options_error.ts";
+import { type Properties, settingError } from "../machine/settings.ts";
+
+const ESCAPES: { readonly [letter: string]: string } = { t: "\t", n: "\n", r: "\r", f: "\f" };
+/** A name ends at the first `=`, `:` or blank that is not escaped. */
+const NAME_AND_SEPARATOR = /^((?:\\.|[^\\=: \t\f])*)[ \t\f]*[=:]?[ \t\f]*/s;
+/** The UTF-8 byte order mark, read as ISO 8859-1. */
+const BYTE_ORDER_MARK = /^\xEF\xBB\xBF/;
+
+/**
+ * Parses the text of a file in the format of `java.util.Properties`.
+ *
+ * @throws {OptionsError} If the text is binary or has an invalid `\u` escape.
+ */
+export function parsePropertiesFile(text: string): Properties {
+  if (text.includes("\0")) throw fileError("the file is binary or UTF-16; save it as ASCII text");
+  // Java would make the mark part of the first name, and so ignore that property.
+  const lines = text.replace(BYTE_ORDER_MARK, "").split(/\r\n?|\n/)
+    .map((line) => line.replace(/^[ \t\f]+/, ""));
+  const properties = new Map<string, string>();
+  for (let i = 0; i < lines.length; i++) {
+    if (/^([#!]|$)/.test(lines[i]!)) continue;
+    const lineNumber = i + 1;
+    let entry = "";
+    while (isContinued(lines[i] ?? "")) entry += lines[i++]!.slice(0, -1);
+    entry += lines[i] ?? "";
+    const [prefix, name] = NAME_AND_SEPARATOR.exec(entry)!;
+    properties.set(unescape(name!, lineNumber), unescape(entry.slice(prefix.length), lineNumber));
+  }
+  return Object.fromEntries(properties);
+}
+
+/** Returns whether a line ends in an odd number of backslashes. */
+function isContinued(line: string): boolean {
+  let count = 0;
+  while (line[line.length - 1 - count] === "\\") count++;
+  return count % 2 === 1;
+}
+
+function unescape(text: string, lineNumber: number): string {
+  return text.replace(/\\(?:u([\dA-Fa-f]{4})|(.))/gs, (_, hex?: string, letter?: string) => {
+    if (hex) return String.fromCharCode(parseInt(hex, 16));
+    if (letter !== "u") return ESCAPES[letter!] ?? letter!;
+    throw fileError(`line ${lineNumber} has an invalid \\u escape; write a backslash as \\\\`);
+  });
+}
+
+function fileError(message: string): OptionsError {
+  return new OptionsError([settingError("SYNTAX", "properties file", message)]);
+}

@@ -1,0 +1,266 @@
+// Converts Kafka's `security.*`, `sasl.*` and `ssl.*` properties to the `sasl` and `tls` options.
+// Ignoring one of them could leave a connection less protected than its owner believes, so each is
+// either applied, known to have no effect, or reported. Messages never contain a property's value
+// unless it is a keyword or a file name.
+
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { invalidOption, oneOf } from "../../protocol/options/validate.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
+import type { TlsOptions } from "../dialers/tls.ts";
+import { getProperty, type Properties, settingError } from "../machine/settings.ts";
+import type { SaslOptions } from "../sasl/options.ts";
+import { parseJaasConfig } from "./jaas.ts";
+
+/** The options that security properties convert to. */
+export interface SecurityOptions {
+  readonly tls?: boolean | TlsOptions;
+  readonly sasl?: SaslOptions;
+}
+
+/** What the caller of {@linkcode parseSecurityProperties} can supply. */
+export interface SecurityContext {
+  /** Returns a file as ISO 8859-1 text. Without it, no TLS options can be applied. */
+  readonly readFile?: (path: string) => string;
+  /** Replaces the `sasl.*` properties. */
+  readonly sasl?: SaslOptions | undefined;
+}
+
+const PROTOCOLS = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
+const TLS_VERSIONS = ["TLSv1.2", "TLSv1.3"] as const;
+const LOGIN_MODULE =
+  /\borg\.apache\.kafka\.common\.security\.(plain\.Plain|scram\.Scram)LoginModule$/;
+
+/** Properties that have no effect on PEM stores, PLAIN or SCRAM. */
+const WITHOUT_EFFECT =
+  /^sasl\.(kerberos|oauthbearer|login\.(refresh|retry|connect|read))\.|^ssl\.(key|trust)store\.(type|password)$|^ssl\.(key|trust)manager\.algorithm$/;
+
+/** Converts the security properties, and adds an issue for each one that cannot be applied. */
+export function parseSecurityProperties(
+  properties: Properties,
+  issues: OptionIssue[],
+  context: SecurityContext = {},
+): SecurityOptions {
+  const reader = new SecurityProperties(properties, issues, context.readFile);
+  const text = reader.take("security.protocol");
+  const protocol = text?.toUpperCase();
+  if (protocol === undefined) {
+    const [name] = reader.listUnused(/^(security|sasl|ssl)\./);
+    if (name) reader.reject("security.protocol", `it is required because ${name} is set`);
+    return context.sasl ? { sasl: context.sasl } : {};
+  }
+  if (!PROTOCOLS.includes(protocol)) {
+    issues.push(invalidOption("security.protocol", oneOf(...PROTOCOLS).expected, text));
+    return {};
+  }
+  // As in the Java client, the settings of a layer that the protocol excludes are ignored.
+  const tls = protocol.endsWith("SSL") && parseTls(reader);
+  const sasl = context.sasl ?? (protocol.startsWith("SASL") ? parseSasl(reader) : undefined);
+  if (protocol !== "PLAINTEXT") reader.rejectUnused(/^security\./);
+  return { tls, ...(sasl && { sasl }) };
+}
+
+function parseSasl(reader: SecurityProperties): SaslOptions | undefined {
+  const mechanism = reader.take("sasl.mechanism") ?? reader.take("sasl.mechanisms") ?? "GSSAPI";
+  if (mechanism !== "PLAIN" && mechanism !== "SCRAM-SHA-256" && mechanism !== "SCRAM-SHA-512") {
+    const problem = mechanism === "GSSAPI"
+      ? "GSSAPI (Kerberos), which is Kafka's default, is not built in"
+      : `${JSON.stringify(mechanism)} cannot be configured with properties`;
+    return reader.reject(
+      "sasl.mechanism",
+      `${problem}. Use PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512, or pass a token provider or a ` +
+        "mechanism of your own to readClientProperties(path, { sasl })",
+    );
+  }
+  // librdkafka has these two properties instead of JAAS.
+  let username = reader.take("sasl.username");
+  let password = reader.take("sasl.password");
+  let delegationToken = false;
+  const config = reader.take("sasl.jaas.config");
+  reader.rejectUnused(/^sasl\.(?!mechanisms$)/);
+  if (config !== undefined) {
+    const entry = parseJaasConfig(config);
+    if (!entry || !LOGIN_MODULE.test(entry.loginModule)) {
+      const module = mechanism === "PLAIN" ? "plain.Plain" : "scram.Scram";
+      return reader.reject(
+        "sasl.jaas.config",
+        `expected one entry of the form org.apache.kafka.common.security.${module}LoginModule ` +
+          'required username="..." password="...";',
+      );
+    }
+    username = entry.options.get("username");
+    password = entry.options.get("password");
+    delegationToken = entry.options.get("tokenauth")?.toLowerCase() === "true";
+  }
+  if (!username || !password) {
+    return reader.reject("sasl.jaas.config", `${mechanism} requires a username and a password`);
+  }
+  if (delegationToken && mechanism === "PLAIN") {
+    return reader.reject("sasl.jaas.config", "tokenauth requires a SCRAM mechanism");
+  }
+  return { mechanism, username, password, ...(delegationToken && { delegationToken }) };
+}
+
+function parseTls(reader: SecurityProperties): true | TlsOptions {
+  // Each list has the Java client's names first and librdkafka's last.
+  const ca = reader.takePem("CERTIFICATE", [
+    "ssl.truststore.certificates",
+    "ssl.truststore.location",
+    "ssl.ca.pem",
+    "ssl.ca.location",
+  ]);
+  const cert = reader.takePem("CERTIFICATE", [
+    "ssl.keystore.certificate.chain",
+    "ssl.keystore.location",
+    "ssl.certificate.pem",
+    "ssl.certificate.location",
+  ]);
+  const key = reader.takePem("PRIVATE KEY", [
+    "ssl.keystore.key",
+    "ssl.keystore.location",
+    "ssl.key.pem",
+    "ssl.key.location",
+  ]);
+  const passphrase = reader.take("ssl.key.password");
+  const options = {
+    ...(ca && { ca }),
+    ...(cert && { cert }),
+    ...(key && { key, ...(passphrase && { passphrase }) }),
+    ...parseHostnameCheck(reader),
+    ...parseVersions(reader),
+  };
+  reader.rejectUnused(/^ssl\./);
+  if (reader.take("enable.ssl.certificate.verification")?.toLowerCase() === "false") {
+    reader.reject(
+      "enable.ssl.certificate.verification",
+      "verification cannot be turned off. Set ssl.ca.location to the broker's certificate",
+    );
+  }
+  return Object.keys(options).length === 0 || options;
+}
+
+function parseHostnameCheck(reader: SecurityProperties): TlsOptions {
+  const name = "ssl.endpoint.identification.algorithm";
+  const algorithm = reader.takeRaw(name)?.toLowerCase() ?? "https";
+  if (algorithm === "" || algorithm === "none") return { verifyHostname: false };
+  if (algorithm !== "https") reader.reject(name, 'expected "https", or nothing to skip the check');
+  return {};
+}
+
+function parseVersions(reader: SecurityProperties): TlsOptions {
+  const newest = reader.take("ssl.protocol") ?? "TLS";
+  if (!["TLS", ...TLS_VERSIONS].includes(newest)) {
+    reader.reject("ssl.protocol", "only TLSv1.2 and TLSv1.3 are supported");
+  }
+  const enabled = reader.take("ssl.enabled.protocols")?.split(",").map((name) => name.trim()) ??
+    (newest === "TLSv1.2" ? [newest] : TLS_VERSIONS);
+  const [first, second] = TLS_VERSIONS.filter((version) => enabled.includes(version));
+  if (!first) reader.reject("ssl.enabled.protocols", "it must include TLSv1.2 or TLSv1.3");
+  return first && !second ? { minVersion: first, maxVersion: first } : {};
+}
+
+/** Reads properties, and remembers which ones have been read. */
+class SecurityProperties {
+  readonly #properties: Properties;
+  readonly #issues: OptionIssue[];
+  readonly #readFile: SecurityContext["readFile"];
+  readonly #used = new Set<string>();
+
+  constructor(
+    properties: Properties,
+    issues: OptionIssue[],
+    readFile: SecurityContext["readFile"],
+  ) {
+    this.#properties = properties;
+    this.#issues = issues;
+    this.#readFile = readFile;
+  }
+
+  /** Returns the text of a property, even if it is empty. */
+  takeRaw(name: string): string | undefined {
+    this.#used.add(name);
+    const text = getProperty(this.#properties, name);
+    if (getProperty(this.#properties, "config.providers") && /\$\{[^:}]*:/.test(text ?? "")) {
+      this.reject(name, "config providers are not supported. Replace ${...} with its value");
+    }
+    return text;
+  }
+
+  /** Returns the text of a property, unless it is missing or empty. */
+  take(name: string): string | undefined {
+    return this.takeRaw(name) || undefined;
+  }
+
+  /** Returns the PEM blocks with this label from the one of `names` that is set. */
+  takePem(label: "CERTIFICATE" | "PRIVATE KEY", names: readonly string[]): string | undefined {
+    const [name, other] = names.filter((name) => this.take(name) !== undefined);
+    if (name === undefined) return undefined;
+    if (other !== undefined) return this.reject(other, `it cannot be combined with ${name}`);
+    let text = this.take(name)!;
+    if (name.endsWith(".location")) {
+      const path = text;
+      if (!this.#readFile) return this.reject(name, NEEDS_PLATFORM);
+      try {
+        text = this.#readFile(path);
+      } catch (error) {
+        return this.reject(name, (error as Error).message);
+      }
+      if (text.includes("\0")) return this.reject(name, explainConversion(name, path, text));
+    }
+    return extractPem(text, label) ||
+      this.reject(name, `it contains no ${label.toLowerCase()} in PEM format`);
+  }
+
+  /** Lists the matching properties that are set, have an effect and have not been read. */
+  listUnused(pattern: RegExp): string[] {
+    return Object.keys(this.#properties).filter((name) =>
+      pattern.test(name) && !this.#used.has(name) && !WITHOUT_EFFECT.test(name) &&
+      getProperty(this.#properties, name)
+    );
+  }
+
+  rejectUnused(pattern: RegExp): void {
+    for (const name of this.listUnused(pattern)) {
+      this.reject(name, "this security setting is not supported. Remove it to connect without it");
+    }
+  }
+
+  /** Adds an issue, unless the property has one already. */
+  reject(name: string, message: string): undefined {
+    const issue = settingError("UNSUPPORTED", escapeControls(name), escapeControls(message));
+    if (!this.#issues.some(({ setting }) => setting === issue.setting)) this.#issues.push(issue);
+    return undefined;
+  }
+}
+
+/** Why the portable parsers reject TLS settings. */
+export const NEEDS_PLATFORM =
+  "TLS settings need readClientProperties() from kafka-wire/node or kafka-wire/deno";
+
+/** Returns the blocks with this label, with the line breaks that a properties file removes. */
+function extractPem(text: string, label: string): string {
+  const block = new RegExp(
+    `-----BEGIN ([A-Z ]*${label})-----([^-]*|\\s*Proc-Type[^]*?)-----END`,
+    "g",
+  );
+  return [...text.matchAll(block)].map(([, type, body]) => {
+    // OpenSSL's traditional encrypted keys have headers, which Java cannot read inline either.
+    const lines = body!.includes(":") ? [body!.trim()] : body!.replace(/\s/g, "").match(/.{1,64}/g);
+    return [`-----BEGIN ${type}-----`, ...lines ?? [], `-----END ${type}-----\n`].join("\n");
+  }).join("");
+}
+
+/** Returns the commands that convert a JKS or PKCS12 store to PEM. */
+function explainConversion(name: string, path: string, contents: string): string {
+  const isJks = contents.startsWith("\xFE\xED\xFE\xED");
+  const file = `'${path.replaceAll("'", "'\\''")}'`;
+  const problem = `${file} is not a PEM file, and ${isJks ? "JKS" : "PKCS12"} is not supported.`;
+  if (name !== "ssl.keystore.location") {
+    return `${problem} Run \`keytool -list -rfc -keystore ${file} > ca.pem\`, ` +
+      `then set ${name}=ca.pem and ssl.truststore.type=PEM`;
+  }
+  const toPkcs12 = `\`keytool -importkeystore -srckeystore ${file} -destkeystore client.p12 ` +
+    "-deststoretype PKCS12` and ";
+  return `${problem} Run ${isJks ? toPkcs12 : ""}` +
+    `\`openssl pkcs12 -in ${isJks ? "client.p12" : file} -out client.pem\`, then set ` +
+    `${name}=client.pem, ssl.keystore.type=PEM and ssl.key.password to the PEM pass phrase`;
+}
