@@ -4,20 +4,19 @@
  *
  * @module
  */
-<<<<<<< HEAD
-import { createDecipheriv, createHmac } from "node:crypto";
-=======
-import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
->>>>>>> ac9325f (Configure TLS and SASL with one option each, and add client certificates, OAUTHBEARER and readClientProperties)
+import {
+  createDecipheriv,
+  createHmac,
+  createPrivateKey,
+  type KeyObject,
+  X509Certificate,
+} from "node:crypto";
 import { lookup } from "node:dns/promises";
 import { closeSync, openSync, readSync } from "node:fs";
 import { connect as connectTcp, type Socket } from "node:net";
 import { checkServerIdentity, connect as connectTls } from "node:tls";
-<<<<<<< HEAD
 import type { TlsCrypto } from "./capture/tls/crypto.ts";
-=======
 import { parseClusterSettings } from "./client/cluster/settings.ts";
->>>>>>> ac9325f (Configure TLS and SASL with one option each, and add client certificates, OAUTHBEARER and readClientProperties)
 import { abortable } from "./client/dialers/abortable.ts";
 import type { Dialer, Duplex } from "./client/dialers/dialer.ts";
 import { pushDuplex } from "./client/dialers/push_duplex.ts";
