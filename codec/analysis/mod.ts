@@ -15,15 +15,25 @@ export {
 } from "./export/pcapng.ts";
 export { type FilterField, filterFields, filterKeywords } from "./filter/fields.ts";
 export { parseFilter } from "./filter/filter.ts";
+export type {
+  GroupGeneration,
+  GroupMember,
+  GroupSummary,
+  MembershipChange,
+} from "./groups/types.ts";
 export { formatEventAsJson } from "./ndjson.ts";
 export { formatRequestLog } from "./request_log.ts";
 export { formatSummary } from "./summary/format_summary.ts";
 export { Summary } from "./summary/summary.ts";
 export type {
   ApiSummary,
+  BrokerSummary,
   CaptureSummary,
   ClientApiUsage,
   ClientSummary,
+  RecordTraffic,
+  TopicSummary,
+  TrafficSummary,
   UnansweredRequest,
 } from "./summary/types.ts";
 export { EventFormatter, type EventFormatterOptions } from "./text/event_formatter.ts";

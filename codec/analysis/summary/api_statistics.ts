@@ -1,14 +1,8 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { findApi, isRemoved } from "../../protocol/frame/mod.ts";
-import {
-  type FrameEvent,
-  getFrameBody,
-  isErrorCodeField,
-  isStruct,
-  type Struct,
-} from "../event_fields.ts";
-import { increment, type MemoryBudget, sortByCount } from "./counting.ts";
-import { Histogram } from "./histogram.ts";
+import { type EventError, type FrameEvent, getFrameBody } from "../event_fields.ts";
+import type { MemoryBudget } from "./counting.ts";
+import { TrafficStatistics } from "./traffic_statistics.ts";
 import type { ApiSummary } from "./types.ts";
 
 /**
@@ -32,72 +26,35 @@ export function isRemovedVersion(apiKey: number, version: number): boolean {
 /** Accumulates the statistics for one version of one API. */
 export class ApiStatistics {
   readonly #api: Pick<ApiSummary, "apiKey" | "apiName" | "version">;
-  readonly #budget: MemoryBudget;
-  readonly #errors = new Map<number, number>();
-  readonly #latencies = new Histogram();
-  #requests = 0;
-  #responses = 0;
+  readonly #traffic: TrafficStatistics;
   #undecodable = 0;
   #expectedResponses = 0;
   #pairs = 0;
-  #throttledMs = 0;
 
   constructor(apiKey: number, apiName: string | undefined, version: number, budget: MemoryBudget) {
     this.#api = { apiKey, ...(apiName !== undefined && { apiName }), version };
-    this.#budget = budget;
+    this.#traffic = new TrafficStatistics(budget);
   }
 
-  /** Counts a request or response. */
-  add(frame: FrameEvent): void {
-    const { kind, direction, pairedWith, latencyMs } = frame;
-    if (kind === "undecodable") this.#undecodable++;
-    if (pairedWith !== undefined) this.#pairs++;
-    // The latency is negative if the packets were recorded out of order.
-    if (latencyMs !== undefined && latencyMs >= 0) this.#latencies.add(latencyMs);
-    if (direction === "request") {
-      this.#requests++;
-      if (expectsResponse(frame)) this.#expectedResponses++;
-      return;
-    }
-    this.#responses++;
-    const body = getFrameBody(frame);
-    if (body === undefined) return;
-    const throttleTimeMs = body["throttleTimeMs"];
-    if (typeof throttleTimeMs === "number" && throttleTimeMs > 0) {
-      this.#throttledMs += throttleTimeMs;
-    }
-    this.#countErrors(body);
+  /** Counts a request or response, with the `errors` that it contains. */
+  add(frame: FrameEvent, errors: readonly EventError[]): void {
+    this.#traffic.add(frame, errors, true);
+    if (frame.kind === "undecodable") this.#undecodable++;
+    if (frame.direction === "request" && expectsResponse(frame)) this.#expectedResponses++;
   }
 
-  /**
-   * Runs for every response, and takes a third of the time of the more general `countErrorCodes`.
-   */
-  #countErrors(struct: Struct): void {
-    for (const name in struct) {
-      const value = struct[name];
-      if (typeof value === "number") {
-        const isError = value !== 0 && isErrorCodeField(name);
-        if (isError && this.#budget.admit(this.#errors, value)) increment(this.#errors, value);
-      } else if (isStruct(value)) {
-        this.#countErrors(value);
-      } else if (Array.isArray(value) && typeof value[0] === "object") {
-        for (const element of value) if (isStruct(element)) this.#countErrors(element);
-      }
-    }
+  /** Records that a request that was counted has a response. */
+  addPair(): void {
+    this.#pairs++;
   }
 
   /** Returns the statistics so far. */
   read(): ApiSummary {
-    const latencyMs = this.#latencies.read();
     return {
       ...this.#api,
-      requests: this.#requests,
-      responses: this.#responses,
+      ...this.#traffic.read(),
       undecodable: this.#undecodable,
       unanswered: Math.max(0, this.#expectedResponses - this.#pairs),
-      errors: sortByCount(this.#errors).map(([code, count]) => ({ code, count })),
-      ...(latencyMs && { latencyMs }),
-      throttledMs: this.#throttledMs,
       removed: isRemovedVersion(this.#api.apiKey, this.#api.version),
     };
   }

@@ -2,6 +2,7 @@ import { type FrameEvent, getClientSoftware } from "../event_fields.ts";
 import { getRequestVersion, isRemovedVersion } from "./api_statistics.ts";
 import type { SupportedVersions, VersionRange } from "./broker_versions.ts";
 import type { MemoryBudget } from "./counting.ts";
+import { TrafficStatistics } from "./traffic_statistics.ts";
 import type { ClientApiUsage, ClientSummary } from "./types.ts";
 
 const MAX_ADDRESSES = 20;
@@ -19,23 +20,24 @@ interface ApiUsage {
 
 /** Accumulates the addresses, software and API versions of one client ID. */
 export class ClientStatistics {
+  /** The client's requests and responses. The caller adds them. */
+  readonly traffic: TrafficStatistics;
   readonly #budget: MemoryBudget;
   readonly #addresses = new Set<string>();
   readonly #software = new Map<string, ClientSummary["software"][number]>();
   readonly #apis = new Map<number, ApiUsage>();
-  #requests = 0;
 
-  constructor(budget: MemoryBudget) {
+  constructor(budget: MemoryBudget, traffic: TrafficStatistics) {
     this.#budget = budget;
+    this.traffic = traffic;
   }
 
   /**
-   * Counts a request from `address` to a broker that supports `brokerVersions`. Both may be
+   * Records a request from `address` to a broker that supports `brokerVersions`. Both may be
    * unknown.
    */
   addRequest(request: FrameEvent, address?: string, brokerVersions?: SupportedVersions): void {
     const budget = this.#budget;
-    this.#requests++;
     if (address !== undefined && budget.admit(this.#addresses, address, MAX_ADDRESSES)) {
       this.#addresses.add(address);
     }
@@ -79,7 +81,7 @@ export class ClientStatistics {
   read(): Omit<ClientSummary, "clientId"> {
     const apis = [...this.#apis].sort(([a], [b]) => a - b);
     return {
-      requests: this.#requests,
+      ...this.traffic.read(),
       addresses: [...this.#addresses],
       software: [...this.#software.values()],
       apis: apis.map(([apiKey, usage]) => summarizeUsage(apiKey, usage)),

@@ -3,9 +3,13 @@
  * client IDs, versions and error codes.
  */
 export class MemoryBudget {
-  #entries = 200_000;
+  #entries: number;
   #characters = 4_194_304;
   #hasOmitted = false;
+
+  constructor(maxEntries = 200_000) {
+    this.#entries = maxEntries;
+  }
 
   /** Whether anything was omitted because of a limit. */
   get hasOmitted(): boolean {
@@ -38,6 +42,28 @@ export class MemoryBudget {
     this.#entries -= entries;
     this.#characters -= text.length;
     return true;
+  }
+}
+
+/** Counts error codes. */
+export class ErrorCounts {
+  readonly #budget: MemoryBudget;
+  /** Created on demand, because most partitions and clients have no errors. */
+  #counts: Map<number, number> | undefined;
+
+  constructor(budget: MemoryBudget) {
+    this.#budget = budget;
+  }
+
+  /** Counts `count` occurrences of an error code. */
+  add(code: number, count = 1): void {
+    this.#counts ??= new Map();
+    if (this.#budget.admit(this.#counts, code)) increment(this.#counts, code, count);
+  }
+
+  /** Returns the codes with their counts, most frequent first. */
+  read(): { code: number; count: number }[] {
+    return this.#counts ? sortByCount(this.#counts).map(([code, count]) => ({ code, count })) : [];
   }
 }
 

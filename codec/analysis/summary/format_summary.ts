@@ -1,15 +1,32 @@
 import { formatNumber } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { elapsedMs } from "../../capture/time.ts";
+import { describeGroupHistory } from "../groups/format_groups.ts";
 import { formatErrorCode } from "../text/frames.ts";
 import { escapeControls, formatCount, formatFirst, formatString } from "../text/strings.ts";
 import { formatTable } from "../text/table.ts";
-import type { ApiSummary, CaptureSummary, ClientApiUsage, ClientSummary } from "./types.ts";
+import type {
+  ApiSummary,
+  CaptureSummary,
+  ClientApiUsage,
+  ClientSummary,
+  RecordTraffic,
+  TrafficSummary,
+} from "./types.ts";
 
 const MAX_CLIENTS = 50;
+const MAX_BROKERS = 50;
+const MAX_TOPICS = 20;
+const MAX_PARTITIONS_PER_TOPIC = 12;
+const MAX_GROUPS = 10;
+const MAX_ENTRIES_PER_GROUP = 30;
+const MAX_MEMBERS_PER_GENERATION = 8;
 const MAX_ERROR_CODES = 4;
 const MAX_VERSIONS = 8;
 const MAX_APIS_PER_CLIENT = 8;
+const PERCENTILES = ["p50", "p95", "p99", "max"] as const;
+const LATENCY_HEADINGS = ["p50 ms", "p95 ms", "p99 ms", "max ms"];
+const TRAFFIC_HEADINGS = ["requests", "request bytes", "response bytes", ...LATENCY_HEADINGS];
 
 /**
  * Returns the lines of the report that `kafka-wire decode --summary` prints. Empty sections are
@@ -29,8 +46,12 @@ export function formatSummary(summary: CaptureSummary): string[] {
   const sections = [
     formatTotals(summary),
     formatApis(summary),
+    formatBrokers(summary),
+    formatClientTraffic(summary),
     formatClients(summary),
     summary.clients.slice(0, MAX_CLIENTS).flatMap(formatVersionProblems),
+    formatTopics(summary),
+    ...formatGroups(summary),
     formatUnanswered(summary),
     formatGaps(summary),
     formatWarnings(summary),
@@ -67,6 +88,11 @@ export function formatTotals(summary: CaptureSummary): string[] {
       ),
     ]);
   }
+  if (summary.filter !== undefined) {
+    const filter = escapeControls(summary.filter);
+    const isEmpty = apis.length + otherFrames + batches + summary.brokers.length === 0;
+    lines.push([isEmpty ? `Nothing matches ${filter}` : `Counting only what matches ${filter}`]);
+  }
   if (apis.length > 0 || otherFrames > 0) {
     lines.push([
       formatCount(sum("requests"), "request"),
@@ -87,34 +113,144 @@ export function formatTotals(summary: CaptureSummary): string[] {
 
 function formatApis({ apis }: CaptureSummary): string[] {
   if (apis.length === 0) return [];
-  const percentiles = ["p50", "p95", "p99", "max"] as const;
   const rows = apis.map((api) => [
     `${api.apiName ?? "unknown API"} (${api.apiKey})`,
     `${api.version}`,
     formatNumber(api.requests),
     formatNumber(api.responses),
-    ...percentiles.map((name) => api.latencyMs ? formatThreeDigits(api.latencyMs[name]) : ""),
+    ...formatLatencies(api),
     listApiNotes(api).join("; "),
   ]);
-  const latencyHeadings = percentiles.map((name) => `${name} ms`);
-  const headings = ["API", "version", "requests", "responses", ...latencyHeadings, "notes"];
+  const headings = ["API", "version", "requests", "responses", ...LATENCY_HEADINGS, "notes"];
   return formatTable(rows, "lrrrrrrrl", headings);
 }
 
-function listApiNotes(
-  { unanswered, undecodable, throttledMs, errors, removed }: ApiSummary,
-): string[] {
+function formatLatencies({ latencyMs }: TrafficSummary): string[] {
+  return PERCENTILES.map((name) => latencyMs ? formatThreeDigits(latencyMs[name]) : "");
+}
+
+function listApiNotes(api: ApiSummary): string[] {
   return [
-    ...removed ? ["removed in Kafka 4"] : [],
-    ...ifNonZero(unanswered, "unanswered"),
-    ...ifNonZero(undecodable, "undecodable"),
-    ...throttledMs > 0 ? [`throttled for ${formatDuration(throttledMs)}`] : [],
+    ...api.removed ? ["removed in Kafka 4"] : [],
+    ...ifNonZero(api.unanswered, "unanswered"),
+    ...ifNonZero(api.undecodable, "undecodable"),
+    ...listTrafficNotes(api),
+  ];
+}
+
+function listTrafficNotes({ throttledMs, errors }: TrafficSummary): string[] {
+  const throttled = throttledMs > 0 ? [`throttled for ${formatDuration(throttledMs)}`] : [];
+  return [...throttled, ...listErrors(errors)];
+}
+
+function listErrors(errors: TrafficSummary["errors"]): string[] {
+  const omitted = errors.length - MAX_ERROR_CODES;
+  return [
     ...errors.slice(0, MAX_ERROR_CODES)
       .map(({ code, count }) => `${formatNumber(count)} × ${formatErrorCode(code)}`),
-    ...errors.length > MAX_ERROR_CODES
-      ? [formatCount(errors.length - MAX_ERROR_CODES, "more error code")]
-      : [],
+    ...omitted > 0 ? [formatCount(omitted, "more error code")] : [],
   ];
+}
+
+/** Returns the cells under {@linkcode TRAFFIC_HEADINGS}. */
+function formatTraffic(traffic: TrafficSummary): string[] {
+  const { requests, requestBytes, responseBytes } = traffic;
+  return [
+    ...[requests, requestBytes, responseBytes].map(formatNumber),
+    ...formatLatencies(traffic),
+  ];
+}
+
+function formatBrokers({ brokers }: CaptureSummary): string[] {
+  if (brokers.length === 0) return [];
+  const rows = brokers.slice(0, MAX_BROKERS).map((broker) => [
+    broker.address,
+    `${broker.nodeId ?? ""}`,
+    ...formatTraffic(broker),
+    [
+      ...broker.failedConnections > 0
+        ? [formatCount(broker.failedConnections, "failed connection")]
+        : [],
+      ...listTrafficNotes(broker),
+    ].join("; "),
+  ]);
+  return [
+    ...formatTable(rows, "lrrrrrrrrl", ["Broker", "ID", ...TRAFFIC_HEADINGS, "notes"]),
+    ...formatOmitted(brokers.length - MAX_BROKERS, "broker", " with fewer requests"),
+  ];
+}
+
+function formatClientTraffic({ clients, otherClients }: CaptureSummary): string[] {
+  const shown = [...clients.slice(0, MAX_CLIENTS), ...otherClients ? [otherClients] : []];
+  if (shown.length === 0) return [];
+  const rows = shown.map((client) => [
+    formatClientName(client),
+    ...formatTraffic(client),
+    listTrafficNotes(client).join("; "),
+  ]);
+  const hasLatencies = shown.some(({ latencyMs }) => latencyMs !== undefined);
+  return [
+    ...formatTable(rows, "lrrrrrrrl", ["Client ID", ...TRAFFIC_HEADINGS, "notes"]),
+    ...formatOmitted(clients.length - MAX_CLIENTS, "client", " with fewer requests"),
+    ...hasLatencies ? ["Broker and client latencies leave out long polls, such as Fetch."] : [],
+  ];
+}
+
+function formatTopics({ topics }: CaptureSummary): string[] {
+  if (topics.length === 0) return [];
+  const formatRow = (name: string, { produced, fetched, errors }: RecordTraffic) => [
+    name,
+    ...[produced.records, produced.bytes, fetched.records, fetched.bytes].map(formatNumber),
+    listErrors(errors).join("; "),
+  ];
+  const countBytes = ({ produced, fetched }: RecordTraffic) => produced.bytes + fetched.bytes;
+  const rows = topics.slice(0, MAX_TOPICS).flatMap((topic) => {
+    const busiest = [...topic.partitions]
+      .sort((a, b) => b.errors.length - a.errors.length || countBytes(b) - countBytes(a))
+      .slice(0, MAX_PARTITIONS_PER_TOPIC).sort((a, b) => a.partition - b.partition);
+    return [
+      formatRow(formatString(topic.topic), topic),
+      ...busiest.map((partition) => formatRow(`  partition ${partition.partition}`, partition)),
+      ...formatOmitted(topic.partitions.length - busiest.length, "partition")
+        .map((line) => [`  ${line}`, "", "", "", "", ""]),
+    ];
+  });
+  const headings = ["Topic", "records produced", "bytes", "records fetched", "bytes", "errors"];
+  return [
+    ...formatTable(rows, "lrrrrl", headings),
+    ...formatOmitted(topics.length - MAX_TOPICS, "topic", " with fewer bytes"),
+  ];
+}
+
+/** Returns one section for each group, starting with the group that changed most often. */
+function formatGroups({ groups, from }: CaptureSummary): string[][] {
+  const shown = [...groups].sort((a, b) => b.changes.length - a.changes.length).slice(
+    0,
+    MAX_GROUPS,
+  );
+  const sections = shown.map((group) => {
+    const entries = describeGroupHistory(group);
+    const rows = entries.slice(-MAX_ENTRIES_PER_GROUP).flatMap(({ event, time, text, members }) => {
+      const seconds = from && time ? `${(elapsedMs(from, time) / 1000).toFixed(3)} s` : "";
+      const details = [
+        ...formatTable(members.slice(0, MAX_MEMBERS_PER_GENERATION), "ll"),
+        ...formatOmitted(members.length - MAX_MEMBERS_PER_GENERATION, "member"),
+      ];
+      return [[`  #${event}`, seconds, text], ...details.map((line) => ["", "", `  ${line}`])];
+    });
+    const omitted = entries.length - MAX_ENTRIES_PER_GROUP;
+    return [
+      `Group ${formatString(group.groupId)} (${group.type})`,
+      ...omitted > 0 ? [`  … ${formatCount(omitted, "earlier change")}`] : [],
+      ...formatTable(rows, "lrl"),
+    ];
+  });
+  return [...sections, formatOmitted(groups.length - MAX_GROUPS, "group", " with fewer changes")];
+}
+
+/** Returns a line such as `… 3 more topics`, or none if nothing was omitted. */
+function formatOmitted(count: number, noun: string, suffix = ""): string[] {
+  return count > 0 ? [`… ${formatCount(count, `more ${noun}`)}${suffix}`] : [];
 }
 
 function formatClients({ clients, otherClients }: CaptureSummary): string[] {
@@ -122,7 +258,6 @@ function formatClients({ clients, otherClients }: CaptureSummary): string[] {
   if (shown.length === 0) return [];
   const rows = shown.map((client) => [
     formatClientName(client),
-    formatNumber(client.requests),
     formatFirst(client.addresses, 2),
     formatFirst(client.software.map(formatSoftware), 2),
     formatFirst(
@@ -130,11 +265,7 @@ function formatClients({ clients, otherClients }: CaptureSummary): string[] {
       MAX_APIS_PER_CLIENT,
     ),
   ]);
-  const omitted = clients.length - MAX_CLIENTS;
-  return [
-    ...formatTable(rows, "lrlll", ["Client ID", "requests", "addresses", "software", "APIs"]),
-    ...omitted > 0 ? [`… ${formatCount(omitted, "more client")} with fewer requests`] : [],
-  ];
+  return formatTable(rows, "llll", ["Client ID", "addresses", "software", "APIs"]);
 }
 
 /** Returns a client's ID, or a label for a null ID and for the combined entry of other clients. */

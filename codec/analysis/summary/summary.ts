@@ -1,13 +1,20 @@
 import type { CaptureReading } from "../../capture/decode_capture.ts";
 import type { CaptureEvent, CaptureStatistics, GapEvent } from "../../capture/event.ts";
+import { formatEndpoint } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { elapsedMs } from "../../capture/time.ts";
-import type { FrameEvent } from "../event_fields.ts";
-import { ApiStatistics, getRequestVersion } from "./api_statistics.ts";
+import { aString, validateOptions } from "../../protocol/options/validate.ts";
+import { type EventError, findErrors, type FrameEvent } from "../event_fields.ts";
+import { parseFilter } from "../filter/filter.ts";
+import { GroupHistory } from "../groups/group_history.ts";
+import { ApiStatistics, expectsResponse, getRequestVersion } from "./api_statistics.ts";
+import { BrokerStatistics } from "./broker_statistics.ts";
 import { BrokerVersions } from "./broker_versions.ts";
 import { ClientStatistics } from "./client_statistics.ts";
 import { ConnectionStatistics, type OpenConnection } from "./connection_statistics.ts";
 import { increment, MemoryBudget, sortByCount } from "./counting.ts";
+import { TopicStatistics } from "./topic_statistics.ts";
+import { TrafficStatistics } from "./traffic_statistics.ts";
 import type { CaptureSummary } from "./types.ts";
 
 export type { CaptureSummary };
@@ -16,11 +23,13 @@ export type { CaptureSummary };
 const MAX_API_VERSIONS = 500;
 const MAX_CLIENTS = 10_000;
 const MAX_REPORTED_GAPS = 10;
+const MAX_TRAFFIC_ENTRIES = 1_000_000;
+const MAX_MATCHED_REQUESTS = 100_000;
 
 /**
- * Collects statistics while a capture is decoded: requests, latencies and errors by API, clients
- * and their versions, unanswered requests, and gaps. Its memory use is bounded, whatever the
- * capture contains.
+ * Collects statistics while a capture is decoded: requests, latencies and errors by API, broker and
+ * client, records by topic and partition, the history of each group, unanswered requests, and gaps.
+ * Its memory use is bounded, whatever the capture contains.
  *
  * @example
  * ```ts
@@ -40,7 +49,17 @@ const MAX_REPORTED_GAPS = 10;
  */
 export class Summary {
   readonly #statistics: CaptureStatistics | undefined;
+  readonly #filter: string | undefined;
+  readonly #matchesFilter: ((event: CaptureEvent) => boolean) | undefined;
+  /** With a filter, the event IDs of the requests that match it and wait for a response. */
+  readonly #matchedRequests = new Set<number>();
+  readonly #matchedGroups = new Set<string>();
   readonly #budget = new MemoryBudget();
+  /** Latency histograms have their own budget, so that they cannot crowd out clients and topics. */
+  readonly #trafficBudget = new MemoryBudget(MAX_TRAFFIC_ENTRIES);
+  readonly #brokers = new BrokerStatistics(this.#trafficBudget);
+  readonly #topics = new TopicStatistics(this.#budget);
+  readonly #groups = new GroupHistory();
   readonly #connections = new ConnectionStatistics(this.#budget);
   readonly #brokerVersions = new BrokerVersions();
   readonly #apis = new Map<number, ApiStatistics>();
@@ -58,16 +77,27 @@ export class Summary {
   /**
    * Creates a summary of `source`, which must not have been iterated yet. Without a source, pass
    * the events to {@linkcode Summary.add} yourself; the packet counts are then 0.
+   *
+   * @param options `filter` is an expression for {@linkcode parseFilter}. Only the requests and
+   * responses that match it are counted, and only the groups that they belong to are listed.
+   * @throws {OptionsError} If the filter is invalid.
    */
-  constructor(source?: Pick<CaptureReading, "observe" | "statistics">) {
+  constructor(
+    source?: Pick<CaptureReading, "observe" | "statistics">,
+    options: { readonly filter?: string } = {},
+  ) {
+    validateOptions(options, { filter: aString });
+    this.#filter = options.filter || undefined;
+    this.#matchesFilter = options.filter ? parseFilter(options.filter) : undefined;
     this.#statistics = source?.statistics;
     source?.observe((event) => this.add(event));
   }
 
   /** Counts the next event. */
   add(event: CaptureEvent): void {
-    if (event.kind === "record") return;
-    if (event.kind === "batch") return this.#addBatch(event.count ?? 1);
+    const matches = this.#matchesFilter?.(event) ?? true;
+    if (event.kind === "batch" && matches) this.#addBatch(event.count ?? 1);
+    if (event.kind === "batch" || event.kind === "record") return;
     if (event.kind === "warning") {
       increment(this.#warnings, event.code, event.count);
       if ("linkType" in event) increment(this.#skippedLinkTypes, event.linkType!, event.count);
@@ -76,10 +106,15 @@ export class Summary {
     const { time } = event;
     if (time && (!this.#from || elapsedMs(time, this.#from) > 0)) this.#from = time;
     if (time && (!this.#to || elapsedMs(this.#to, time) > 0)) this.#to = time;
-    if (event.kind === "connection") this.#connections.update(event);
-    else if (event.kind === "sasl") this.#connections.markAsKafka(event.connection);
+    if (event.kind === "connection") {
+      this.#connections.update(event);
+      const hasFailed = event.state === "refused" || event.state === "unanswered";
+      if (hasFailed && matches && event.server) {
+        this.#brokers.addFailedConnection(formatEndpoint(event.server));
+      }
+    } else if (event.kind === "sasl") this.#connections.markAsKafka(event.connection);
     else if (event.kind === "gap") this.#addGap(event);
-    else this.#addFrame(event);
+    else this.#addFrame(event, matches);
   }
 
   /** Returns the statistics for the events so far. It can be called at any time. */
@@ -88,6 +123,7 @@ export class Summary {
     const { start: from = this.#from, end: to = this.#to } = this.#statistics ?? {};
     const apis = [...this.#apis].sort(([a], [b]) => a - b).map(([, api]) => api.read());
     return {
+      ...(this.#filter !== undefined && { filter: this.#filter }),
       packets,
       bytes,
       lostPackets,
@@ -102,6 +138,9 @@ export class Summary {
         requests: apis.reduce((sum, { unanswered }) => sum + unanswered, 0),
         longest: this.#connections.readLongestWaits(to),
       },
+      brokers: this.#brokers.read(),
+      topics: this.#topics.read(),
+      groups: this.#groups.read().filter(({ groupId }) => this.#matchedGroups.has(groupId)),
       clients: [...this.#clients].map(([clientId, client]) => ({ clientId, ...client.read() }))
         .sort((a, b) => b.requests - a.requests),
       ...(this.#otherClients && { otherClients: this.#otherClients.read() }),
@@ -109,35 +148,69 @@ export class Summary {
       batches: this.#batches,
       records: this.#records,
       warnings: sortByCount(this.#warnings).map(([code, count]) => ({ code, count })),
-      cut: this.#budget.hasOmitted,
+      cut: this.#budget.hasOmitted || this.#trafficBudget.hasOmitted || this.#groups.isIncomplete,
     };
   }
 
-  #addFrame(frame: FrameEvent): void {
+  #addFrame(frame: FrameEvent, matches: boolean): void {
+    // A frame that does not match still provides context for those that do.
     const connection = this.#connections.markAsKafka(frame.connection);
-    this.#connections.trackFrame(connection, frame);
+    const isResponse = frame.direction === "response";
+    if (matches || frame.pairedWith !== undefined) this.#connections.trackFrame(connection, frame);
+    if (this.#completesPair(frame, matches)) this.#getApi(frame)?.addPair();
+    const groupId = this.#groups.add(frame);
+    if (matches) {
+      if (groupId !== undefined) this.#matchedGroups.add(groupId);
+      this.#countFrame(frame, connection, isResponse ? findErrors(frame) : []);
+    }
+    if (isResponse) this.#learnFromResponse(frame, connection);
+  }
+
+  /** Returns whether a frame completes a pair whose request is counted. */
+  #completesPair(frame: FrameEvent, matches: boolean): boolean {
+    const { id, direction, pairedWith } = frame;
+    if (this.#matchesFilter === undefined) return pairedWith !== undefined;
+    const requests = this.#matchedRequests;
+    if (pairedWith !== undefined) {
+      return direction === "request" ? matches : requests.delete(pairedWith);
+    }
+    if (!matches || direction !== "request" || !expectsResponse(frame)) return false;
+    if (requests.add(id).size > MAX_MATCHED_REQUESTS) {
+      requests.delete(requests.values().next().value!);
+    }
+    return false;
+  }
+
+  #countFrame(frame: FrameEvent, connection: OpenConnection, errors: readonly EventError[]): void {
     const api = this.#getApi(frame);
-    if (api) api.add(frame);
+    if (api) api.add(frame, errors);
     else this.#otherFrames++;
-    if (frame.direction === "request") this.#addRequest(frame, connection);
-    else this.#addResponse(frame, connection);
+    // A frame inside an Envelope travels on the forwarding broker's connection, not the client's.
+    const isDirect = frame.enclosedBy === undefined;
+    const { server, clientAddress, brokerVersions } = connection;
+    if (isDirect && server !== undefined) this.#brokers.addFrame(server, frame, errors);
+
+    const { clientId } = frame.header;
+    const client = clientId === undefined ? undefined : this.#getClient(clientId);
+    client?.traffic.add(frame, errors);
+    if (frame.direction === "request") {
+      if (!isDirect) client?.addRequest(frame);
+      else {client?.addRequest(
+          frame,
+          clientAddress,
+          brokerVersions ?? this.#brokerVersions.get(server),
+        );}
+    }
+
     if (frame.kind !== "message") return;
+    this.#topics.add(frame, errors);
     for (const { batches } of frame.records ?? []) {
       for (const { count, records } of batches) this.#addBatch(count ?? records?.length ?? 1);
     }
   }
 
-  #addRequest(request: FrameEvent, connection: OpenConnection): void {
-    const { clientId } = request.header;
-    if (clientId === undefined) return;
-    const client = this.#getClient(clientId);
-    // A request inside an Envelope travels on the forwarding broker's connection, not the client's.
-    if (request.enclosedBy !== undefined) return client.addRequest(request);
-    const versions = connection.brokerVersions ?? this.#brokerVersions.get(connection.server);
-    client.addRequest(request, connection.clientAddress, versions);
-  }
-
-  #addResponse(response: FrameEvent, connection: OpenConnection): void {
+  #learnFromResponse(response: FrameEvent, connection: OpenConnection): void {
+    this.#brokers.learnNodeIds(response);
     const versions = this.#brokerVersions.update(connection.server, response);
     if (versions === undefined) return;
     connection.brokerVersions = versions;
@@ -168,7 +241,7 @@ export class Summary {
     const key = apiKey * 65_536 + version; // Sorts by API key, then by version.
     if (!this.#apis.has(key)) {
       if (this.#apis.size >= MAX_API_VERSIONS) this.#budget.noteOmission();
-      else this.#apis.set(key, new ApiStatistics(apiKey, apiName, version, this.#budget));
+      else this.#apis.set(key, new ApiStatistics(apiKey, apiName, version, this.#trafficBudget));
     }
     return this.#apis.get(key);
   }
@@ -176,10 +249,12 @@ export class Summary {
   #getClient(clientId: string | null): ClientStatistics {
     let client = this.#clients.get(clientId);
     if (client !== undefined) return client;
+    const create = () =>
+      new ClientStatistics(this.#budget, new TrafficStatistics(this.#trafficBudget));
     if (!this.#budget.admit(this.#clients, clientId, MAX_CLIENTS)) {
-      return this.#otherClients ??= new ClientStatistics(this.#budget);
+      return this.#otherClients ??= create();
     }
-    client = new ClientStatistics(this.#budget);
+    client = create();
     this.#clients.set(clientId, client);
     return client;
   }

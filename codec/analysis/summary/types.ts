@@ -1,8 +1,14 @@
 import type { GapEvent } from "../../capture/event.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
+import type { GroupSummary } from "../groups/types.ts";
 
 /** Statistics for a capture, as plain data. `kafka-wire decode --summary --ndjson` prints this. */
 export interface CaptureSummary {
+  /**
+   * The filter, if there is one. It selects what the statistics of APIs, brokers, clients, topics
+   * and groups count. Packets, connections, gaps and warnings always describe the whole capture.
+   */
+  readonly filter?: string;
   /** The number of packets in the file. It is 0 for byte streams and logs. */
   readonly packets: number;
   /** The total captured size of those packets. */
@@ -41,6 +47,12 @@ export interface CaptureSummary {
     /** The ten requests that waited longest. At most 64 are tracked for each connection. */
     readonly longest: readonly UnansweredRequest[];
   };
+  /** One entry for each broker address, busiest first. There are at most 1,000. */
+  readonly brokers: readonly BrokerSummary[];
+  /** The topics with records or errors, the one with the most bytes first. At most 10,000. */
+  readonly topics: readonly TopicSummary[];
+  /** The history of each group, in the order in which they appeared. There are at most 10,000. */
+  readonly groups: readonly GroupSummary[];
   /** One entry for each client ID, busiest first. There are at most 10,000. */
   readonly clients: readonly ClientSummary[];
   /** The combined statistics of the clients that did not fit into `clients`. */
@@ -72,33 +84,78 @@ export interface CaptureSummary {
   readonly cut: boolean;
 }
 
+/** The requests and responses of an API, a broker or a client. */
+export interface TrafficSummary {
+  /** The number of requests. */
+  readonly requests: number;
+  /** The number of responses. */
+  readonly responses: number;
+  /** The total size of the requests in bytes, including their size prefixes. */
+  readonly requestBytes: number;
+  /** The total size of the responses in bytes, including their size prefixes. */
+  readonly responseBytes: number;
+  /** The non-zero error codes in the responses, most frequent first. */
+  readonly errors: readonly { readonly code: number; readonly count: number }[];
+  /**
+   * The time from request to response in milliseconds, over `count` pairs. Percentiles are accurate
+   * to 1 % and the maximum is exact. Absent if no latency could be measured.
+   *
+   * For a broker or a client, it leaves out Fetch, ShareFetch, JoinGroup and SyncGroup, which the
+   * broker delays on purpose.
+   */
+  readonly latencyMs?: Readonly<Record<"count" | "p50" | "p95" | "p99" | "max", number>>;
+  /** The sum of `throttleTimeMs` over all responses. */
+  readonly throttledMs: number;
+}
+
 /** Statistics for one version of one API. Undecodable frames are counted by their header. */
-export interface ApiSummary {
+export interface ApiSummary extends TrafficSummary {
   /** The API key. */
   readonly apiKey: number;
   /** The name of the API, if the key is known. */
   readonly apiName?: string;
   /** The version of the requests. */
   readonly version: number;
-  /** The number of requests. */
-  readonly requests: number;
-  /** The number of responses. */
-  readonly responses: number;
   /** The number of requests and responses that could not be decoded. */
   readonly undecodable: number;
   /** The number of requests without a response, not counting Produce with `acks=0`. */
   readonly unanswered: number;
-  /** The non-zero error codes in the responses, most frequent first. */
-  readonly errors: readonly { readonly code: number; readonly count: number }[];
-  /**
-   * The time from request to response in milliseconds, over `count` pairs. Percentiles are accurate
-   * to 1 % and the maximum is exact. Absent if no latency could be measured.
-   */
-  readonly latencyMs?: Readonly<Record<"count" | "p50" | "p95" | "p99" | "max", number>>;
-  /** The sum of `throttleTimeMs` over all responses. */
-  readonly throttledMs: number;
   /** Whether Kafka 4.0 removed this version (KIP-896). */
   readonly removed: boolean;
+}
+
+/** Statistics for all connections to one address. */
+export interface BrokerSummary extends TrafficSummary {
+  /** The address that clients connected to, such as `10.0.0.2:9092` or `[::1]:9092`. */
+  readonly address: string;
+  /** The node ID, if the capture reveals it. */
+  readonly nodeId?: number;
+  /** The number of connection attempts that were refused or got no response. */
+  readonly failedConnections: number;
+}
+
+/** The records and errors of a topic or a partition. */
+export interface RecordTraffic {
+  /**
+   * The records in Produce requests, and the size of their batches on the wire in bytes. Records
+   * that were sent again count again.
+   */
+  readonly produced: Readonly<Record<"records" | "bytes", number>>;
+  /** The same for Fetch and ShareFetch responses, including replication, without control records. */
+  readonly fetched: Readonly<Record<"records" | "bytes", number>>;
+  /** The non-zero error codes in the responses of any API, most frequent first. */
+  readonly errors: TrafficSummary["errors"];
+}
+
+/** Statistics for one topic, in total and by partition. */
+export interface TopicSummary extends RecordTraffic {
+  /** The topic's name if the capture reveals it, and otherwise its ID. */
+  readonly topic: string;
+  /** The partitions with records or errors, in ascending order. */
+  readonly partitions: readonly (RecordTraffic & {
+    /** The partition index. */
+    readonly partition: number;
+  })[];
 }
 
 /** A request that did not get a response. */
@@ -126,11 +183,9 @@ export interface UnansweredRequest {
 }
 
 /** Statistics for all connections that use one client ID. */
-export interface ClientSummary {
+export interface ClientSummary extends TrafficSummary {
   /** The client ID in the request headers. */
   readonly clientId: string | null;
-  /** The number of requests. */
-  readonly requests: number;
   /** The first 20 IP addresses that used this client ID. */
   readonly addresses: readonly string[];
   /** The first 10 software names and versions in its ApiVersions requests (KIP-511). */

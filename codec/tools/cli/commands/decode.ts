@@ -7,7 +7,8 @@ import {
   parseFilter,
   Summary,
 } from "../../../analysis/mod.ts";
-import type { CaptureEvent, CaptureStatistics } from "../../../capture/event.ts";
+import type { CaptureReading } from "../../../capture/decode_capture.ts";
+import type { CaptureEvent } from "../../../capture/event.ts";
 import type { Arguments } from "../arguments.ts";
 import { CAPTURE_OPTIONS, CaptureInput, MAX_CAPTURE_FILES } from "../capture_input.ts";
 import type { Command } from "../command.ts";
@@ -46,7 +47,7 @@ Examples:
     {
       name: "filter",
       value: "EXPR",
-      description: "Print only the events that match the expression. See Filters below.",
+      description: "Print or count only the events that match the expression. See Filters below.",
     },
     {
       name: "details",
@@ -57,8 +58,8 @@ Examples:
     {
       name: "summary",
       description:
-        "Print statistics instead of events: APIs, latencies, errors, clients and gaps. " +
-        "Add --ndjson for JSON.",
+        "Print statistics by API, broker, client, topic and partition, and the history of each " +
+        "group, instead of events. Add --ndjson for JSON.",
     },
     { name: "ndjson", description: "Print one JSON object per event." },
     {
@@ -106,12 +107,11 @@ ${wrapText("  ", filterKeywords.join(" "))}`,
 interface OutputFormat {
   format(event: CaptureEvent, matchesFilter: boolean): readonly string[];
   /** Returns the lines that follow the last event. */
-  flush(summary: Summary): readonly string[];
+  flush(): readonly string[];
 }
 
 async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<number> {
   args.rejectCombination("request-log", "ndjson", "summary");
-  args.rejectCombination("filter", "summary");
   args.rejectCombination("details", ...NON_TEXT_FORMATS);
   const details = args.get("details") ?? "errors";
   if (details !== "none" && details !== "errors" && details !== "all") {
@@ -130,14 +130,13 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   const isText = !NON_TEXT_FORMATS.some((name) => args.has(name));
   const sharesTerminal = isText && io.isTerminal.output && io.isTerminal.error;
   const input = await CaptureInput.open(args, io, output, options);
-  const outputFormat = createOutputFormat(args, details, io.columns, input.reading.statistics);
-  const summary = new Summary(input.reading);
+  const outputFormat = createOutputFormat(args, details, io.columns, input.reading);
   await input.print((event) => {
     const matches = matchesFilter(event);
     if (event.kind === "warning" && !(sharesTerminal && matches)) input.warn(event);
     return outputFormat.format(event, matches);
   });
-  await output.print(outputFormat.flush(summary));
+  await output.print(outputFormat.flush());
   return ExitStatus.SUCCESS;
 }
 
@@ -145,13 +144,14 @@ function createOutputFormat(
   args: Arguments,
   details: "none" | "errors" | "all",
   columns: number | undefined,
-  statistics: CaptureStatistics,
+  reading: CaptureReading,
 ): OutputFormat {
   if (args.has("request-log")) return new RequestLog();
   if (args.has("summary")) {
+    const summary = new Summary(reading, { filter: args.get("filter") ?? "" });
     return {
       format: () => [],
-      flush: (summary) =>
+      flush: () =>
         args.has("ndjson") ? [formatJsonLine(summary.read())] : formatSummary(summary.read()),
     };
   }
@@ -163,7 +163,7 @@ function createOutputFormat(
   }
 
   const width = columns === undefined ? {} : { width: Math.max(columns, MIN_TEXT_WIDTH) };
-  const formatter = new EventFormatter({ details, statistics, ...width });
+  const formatter = new EventFormatter({ details, statistics: reading.statistics, ...width });
   return {
     format(event, matches) {
       // The formatter needs every connection event, even one that is not printed.
