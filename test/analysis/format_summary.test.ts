@@ -10,6 +10,8 @@ const api: ApiSummary = {
   version: 12,
   requests: 1_000,
   responses: 998,
+  requestBytes: 41_000,
+  responseBytes: 340_000,
   undecodable: 0,
   unanswered: 2,
   errors: [{ code: 5, count: 200 }, { code: 12_345, count: 1 }],
@@ -17,6 +19,7 @@ const api: ApiSummary = {
   throttledMs: 4_000,
   removed: false,
 };
+const traffic = { responses: 0, requestBytes: 0, responseBytes: 0, errors: [], throttledMs: 0 };
 const format = (change: Partial<CaptureSummary>) => formatSummary({ ...empty, ...change });
 
 describe("formatSummary", () => {
@@ -85,6 +88,7 @@ describe("formatSummary", () => {
     const used = { removed: [], offered: [], outside: [] };
     const clients = [
       {
+        ...traffic,
         clientId: null,
         requests: 1_000,
         addresses: ["10.0.0.1", "10.0.0.2", "10.0.0.3"],
@@ -102,6 +106,7 @@ describe("formatSummary", () => {
         ],
       },
       {
+        ...traffic,
         clientId: "a\u202eb",
         requests: 1,
         addresses: [],
@@ -111,10 +116,15 @@ describe("formatSummary", () => {
     ];
     const { clientId: _, ...others } = clients[1]!;
     expect(format({ clients, otherClients: others })).toEqual([
-      "Client ID        requests  addresses                   software          APIs",
-      "(null)              1,000  10.0.0.1, 10.0.0.2, 1 more  librdkafka 2.0.2  Produce v2/3, Metadata v13",
-      '"a\\u202eb"              1                                                API 200 v1',
-      "(other clients)         1                                                API 200 v1",
+      "Client ID        requests  request bytes  response bytes",
+      "(null)              1,000              0               0",
+      '"a\\u202eb"              1              0               0',
+      "(other clients)         1              0               0",
+      "",
+      "Client ID        addresses                   software          APIs",
+      "(null)           10.0.0.1, 10.0.0.2, 1 more  librdkafka 2.0.2  Produce v2/3, Metadata v13",
+      '"a\\u202eb"                                                     API 200 v1',
+      "(other clients)                                                API 200 v1",
       "",
       "Client (null) uses versions removed in Kafka 4: Produce v2",
       "Client (null) uses Metadata v13, but the broker supports 0-9 or 0-12",
@@ -137,15 +147,22 @@ describe("formatSummary", () => {
       outside: [],
       versions,
     };
-    const client = { clientId: "a", requests: 1, addresses: [], software: [] };
+    const client = { ...traffic, clientId: "a", requests: 1, addresses: [], software: [] };
     const apis = Array.from({ length: 9 }, () => used);
-    expect(format({ clients: [{ ...client, apis: [used] }] })[1]).toBe(
-      "a                 1  Metadata v0/1/2/3/4/5/6/7/…",
+    expect(format({ clients: [{ ...client, apis: [used] }] })[4]).toBe(
+      "a          Metadata v0/1/2/3/4/5/6/7/…",
     );
-    expect(format({ clients: [{ ...client, apis }] })[1]).toMatch(/^(?:.* Metadata){8}.*, 1 more$/);
+    expect(format({ clients: [{ ...client, apis }] })[4]).toMatch(/^(?:.* Metadata){8}.*, 1 more$/);
   });
   it("lists only the 50 busiest clients", () => {
-    const client = { clientId: "a", requests: 1, addresses: [], software: [], apis: [] };
+    const client = {
+      ...traffic,
+      clientId: "a",
+      requests: 1,
+      addresses: [],
+      software: [],
+      apis: [],
+    };
     const text = format({ clients: Array.from({ length: 52 }, () => client) });
     expect([text.length, text.at(-1)]).toEqual([52, "… 2 more clients with fewer requests"]);
   });

@@ -91,6 +91,9 @@ describe("Summary", () => {
       apis: [],
       otherFrames: 0,
       unanswered: { requests: 0, longest: [] },
+      brokers: [],
+      topics: [],
+      groups: [],
       clients: [],
       gaps: { count: 0, bytes: 0, missing: 0, longest: [] },
       batches: 0,
@@ -228,6 +231,8 @@ describe("Summary API statistics", () => {
     const [first, second, third, ...more] = recorder.summary.read().apis;
     expect(more).toEqual([]);
     expect(first).toEqual({
+      requestBytes: 41,
+      responseBytes: 344,
       apiKey: 1,
       apiName: "Fetch",
       version: 12,
@@ -441,6 +446,12 @@ describe("Summary client statistics", () => {
     expect(legacy).toEqual({
       clientId: "legacy",
       requests: 5,
+      responses: 5,
+      requestBytes: 205,
+      responseBytes: 1_720,
+      errors: [],
+      latencyMs: { count: 4, p50: 1, p95: 1, p99: 1, max: 1 },
+      throttledMs: 0,
       addresses: ["10.0.0.1"],
       software: [{ name: "librdkafka", version: "2.0.2" }],
       apis: [

@@ -1,6 +1,7 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { findApi, isRemoved } from "../../protocol/frame/mod.ts";
-import { type EventError, type FrameEvent, getFrameBody } from "../event_fields.ts";
+import type { ResponseError } from "../../protocol/response/find_errors.ts";
+import { type FrameEvent, getFrameBody } from "../event_fields.ts";
 import type { MemoryBudget } from "./counting.ts";
 import { TrafficStatistics } from "./traffic_statistics.ts";
 import type { ApiSummary } from "./types.ts";
@@ -37,7 +38,7 @@ export class ApiStatistics {
   }
 
   /** Counts a request or response, with the `errors` that it contains. */
-  add(frame: FrameEvent, errors: readonly EventError[]): void {
+  add(frame: FrameEvent, errors: readonly ResponseError[]): void {
     this.#traffic.add(frame, errors, true);
     if (frame.kind === "undecodable") this.#undecodable++;
     if (frame.direction === "request" && expectsResponse(frame)) this.#expectedResponses++;

@@ -1,7 +1,8 @@
 import { formatEndpoint } from "../../capture/format.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { MetadataResponse } from "../../protocol/messages/metadata.ts";
-import type { EventError, FrameEvent } from "../event_fields.ts";
+import type { ResponseError } from "../../protocol/response/find_errors.ts";
+import type { FrameEvent } from "../event_fields.ts";
 import type { MemoryBudget } from "./counting.ts";
 import { TrafficStatistics } from "./traffic_statistics.ts";
 import type { BrokerSummary } from "./types.ts";
@@ -20,7 +21,7 @@ export class BrokerStatistics {
   }
 
   /** Counts a frame on a connection to `address`, with the `errors` that it contains. */
-  addFrame(address: string, frame: FrameEvent, errors: readonly EventError[]): void {
+  addFrame(address: string, frame: FrameEvent, errors: readonly ResponseError[]): void {
     this.#get(address)?.traffic.add(frame, errors);
   }
 

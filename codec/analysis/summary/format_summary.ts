@@ -254,7 +254,8 @@ function formatOmitted(count: number, noun: string, suffix = ""): string[] {
 }
 
 function formatClients({ clients, otherClients }: CaptureSummary): string[] {
-  const shown = [...clients.slice(0, MAX_CLIENTS), ...otherClients ? [otherClients] : []];
+  const shown = [...clients.slice(0, MAX_CLIENTS), ...otherClients ? [otherClients] : []]
+    .filter(({ apis }) => apis.length > 0);
   if (shown.length === 0) return [];
   const rows = shown.map((client) => [
     formatClientName(client),

@@ -4,7 +4,8 @@ import { formatEndpoint } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import { elapsedMs } from "../../capture/time.ts";
 import { aString, validateOptions } from "../../protocol/options/validate.ts";
-import { type EventError, findErrors, type FrameEvent } from "../event_fields.ts";
+import type { ResponseError } from "../../protocol/response/find_errors.ts";
+import { findErrors, type FrameEvent } from "../event_fields.ts";
 import { parseFilter } from "../filter/filter.ts";
 import { GroupHistory } from "../groups/group_history.ts";
 import { ApiStatistics, expectsResponse, getRequestVersion } from "./api_statistics.ts";
@@ -181,7 +182,11 @@ export class Summary {
     return false;
   }
 
-  #countFrame(frame: FrameEvent, connection: OpenConnection, errors: readonly EventError[]): void {
+  #countFrame(
+    frame: FrameEvent,
+    connection: OpenConnection,
+    errors: readonly ResponseError[],
+  ): void {
     const api = this.#getApi(frame);
     if (api) api.add(frame, errors);
     else this.#otherFrames++;

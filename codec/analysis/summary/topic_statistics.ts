@@ -1,6 +1,6 @@
 import type { MessageEvent } from "../../capture/event.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import type { EventError } from "../event_fields.ts";
+import type { ResponseError } from "../../protocol/response/find_errors.ts";
 import { ErrorCounts, type MemoryBudget } from "./counting.ts";
 import type { RecordTraffic, TopicSummary } from "./types.ts";
 
@@ -41,7 +41,7 @@ export class TopicStatistics {
   }
 
   /** Counts the record batches of a message, and the `errors` that it contains. */
-  add(message: MessageEvent, errors: readonly EventError[]): void {
+  add(message: MessageEvent, errors: readonly ResponseError[]): void {
     for (const id in message.topicNames) this.#rename(id, message.topicNames[id]!);
     const direction = message.apiKey === ApiKey.Produce ? "produced" : "fetched";
     for (const { topic, partition, batches } of message.records ?? []) {

@@ -1,5 +1,6 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import { type EventError, type FrameEvent, getThrottleTimeMs } from "../event_fields.ts";
+import type { ResponseError } from "../../protocol/response/find_errors.ts";
+import { type FrameEvent, getThrottleTimeMs } from "../event_fields.ts";
 import { ErrorCounts, type MemoryBudget } from "./counting.ts";
 import { Histogram } from "./histogram.ts";
 import type { TrafficSummary } from "./types.ts";
@@ -33,7 +34,11 @@ export class TrafficStatistics {
   }
 
   /** Counts a request or response, with the `errors` that it contains. */
-  add(frame: FrameEvent, errors: readonly EventError[], countsLatency = !isLongPoll(frame)): void {
+  add(
+    frame: FrameEvent,
+    errors: readonly ResponseError[],
+    countsLatency = !isLongPoll(frame),
+  ): void {
     const { direction, latencyMs, range } = frame;
     // The latency is negative if the packets were recorded out of order.
     if (countsLatency && latencyMs !== undefined && latencyMs >= 0) this.#latencies.add(latencyMs);

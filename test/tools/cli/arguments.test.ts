@@ -60,7 +60,6 @@ describe("CLI usage errors", () => {
     ["decode a --details some", "Invalid --details: expected none, errors or all, found some."],
     ["decode a --request-log --ndjson", "--request-log cannot be used with --ndjson."],
     ["decode a --summary --request-log", "--request-log cannot be used with --summary."],
-    ["decode a --summary --filter x", "--filter cannot be used with --summary."],
     ["decode a --ndjson --details all", "--details cannot be used with --ndjson."],
     ["registrations", "Missing input file."],
     ["pods a b", "Too many files: expected at most 1, found 2."],
