@@ -6,7 +6,7 @@ import { type EventBatches, EventIterator } from "./event_iterator.ts";
 import { PacketReader } from "./files/packet_reader.ts";
 import { KafkaTracker } from "./kafka/kafka_tracker.ts";
 import { fromSegmentEvent, openBatches } from "./kafka/record_sets.ts";
-import type { CaptureOptions } from "./options.ts";
+import { captureLimits, type CaptureOptions } from "./options.ts";
 import { PacketTracker } from "./packet_tracker.ts";
 import { detectSourceKind, peekBytes, SNIFF_BYTES } from "./source.ts";
 import { StreamInterleaver } from "./stream_pair.ts";
@@ -84,6 +84,14 @@ export function decodeStreams(
 /** The number of events to collect before yielding them. */
 const EVENTS_PER_BATCH = 256;
 
+/** An event of this many bytes is yielded at once, which bounds the size of the collected events. */
+const LARGE_EVENT_BYTES = 32_768;
+
+function isLarge(event: CaptureEvent | undefined): boolean {
+  if (event?.kind === "batch") return event.codec !== "none" || event.size > LARGE_EVENT_BYTES;
+  return event !== undefined && "range" in event && (event.range?.length ?? 0) > LARGE_EVENT_BYTES;
+}
+
 /** Feeds one source to a tracker, with one method for each kind of source. */
 class SourceDecoder {
   readonly #registry: Registry;
@@ -141,6 +149,14 @@ class SourceDecoder {
 
   async *decodeBytes(source: ByteSource): EventBatches {
     const { first, all: chunks } = await peekBytes(readChunks(source), SNIFF_BYTES);
+    try {
+      yield* this.#decodeChunks(first, chunks);
+    } finally {
+      await chunks.return!();
+    }
+  }
+
+  async *#decodeChunks(first: Uint8Array, chunks: AsyncIterable<Uint8Array>): EventBatches {
     switch (detectSourceKind(first)) {
       case "packets":
         return yield* this.#decodePackets(chunks);
@@ -166,7 +182,7 @@ class SourceDecoder {
       const events: CaptureEvent[] = [];
       for (let item; (item = reader.next()) !== undefined;) {
         for (const event of packets.push(item)) events.push(event);
-        if (events.length >= EVENTS_PER_BATCH) yield events.splice(0);
+        if (events.length >= EVENTS_PER_BATCH || isLarge(events.at(-1))) yield events.splice(0);
       }
       yield events;
     }
@@ -182,12 +198,14 @@ class SourceDecoder {
   async *#decodeLog(chunks: AsyncIterable<Uint8Array>): EventBatches {
     const registry = this.#registry;
     const { decompressors = {}, topic } = this.#options;
-    const options = { registry, decompressors, ...(topic !== undefined && { topic }) };
+    const { messageRecords: elements, decompressedBytes } = captureLimits(this.#options.limits);
+    const limits = { elements, decompressedBytes };
+    const options = { registry, decompressors, limits, ...(topic !== undefined && { topic }) };
     const events: CaptureEvent[] = [];
     for await (const segmentEvent of readSegment(chunks, options)) {
       const event = fromSegmentEvent(segmentEvent, registry, this.#options);
       this.#tracker.notify(event);
-      if (events.push(event) >= EVENTS_PER_BATCH) yield events.splice(0);
+      if (events.push(event) >= EVENTS_PER_BATCH || isLarge(event)) yield events.splice(0);
     }
     yield events;
   }

@@ -92,7 +92,13 @@ export interface FrameEventBase extends ConnectionEventBase {
   readonly request?: RequestSubject;
   /** Anything unusual about the frame. */
   readonly flags: readonly FrameFlag[];
-  /** The frame with its size prefix, if `keepRaw` selects it. Secrets are overwritten with `*`. */
+  /**
+   * Set if more than the secret fields is masked, because the frame did not decode exactly as the
+   * presumed message and so could have a secret anywhere. `"text"` means every string, UUID and
+   * bytes field. `"body"` means that the event has no fields at all. Never set if `redact` is false.
+   */
+  readonly masked?: "text" | "body";
+  /** The frame with its size prefix, if `keepRaw` selects it. Masked bytes are replaced by `*`. */
   readonly rawBytes?: Uint8Array;
 }
 
@@ -121,6 +127,7 @@ export interface RequestSubject {
  * - `inferred`: the request is not in the capture, and the API was inferred from the response.
  * - `trailing-bytes`: there are bytes after the last field.
  * - `late-pair`: the request was captured after the response.
+ * - `ambiguous`: the response may belong to another request, whose response would hold a secret.
  * - `deprecated-version`: Kafka 4.0 removed this version (KIP-896).
  * - `retransmitted`: some bytes were captured more than once.
  */
@@ -130,6 +137,7 @@ export type FrameFlag =
   | "inferred"
   | "trailing-bytes"
   | "late-pair"
+  | "ambiguous"
   | "deprecated-version"
   | "retransmitted";
 
@@ -143,7 +151,8 @@ export interface MessageEvent extends FrameEventBase {
   readonly version: number;
   /**
    * The decoded body, such as a `MetadataResponse`. Unless `redact` is false, each secret field is
-   * replaced by the string `«n bytes»`. Absent if the `decode` option skipped the body.
+   * replaced by the string `«n bytes»`. Absent if the `decode` option skipped the body, or if
+   * `masked` is `"body"`.
    */
   readonly message?: object;
   /** The number of bytes after the last field, if there are any. */
@@ -185,7 +194,7 @@ export interface LogBatchEvent extends Omit<BatchEvent, "bytes" | "block"> {
 }
 
 /**
- * A record in a log segment or snapshot. Unless `redact` is false, the key, the value and the header
+ * A record in a log segment or snapshot. Without `showRecords`, the key, the value and the header
  * values are replaced by the string `«n bytes»`. Kafka's own records are decoded either way.
  */
 export interface LogRecordEvent extends Omit<RecordEvent, "key" | "value" | "headers"> {
@@ -211,9 +220,16 @@ export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
    * - `malformed`: the body is invalid or truncated. See `failedAt`.
    * - `orphan`: the frame is a response whose request is not in the capture.
    * - `short-header`: the frame ends within its header.
+   * - `invalid-header`: the frame does not start with a request header. It may be a raw SASL token.
    */
-  readonly reason: "unsupported-version" | "unknown-api" | "malformed" | "orphan" | "short-header";
-  /** For a malformed body, the fields before the error, redacted like a whole message. */
+  readonly reason:
+    | "unsupported-version"
+    | "unknown-api"
+    | "malformed"
+    | "orphan"
+    | "short-header"
+    | "invalid-header";
+  /** For a malformed body, the fields before the error. See also `masked`. */
   readonly partial?: object;
   /** For a malformed body, the location and cause of the error. */
   readonly failedAt?: DecodeFailure;

@@ -59,6 +59,17 @@ export interface CaptureLimits {
    * suppressed, and counted in a `folded` warning. Defaults to 10.
    */
   readonly eventsPerError: number;
+  /**
+   * The maximum number of records and record headers that are decoded in one message, or in one
+   * batch of a log segment. It also limits the number of batches that are read in one message.
+   * Defaults to 100,000.
+   */
+  readonly messageRecords: number;
+  /**
+   * The maximum size of all the decompressed records in one message, or in one batch of a log
+   * segment. Defaults to 64 MiB.
+   */
+  readonly decompressedBytes: number;
 }
 
 /** Options for {@linkcode decodeCapture}, {@linkcode decodeStreams} and {@linkcode KafkaTracker}. */
@@ -133,6 +144,8 @@ const DEFAULT_LIMITS: CaptureLimits = {
   unpairedMs: 2_000,
   unpairedFrames: 1_000,
   eventsPerError: 10,
+  messageRecords: 100_000,
+  decompressedBytes: 67_108_864,
 };
 
 /** Returns the limits with the defaults filled in. */

@@ -53,7 +53,7 @@ function startsWithResponse(first: Uint8Array): boolean {
 export async function peekBytes(
   source: AsyncIterable<Uint8Array>,
   length: number,
-): Promise<{ readonly first: Uint8Array; readonly all: AsyncIterable<Uint8Array> }> {
+): Promise<{ readonly first: Uint8Array; readonly all: AsyncIterableIterator<Uint8Array> }> {
   const iterator = source[Symbol.asyncIterator]();
   const buffered: Uint8Array[] = [];
   const first = new Uint8Array(length);
@@ -65,13 +65,12 @@ export async function peekBytes(
     first.set(value.subarray(0, length - size), size);
     size += value.length;
   }
-  async function* replay() {
-    try {
-      yield* buffered;
-      for (let next; !(next = await iterator.next()).done;) yield next.value;
-    } finally {
-      await iterator.return?.();
-    }
-  }
-  return { first: first.slice(0, size), all: replay() };
+  // A generator would not release the source if it were ended before its first chunk was read.
+  const all: AsyncIterableIterator<Uint8Array> = {
+    [Symbol.asyncIterator]: () => all,
+    next: () =>
+      buffered.length > 0 ? Promise.resolve({ value: buffered.shift()! }) : iterator.next(),
+    return: async () => await iterator.return?.() ?? { done: true, value: undefined },
+  };
+  return { first: first.slice(0, size), all };
 }

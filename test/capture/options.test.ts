@@ -33,6 +33,8 @@ describe("Capture options", () => {
       unpairedMs: 2_000,
       unpairedFrames: 1_000,
       eventsPerError: 10,
+      messageRecords: 100_000,
+      decompressedBytes: 67_108_864,
     });
   });
 

@@ -67,6 +67,7 @@ const FLAGS = listMembers<FrameFlag>({
   inferred: true,
   "trailing-bytes": true,
   "late-pair": true,
+  "ambiguous": true,
   "deprecated-version": true,
   retransmitted: true,
 });
@@ -86,6 +87,7 @@ const REASONS = listMembers<UndecodableEvent["reason"] | GapEvent["cause"]>({
   malformed: true,
   orphan: true,
   "short-header": true,
+  "invalid-header": true,
   "lost-segment": true,
   encrypted: true,
   snaplen: true,

@@ -30,7 +30,7 @@ export function formatDecodeFailure(
     range.missing > 0 && `${formatCount(range.missing, "byte")} not captured`,
     `sent by the ${role}${endpoint ? ` ${formatEndpoint(endpoint)}` : ""}`,
   ].filter(Boolean).join(", ");
-  const dump = rawBytes ? dumpAroundOffset(rawBytes, frameOffset) : [];
+  const dump = rawBytes && event.masked !== "body" ? dumpAroundOffset(rawBytes, frameOffset) : [];
   return [
     ...formatPathToFailure(toStruct(partial), failure, width),
     ...[location, ...dump].map((line) => DETAIL_INDENT + line),

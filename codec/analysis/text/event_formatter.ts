@@ -21,6 +21,7 @@ import { formatPayload } from "./bytes.ts";
 import { formatFrame } from "./frames.ts";
 import { DETAIL_INDENT, type TextSettings, wrapWords } from "./layout.ts";
 import { formatEventId, LogFormatter } from "./log_formatter.ts";
+import { formatMaskingHint } from "./masking.ts";
 import { escapeControls, formatCount, formatString } from "./strings.ts";
 
 /** Options for {@linkcode EventFormatter}. */
@@ -140,7 +141,10 @@ export class EventFormatter {
     switch (event.kind) {
       case "message":
       case "undecodable":
-        return formatFrame(this.#formatPrefix(event), event, connection, this.#settings);
+        return [
+          ...formatFrame(this.#formatPrefix(event), event, connection, this.#settings),
+          ...formatMaskingHint(event, this.#settings),
+        ];
       case "sasl": {
         const name = event.mechanism === undefined
           ? "SASL"

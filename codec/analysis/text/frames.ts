@@ -127,6 +127,8 @@ export function describeReason(
       return "orphan response: the request was not captured";
     case "short-header":
       return "incomplete header";
+    case "invalid-header":
+      return "not a request header";
   }
 }
 

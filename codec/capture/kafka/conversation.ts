@@ -25,7 +25,7 @@ import {
 } from "./header.ts";
 import { type InFlightRequest, InFlightRequests } from "./in_flight.ts";
 import { inferResponseApi, VersionSet } from "./inference.ts";
-import { formatMask } from "./redaction.ts";
+import { formatMask, redactName } from "./redaction.ts";
 import type { FrameMatcher, Match } from "./resync.ts";
 import { SaslTokenExchange } from "./sasl_tokens.ts";
 
@@ -65,6 +65,8 @@ export class Conversation {
   #responseCount = 0;
   /** The highest ordinal of a request that has received its response. */
   #lastCompleted = 0;
+  /** The ordinal of the last request before lost bytes, which may have repeated its ID. */
+  #lastBeforeLoss = 0;
   #clientId: string | null | undefined;
 
   constructor(context: CaptureContext, connection: number, start: ConversationStart) {
@@ -176,6 +178,7 @@ export class Conversation {
     const { start, length, missing, file, bytes, t, packets, retransmitted } = part.slice;
     const range: ByteRange = { stream: start, length, missing, file };
     if (part.kind === "gap") {
+      if (direction === "request") this.#lastBeforeLoss = this.#requestCount;
       const { kind, cause, resyncedAfter } = part;
       const time = t && { time: t };
       this.#context.events.add({
@@ -208,7 +211,8 @@ export class Conversation {
     const expectsResponse = apiKey !== ApiKey.Produce || body !== undefined && body["acks"] !== 0;
     if (expectsResponse) this.#requestCount++;
     if (apiKey === ApiKey.SaslHandshake && apiVersion === 0) {
-      this.#sasl.start(body?.["mechanism"] as string | undefined ?? "");
+      const mechanism = body?.["mechanism"] as string | undefined ?? "";
+      this.#sasl.start(this.#context.options.redact === false ? mechanism : redactName(mechanism));
     }
     const ordinal = this.#requestCount;
     const request: InFlightRequest = { slot, header, t: frame.t, expectsResponse, ordinal };
@@ -231,7 +235,7 @@ export class Conversation {
       return this.#emitToken("response", frame, seq, this.#sasl.addServerToken());
     }
     const { events, limits, earlyResponses } = this.#context;
-    const slot = events.add({ seq, t: frame.t, event: undefined });
+    const slot = events.add({ seq, t: frame.t, event: undefined, bytes: frame.bytes.length });
     const early = { slot, frame, expiresAtFrame: this.#frameCount + limits.unpairedFrames };
     if (!hasHeader) return this.#resolveOrphan(early);
     this.#earlyResponses.push(early);
@@ -256,8 +260,11 @@ export class Conversation {
     const elapsedMs = elapsedMsIfKnown(request.t, frame.t);
     // An early response can still have the later timestamp, if reassembly delayed its request.
     const latencyMs = isEarly && (elapsedMs ?? 0) < 0 ? undefined : elapsedMs;
-    const flag = isEarly ? "late-pair" : undefined;
-    const { event, body } = decoder.decodeResponse(frame, request.header, latencyMs, flag);
+    // A broker responds in order, so any other response shows that frames were lost.
+    const isCertain = request.ordinal === this.#lastCompleted + 1 && request.expectsResponse &&
+      request.ordinal > this.#lastBeforeLoss && !request.hasRival;
+    const pairing = isEarly ? "late-pair" : isCertain ? "certain" : "uncertain";
+    const { event, body } = decoder.decodeResponse(frame, request.header, latencyMs, pairing);
     const slot = isEarly
       ? this.#fillSlot(position, event)
       : this.#emitFrame(position, event, request.slot);
@@ -269,7 +276,8 @@ export class Conversation {
     if (!enclosed || !(responseData instanceof Uint8Array)) return;
     const inner = toEnclosedFrame(responseData, frame);
     if (inner.bytes.length < RESPONSE_HEADER_END) return;
-    const decoded = decoder.decodeResponse(inner, enclosed.header, elapsedMs);
+    const innerPairing = pairing === "certain" ? pairing : "uncertain";
+    const decoded = decoder.decodeResponse(inner, enclosed.header, elapsedMs, innerPairing);
     events.add({
       seq: slot.seq,
       event: decoded.event,

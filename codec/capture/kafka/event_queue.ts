@@ -15,6 +15,8 @@ export interface Slot {
   event: Draft | null | undefined;
   /** The event exceeds `limits.eventsPerError`. It gets an ID, but only observers receive it. */
   isSuppressed?: boolean;
+  /** The approximate memory that the slot holds until it is emitted. Defaults to its event's. */
+  bytes?: number;
   /** Assigned when the event is emitted. */
   id?: number;
   pairedWith?: Slot | undefined;
@@ -32,6 +34,8 @@ export class EventQueue {
   readonly barriers: Set<Barrier> = new Set();
   /** Functions that receive every event, including suppressed ones. */
   readonly observers: ((event: CaptureEvent) => void)[] = [];
+  /** The approximate memory held by the slots that have not been emitted. */
+  bytes = 0;
   #slots: Slot[] = [];
   #head = 0;
   #lastId = 0;
@@ -43,6 +47,7 @@ export class EventQueue {
 
   /** Inserts a slot after all slots with the same or a lower sequence number, and returns it. */
   add(slot: Slot): Slot {
+    this.bytes += slot.bytes ??= estimateBytes(slot.event);
     const slots = this.#slots;
     let index = slots.length;
     while (index > this.#head && slots[index - 1]!.seq > slot.seq) index--;
@@ -58,6 +63,7 @@ export class EventQueue {
     for (; this.#head < this.#slots.length; this.#head++) {
       const slot = this.#slots[this.#head]!;
       if (slot.event === undefined || barrier && slot.seq >= barrier.seq) break;
+      this.bytes -= slot.bytes!;
       if (slot.event === null) continue;
       const event = slot.event as Draft & { id: number; pairedWith?: number; enclosedBy?: number };
       event.id = slot.id = ++this.#lastId;
@@ -75,6 +81,18 @@ export class EventQueue {
     }
     return events;
   }
+}
+
+/** The memory of a decoded batch header, which can be 20 times its size on the wire. */
+const BATCH_BYTES = 512;
+
+function estimateBytes(event: Slot["event"]): number {
+  if (event?.kind !== "message" && event?.kind !== "undecodable") return 0;
+  let bytes = event.range.length - event.range.missing;
+  if (event.kind === "message" && event.records) {
+    for (const { batches } of event.records) bytes += BATCH_BYTES * batches.length;
+  }
+  return bytes;
 }
 
 const NO_BARRIERS: readonly Barrier[] = [];

@@ -13,7 +13,7 @@ import {
   type TaggedField,
 } from "../../protocol/wire/mod.ts";
 import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } from "../event.ts";
-import type { CaptureOptions } from "../options.ts";
+import { captureLimits, type CaptureOptions } from "../options.ts";
 import type { CaptureTime } from "../packet.ts";
 import type { Draft } from "./event_queue.ts";
 import { findFields, groupByMessage, type Struct } from "./fields.ts";
@@ -27,7 +27,7 @@ import {
   SIZE_BYTES,
 } from "./header.ts";
 import { readRecordSets } from "./record_sets.ts";
-import { redactClientId, redactFrame, redactMessage } from "./redaction.ts";
+import { chooseMasking, fitsSecretResponse, redactEvent } from "./redaction.ts";
 import { RequestSubjects } from "./request_subjects.ts";
 import { TopicNames } from "./topic_names.ts";
 
@@ -59,6 +59,8 @@ interface FrameInfo {
   readonly bodyStart: number;
   readonly flags: FrameFlag[];
   readonly latencyMs: number | undefined;
+  /** For a response, whether it certainly belongs to the request that it was paired with. */
+  readonly isPairingCertain?: boolean;
 }
 
 export class FrameDecoder {
@@ -66,6 +68,7 @@ export class FrameDecoder {
   readonly #decode: NonNullable<CaptureOptions["decode"]>;
   readonly #keepRaw: NonNullable<CaptureOptions["keepRaw"]>;
   readonly #redact: boolean;
+  readonly #maxBatches: number;
   readonly #topics: TopicNames;
   readonly #subjects = new RequestSubjects();
   readonly #codecCache = new Map<number, ReturnType<Registry["api"]>>();
@@ -75,14 +78,18 @@ export class FrameDecoder {
     this.#decode = options.decode ?? "all";
     this.#keepRaw = options.keepRaw ?? "on-error";
     this.#redact = options.redact ?? true;
+    this.#maxBatches = captureLimits(options.limits).messageRecords;
     this.#topics = new TopicNames(registry);
   }
 
-  /** Decodes a request. The result has no `header` if the frame is too short to contain one. */
+  /** Decodes a request. The result has no `header` if the frame does not start with one. */
   decodeRequest(frame: Frame): DecodedFrame & { readonly header?: ApiHeader } {
     const parsed = readRequestHeader(frame.bytes);
-    if (!parsed) return { event: this.#describeUnknown(frame, "request") };
+    if (!parsed) return { event: this.#describeUnknown(frame, "request", "short-header") };
     const { header, bodyStart } = parsed;
+    if (!isRequestHeader(header)) {
+      return { event: this.#describeUnknown(frame, "request", "invalid-header") };
+    }
     const { event, body } = this.#decodeFrame(frame, {
       direction: "request",
       header,
@@ -91,32 +98,43 @@ export class FrameDecoder {
       flags: [],
       latencyMs: undefined,
     });
-    const isSuspect = event.kind === "undecodable" || event.flags.includes("trailing-bytes");
-    if (this.#redact && isSuspect) redactClientId(header);
     if (event.kind === "message" && event.message) {
       this.#subjects.add(header, event.message as Struct, event.topicNames);
     }
     return { event, body, header };
   }
 
-  /** Decodes a response with the API and version of its request. */
+  /**
+   * Decodes a response with the API and version of its request.
+   *
+   * @param pairing How the request was found. `"uncertain"` means that it has the right correlation
+   * ID, but that lost frames or a repeated ID leave room for another request.
+   */
   decodeResponse(
     frame: Frame,
     requestHeader: Pick<ApiHeader, "apiKey" | "apiVersion" | "clientId">,
     latencyMs: number | undefined,
-    flag?: FrameFlag,
+    pairing: "certain" | "uncertain" | "late-pair" | "inferred",
   ): DecodedFrame {
     const { apiKey, apiVersion, clientId } = requestHeader;
     const { headerVersion, bodyStart } = readResponseHeader(frame.bytes, apiKey, apiVersion);
     const correlationId = readResponseCorrelationId(frame.bytes);
     const header: Mutable<ApiHeader> = { apiKey, apiVersion, correlationId, headerVersion };
     if (clientId !== undefined) header.clientId = clientId;
-    const flags = flag ? [flag] : [];
+    const flags: FrameFlag[] = pairing === "late-pair" || pairing === "inferred" ? [pairing] : [];
     const isFallback = apiKey === ApiKey.ApiVersions && apiVersion !== 0 &&
       this.#isApiVersionsFallback(frame.bytes.subarray(RESPONSE_HEADER_END));
     if (isFallback) flags.push("fallback");
     const version = isFallback ? 0 : apiVersion;
-    const info: FrameInfo = { direction: "response", header, version, bodyStart, flags, latencyMs };
+    const info: FrameInfo = {
+      direction: "response",
+      header,
+      version,
+      bodyStart,
+      flags,
+      latencyMs,
+      isPairingCertain: pairing === "certain",
+    };
     const decoded = this.#decodeFrame(frame, info);
     const subject = this.#subjects.take(requestHeader);
     if (subject) (decoded.event as Mutable<FrameDraft>).request = subject;
@@ -125,8 +143,8 @@ export class FrameDecoder {
 
   /** Returns the event for a response whose API is unknown. */
   describeOrphan(frame: Frame): FrameDraft {
-    if (frame.bytes.length < RESPONSE_HEADER_END) return this.#describeUnknown(frame, "response");
-    return this.#describeUnknown(frame, "response", readResponseCorrelationId(frame.bytes));
+    const hasHeader = frame.bytes.length >= RESPONSE_HEADER_END;
+    return this.#describeUnknown(frame, "response", hasHeader ? "orphan" : "short-header");
   }
 
   /** A broker rejects a newer ApiVersions request with a version 0 response (KIP-511). */
@@ -143,82 +161,131 @@ export class FrameDecoder {
     const codec = this.#findCodec(header.apiKey, info.direction);
     if (!codec || version < codec.minVersion || version > codec.maxVersion) {
       const reason = codec ? "unsupported-version" : "unknown-api";
-      return { event: this.#createUndecodable(frame, info, codec, reason) };
+      const event = this.#createUndecodable(frame, info, reason);
+      if (this.#redact) redactEvent(event, undefined, "body");
+      return { event };
     }
     const decode = this.#decode;
     if (decode !== "all" && (decode === "headers" || !decode(header))) {
-      return { event: this.#createMessage(frame, info, codec) };
+      this.#checkAmbiguity(frame, info, true);
+      const event = this.#createMessage(frame, info, 0);
+      if (this.#redact) redactEvent(event, undefined, undefined);
+      return { event };
     }
-    const bytes = frame.bytes.subarray(info.bodyStart);
-    const decoded = decodeBody(codec, bytes, version);
-    if (!(decoded instanceof DecodeError)) {
-      return { event: this.#createMessage(frame, info, codec, decoded), body: decoded.message };
+    const decoded = decodeBody(codec, frame.bytes.subarray(info.bodyStart), version);
+    if (decoded instanceof DecodeError) {
+      return { event: this.#describeMalformed(frame, info, codec, decoded) };
     }
-    const event = this.#createUndecodable(frame, info, codec, "malformed");
-    const { missing } = frame.range;
-    const { partial } = traceMessage(codec, bytes, version, { allowTrailingBytes: true, missing });
-    if (partial) {
-      event.partial = this.#redact ? redactMessage(codec.name, partial, missing > 0) : partial;
-    }
-    const { reason, path, offset, expected, found, problem } = decoded;
-    const hasOwnWording = problem !== `expected ${expected}, found ${found}`;
-    event.failedAt = { reason, path, offset, expected, found, ...(hasOwnWording && { problem }) };
-    return { event };
+    return { event: this.#describeMessage(frame, info, codec, decoded), body: decoded.message };
   }
 
-  #createMessage(frame: Frame, info: FrameInfo, codec: MessageCodec, body?: Body): FrameDraft {
-    const event = createEvent<MessageEvent>("message", frame, info, body?.trailingBytes);
-    const issues: FieldIssue[] = event.issues = [];
-    if (body) {
-      const { message, trailingBytes } = body;
-      const topicNames = this.#topics.resolve(codec.name, message);
-      const records = readRecordSets(codec.name, message, this.#topics, this.#redact, issues);
-      reportMisplacedTags(codec, message, info.version, issues);
-      event.message = this.#redact
-        ? redactMessage(codec.name, message, trailingBytes === 0)
-        : message;
-      if (trailingBytes > 0) event.trailingBytes = trailingBytes;
-      if (records) event.records = records;
-      if (topicNames) event.topicNames = topicNames;
-    }
-    if (this.#keepRaw === "always") event.rawBytes = this.#rawBytes(frame, event, codec);
+  #describeMessage(frame: Frame, info: FrameInfo, codec: MessageCodec, body: Body): FrameDraft {
+    const { message, trailingBytes } = body;
+    const { name } = codec;
+    const isExact = trailingBytes === 0;
+    const isAmbiguous = this.#checkAmbiguity(frame, info, isExact);
+    const masking = !this.#redact
+      ? undefined
+      : isAmbiguous
+      ? "body"
+      : chooseMasking(name, message, isExact ? "exact" : "mismatch");
+    const event = this.#createMessage(frame, info, trailingBytes);
+    const issues = event.issues as FieldIssue[];
+    // Topic names appear in later events, so they are not taken from masked fields.
+    const topicNames = masking ? undefined : this.#topics.resolve(name, message);
+    const records = masking === "body" ? undefined : readRecordSets(name, message, issues, {
+      topics: this.#topics,
+      redact: this.#redact,
+      maxBatches: this.#maxBatches,
+    });
+    reportMisplacedTags(codec, message, info.version, issues);
+    event.message = message;
+    if (trailingBytes > 0) event.trailingBytes = trailingBytes;
+    if (records) event.records = records;
+    if (topicNames) event.topicNames = topicNames;
+    if (this.#redact) redactEvent(event, codec, masking);
+    return event;
+  }
+
+  #describeMalformed(
+    frame: Frame,
+    info: FrameInfo,
+    codec: MessageCodec,
+    { reason, path, offset, expected, found, problem }: DecodeError,
+  ): FrameDraft {
+    const { missing } = frame.range;
+    const bytes = frame.bytes.subarray(info.bodyStart);
+    const options = { allowTrailingBytes: true, missing };
+    const { partial, error } = traceMessage(codec, bytes, info.version, options);
+    const fit = missing > 0 && error?.reason === "truncated" ? "incomplete" : "mismatch";
+    const isAmbiguous = this.#checkAmbiguity(frame, info, fit === "incomplete");
+    const event = this.#createUndecodable(frame, info, "malformed");
+    if (partial) event.partial = partial;
+    const hasOwnWording = problem !== `expected ${expected}, found ${found}`;
+    event.failedAt = { reason, path, offset, expected, found, ...(hasOwnWording && { problem }) };
+    if (!this.#redact) return event;
+    redactEvent(event, codec, isAmbiguous ? "body" : chooseMasking(codec.name, partial ?? {}, fit));
+    return event;
+  }
+
+  /**
+   * Flags a response that could be the response to another request and hold a secret, and returns
+   * whether it did. Trying the other APIs is slow, so it needs a reason to doubt the pairing.
+   */
+  #checkAmbiguity({ bytes, range }: Frame, info: FrameInfo, fitsSchema: boolean): boolean {
+    if (info.direction === "request" || info.isPairingCertain && fitsSchema) return false;
+    const isAmbiguous = range.missing > 0
+      ? !info.isPairingCertain
+      : fitsSecretResponse(bytes, info.header.apiKey, this.#registry);
+    if (isAmbiguous) info.flags.push("ambiguous");
+    return isAmbiguous;
+  }
+
+  #createMessage(
+    frame: Frame,
+    info: FrameInfo,
+    trailingBytes: number,
+  ): Mutable<Draft<MessageEvent>> {
+    const event = createEvent<MessageEvent>("message", frame, info, trailingBytes);
+    event.issues = [];
+    if (this.#keepRaw === "always") event.rawBytes = frame.bytes;
     return event;
   }
 
   #createUndecodable(
     frame: Frame,
     info: FrameInfo,
-    codec: MessageCodec | undefined,
     reason: UndecodableEvent["reason"],
   ): Mutable<Draft<UndecodableEvent>> {
     const event = createEvent<UndecodableEvent>("undecodable", frame, info);
     event.reason = reason;
-    if (this.#keepRaw !== "never") event.rawBytes = this.#rawBytes(frame, event, codec);
+    if (this.#keepRaw !== "never") event.rawBytes = frame.bytes;
     return event;
   }
 
-  /** Describes an orphan or, without `correlationId`, a frame that ends within its header. */
-  #describeUnknown(frame: Frame, direction: Direction, correlationId?: number): FrameDraft {
+  /** Describes a frame whose API is unknown. */
+  #describeUnknown(
+    frame: Frame,
+    direction: Direction,
+    reason: "orphan" | "short-header" | "invalid-header",
+  ): FrameDraft {
     const { bytes, connection, t, range, packets } = frame;
-    const isOrphan = correlationId !== undefined;
+    const isOrphan = reason === "orphan";
     const event: Mutable<Draft<UndecodableEvent>> = {
       kind: "undecodable",
       connection,
       direction,
-      header: isOrphan ? { correlationId, headerVersion: 0 } : {},
+      header: isOrphan ? { correlationId: readResponseCorrelationId(bytes), headerVersion: 0 } : {},
       bodyStart: isOrphan ? RESPONSE_HEADER_END : Math.min(SIZE_BYTES, bytes.length),
-      reason: isOrphan ? "orphan" : "short-header",
+      reason,
       range,
       packets,
       flags: addTransportFlags(frame, []),
     };
     if (t) event.time = t;
-    if (this.#keepRaw !== "never") event.rawBytes = this.#rawBytes(frame, event, undefined);
+    if (this.#keepRaw !== "never") event.rawBytes = bytes;
+    if (this.#redact) redactEvent(event, undefined, "body");
     return event;
-  }
-
-  #rawBytes({ bytes }: Frame, event: FrameDraft, codec: MessageCodec | undefined): Uint8Array {
-    return this.#redact ? redactFrame(bytes, event, codec) : bytes;
   }
 
   #findCodec(apiKey: number, direction: Direction): MessageCodec | undefined {
@@ -228,6 +295,15 @@ export class FrameDecoder {
     }
     return codecs?.[direction];
   }
+}
+
+/**
+ * Returns whether a header has a known API and version, or else a readable client ID. Without
+ * either, its numbers could be the first bytes of a SASL token.
+ */
+function isRequestHeader({ apiKey, apiVersion, clientId }: ApiHeader): boolean {
+  if (apiVersion >= 0 && apiVersion <= (findApi(apiKey)?.maxVersion ?? -1)) return true;
+  return clientId === null || clientId !== undefined && !/\p{Cc}/u.test(clientId);
 }
 
 interface Body {

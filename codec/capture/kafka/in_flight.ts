@@ -15,6 +15,8 @@ export interface InFlightRequest {
   readonly ordinal: number;
   /** For an Envelope request (KIP-590), the request that it forwards. */
   enclosed?: InFlightRequest | undefined;
+  /** Set if a request of another API had the same correlation ID while this one was in flight. */
+  hasRival?: boolean;
 }
 
 /** Beyond this many, the oldest requests are dropped: their responses were probably not captured. */
@@ -32,6 +34,10 @@ export class InFlightRequests {
   add(request: InFlightRequest): void {
     const { correlationId } = request.header;
     const queue = this.#byCorrelationId.get(correlationId);
+    if (queue && (queue[0]!.hasRival || queue[0]!.header.apiKey !== request.header.apiKey)) {
+      if (!queue[0]!.hasRival) { for (const earlier of queue) earlier.hasRival = true; }
+      request.hasRival = true;
+    }
     if (queue) queue.push(request);
     else this.#byCorrelationId.set(correlationId, [request]);
     if (++this.#size > MAX_IN_FLIGHT) this.take(this.#byCorrelationId.keys().next().value!);

@@ -85,6 +85,8 @@ const ICMP_ERRORS = {
 
 /** The maximum number of delayed events. Above it, the tracker stops waiting and emits them. */
 const MAX_DELAYED_EVENTS = 10_000;
+/** The same for the size of their frames, which take several times as much memory when decoded. */
+const MAX_DELAYED_BYTES = 16_777_216;
 
 /**
  * Decodes Kafka traffic that you push to it as it arrives, for example in a proxy. It splits the
@@ -691,7 +693,7 @@ export class KafkaTracker {
 
   #isOverdue(since: CaptureTime | undefined): boolean {
     const { events, limits } = this.#context;
-    return events.length > MAX_DELAYED_EVENTS ||
+    return events.length > MAX_DELAYED_EVENTS || events.bytes > MAX_DELAYED_BYTES ||
       (elapsedMsIfKnown(since, this.#now) ?? 0) > limits.unpairedMs;
   }
 }

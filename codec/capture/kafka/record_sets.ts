@@ -6,67 +6,105 @@ import {
   type Batch,
   type FieldIssue,
   type LogRecord,
-  openBatch,
   readBatches,
   type SegmentEvent,
 } from "../../protocol/records/mod.ts";
+import { decompressBatch } from "../../protocol/records/open_batch.ts";
+import { parseBatch } from "../../protocol/records/read_batches.ts";
+import { decodeRecords } from "../../protocol/records/read_records.ts";
 import {
   getRecordContent,
   readRecordContent,
+  type RecordContent,
   toFieldIssue,
 } from "../../protocol/records/record_content.ts";
-import { DecodeError, type Registry } from "../../protocol/wire/mod.ts";
+import { DecodeError, type Path, type Registry } from "../../protocol/wire/mod.ts";
 import type { CaptureEvent, MessageEvent, RecordBatch, RecordSet } from "../event.ts";
-import type { CaptureOptions } from "../options.ts";
+import { formatNumber } from "../format.ts";
+import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
 import { findFields } from "./fields.ts";
-import { redactRecordContent, redactRecordData } from "./redaction.ts";
+import { redactRecord } from "./redaction.ts";
 import type { TopicNames } from "./topic_names.ts";
 
 const RECORDS_PATHS: ReadonlyMap<string, readonly string[]> = /* @__PURE__ */ new Map(
   recordFields.map(({ message, path }) => [message, path]),
 );
 
-/** The original of each batch in an event. A redacted event must not expose its bytes. */
-const originals = /* @__PURE__ */ new WeakMap<RecordBatch, Batch>();
+/** An error with its stack trace takes about as much memory as this many records or batches. */
+const ERROR_WEIGHT = 8;
+
+/** The bytes and format of each record set. A redacted event may have neither bytes nor topic. */
+const originals = /* @__PURE__ */ new WeakMap<
+  RecordSet,
+  { bytes: Uint8Array; content: RecordContent }
+>();
+
+type OpenOptions = Pick<
+  CaptureOptions,
+  "records" | "decompressors" | "redact" | "showRecords" | "limits"
+>;
 
 /** Reads the batch headers of all `records` fields in a message, adding any errors to `issues`. */
 export function readRecordSets(
   messageName: string,
   message: object,
-  topics: TopicNames,
-  redact: boolean,
   issues: FieldIssue[],
+  { topics, redact, maxBatches }: { topics: TopicNames; redact: boolean; maxBatches: number },
 ): readonly RecordSet[] | undefined {
   const fieldNames = RECORDS_PATHS.get(messageName);
   if (fieldNames === undefined) return undefined;
   const sets: RecordSet[] = [];
+  let count = 0;
   for (const { value, path, parents } of findFields(message, fieldNames)) {
     if (!(value instanceof Uint8Array) || value.length === 0) continue;
     const parent = parents.at(-1)!;
     const topic = topics.findTopic(parents);
     const partition = parent["partitionIndex"] ?? parent["index"] ?? parent["partition"];
-    const isMetadataLog = getRecordContent(topic ?? "") === "metadata";
+    const content = getRecordContent(topic ?? "");
     const batches: RecordBatch[] = [];
+    const countBefore = count;
     // In FetchSnapshot, only the part at position 0 is known to start at a batch boundary.
     if ((parent["position"] ?? 0n) === 0n) {
       try {
         for (const batch of readBatches(value, { crc: "report" })) {
-          if (isMetadataLog) topics.addMetadataBatch(batch);
+          if (!batch.crcValid) count += ERROR_WEIGHT - 1;
+          if (++count > maxBatches) break;
+          if (content === "metadata") topics.addMetadataBatch(batch);
           batches.push(describeBatch(batch, redact));
         }
       } catch (error) {
-        if (!(error instanceof DecodeError)) throw error;
         issues.push(toFieldIssue([...path, batches.length], error));
+        count += ERROR_WEIGHT;
       }
     }
-    sets.push({
+    if (count === countBefore) count++; // A set without batches also takes memory.
+    const set = {
       path,
       ...(topic !== undefined && { topic }),
       ...(typeof partition === "number" && { partition }),
       batches,
-    });
+    };
+    originals.set(set, { bytes: value, content });
+    sets.push(set);
+    if (count > maxBatches) {
+      const problem = "the message has too many batches (limits.messageRecords), so this one " +
+        "and those after it were not read";
+      issues.push(createLimitIssue([...path, batches.length], problem));
+      break;
+    }
   }
   return sets.length === 0 ? undefined : sets;
+}
+
+function createLimitIssue(path: Path, problem: string): FieldIssue {
+  const error = new DecodeError({
+    reason: "limit",
+    subject: "records",
+    path: [],
+    offset: 0,
+    problem,
+  });
+  return { path, offset: 0, what: problem, error };
 }
 
 function describeBatch(batch: Batch, redact: boolean): RecordBatch {
@@ -78,7 +116,7 @@ function describeBatch(batch: Batch, redact: boolean): RecordBatch {
     const error = new DecodeError({ reason: "corrupt", subject: "batch", path, offset, problem });
     issues.push({ path, offset, what: error.message, error });
   }
-  const described: RecordBatch = {
+  return {
     ...header,
     size: bytes.length,
     fileOffset: offset,
@@ -87,15 +125,15 @@ function describeBatch(batch: Batch, redact: boolean): RecordBatch {
     issues,
     ...(!redact && { bytes, block }),
   };
-  originals.set(described, batch);
-  return described;
 }
 
 /**
  * Returns a copy of a {@linkcode KafkaTracker} event in which each batch has its `records`.
  * {@linkcode decodeCapture} and {@linkcode decodeStreams} already do this for their events.
  *
- * A batch that cannot be decompressed or decoded keeps its header and gets an entry in `issues`.
+ * A batch that cannot be decompressed or decoded keeps its header and gets an entry in `issues`. If
+ * the message exceeds `limits.messageRecords` or `limits.decompressedBytes`, the remaining batches
+ * keep their headers, and the message gets an entry in `issues`.
  *
  * @param event The event object that the tracker returned. A clone cannot be opened.
  * @param options The options that were passed to the tracker.
@@ -103,44 +141,103 @@ function describeBatch(batch: Batch, redact: boolean): RecordBatch {
 export async function openBatches(
   event: MessageEvent,
   registry: Registry,
-  options: Pick<CaptureOptions, "records" | "decompressors" | "redact" | "showRecords"> = {},
+  options: Pick<CaptureOptions, "records" | "decompressors" | "redact" | "showRecords" | "limits"> =
+    {},
 ): Promise<MessageEvent> {
-  const { records: depth = "records", decompressors } = options;
-  const redact = options.redact !== false; // An invalid value must not reveal the records.
+  const { records: depth = "records" } = options;
   if (event.records === undefined || depth === "batches") return event;
+  const opener = new BatchOpener(registry, options);
+  const issues = [...event.issues];
   const sets: RecordSet[] = [];
   for (const set of event.records) {
-    const content = getRecordContent(set.topic ?? "");
-    const isSelected = depth === "records" || content === "metadata";
-    const describeRecord = (record: LogRecord, isControl: boolean) => {
-      const issues: FieldIssue[] = [];
-      const { timestamp: time, key, value, headers, ...position } = record;
-      const decoded = readRecordContent(record, isControl, content, registry, issues);
-      return {
-        ...position,
-        ...(redact && (options.showRecords !== true || content === "metadata")
-          ? redactRecordData(record)
-          : { key, value, headers }),
-        time,
-        ...(redact ? redactRecordContent(decoded, registry) : decoded),
-        issues,
-      };
-    };
+    const original = originals.get(set);
+    const isSelected = original && (depth === "records" || original.content === "metadata");
     const batches = [...set.batches];
     for (const [i, batch] of batches.entries()) {
-      const original = originals.get(batch);
-      if (!isSelected || !original?.crcValid) continue;
-      try {
-        const records = (await openBatch(original, { decompressors }))
-          .map((record) => describeRecord(record, original.isControl));
-        batches[i] = { ...batch, records };
-      } catch (error) {
-        batches[i] = { ...batch, issues: [...batch.issues, toFieldIssue([], error)] };
-      }
+      if (!isSelected || opener.exceededLimit) break;
+      if (batch.crcOk) batches[i] = await opener.open(batch, original.bytes, original.content);
+      if (!opener.exceededLimit) continue;
+      const problem = `${opener.exceededLimit}, so this batch and those after it were not opened`;
+      issues.push(createLimitIssue([...set.path, i], problem));
     }
     sets.push({ ...set, batches });
   }
-  return { ...event, records: sets };
+  return { ...event, records: sets, issues };
+}
+
+/** Opens the batches of one message, which share the limits. */
+class BatchOpener {
+  /** Describes the limit that the last batch exceeded, if any. */
+  exceededLimit: string | undefined;
+  readonly #registry: Registry;
+  readonly #options: OpenOptions;
+  readonly #limits: CaptureLimits;
+  #elements = 0;
+  #bytes = 0;
+
+  constructor(registry: Registry, options: OpenOptions) {
+    this.#registry = registry;
+    this.#options = options;
+    this.#limits = captureLimits(options.limits);
+  }
+
+  /** Returns a batch with its records or an issue. If it exceeds a limit, it is left as it is. */
+  async open(
+    batch: RecordBatch,
+    setBytes: Uint8Array,
+    content: RecordContent,
+  ): Promise<RecordBatch> {
+    const { messageRecords, decompressedBytes } = this.#limits;
+    const { fileOffset, size, codec } = batch;
+    const original = parseBatch(
+      setBytes.subarray(fileOffset, fileOffset + size),
+      fileOffset,
+      "skip",
+    );
+    const elements = Math.max(0, messageRecords - this.#elements);
+    const limits = { elements, decompressedBytes: decompressedBytes - this.#bytes };
+    const tooMany = () =>
+      `the message has more than ${formatNumber(messageRecords)} records and record headers ` +
+      "(limits.messageRecords)";
+    if ((batch.count ?? 1) > elements) {
+      this.exceededLimit = tooMany();
+      return batch;
+    }
+    try {
+      const { decompressors } = this.#options;
+      const bytes = await decompressBatch(original, { decompressors, limits });
+      if (codec !== "none") this.#bytes += bytes.length;
+      const records = decodeRecords(original, bytes, { limits })
+        .map((record) => this.#describeRecord(record, original.isControl, content));
+      if (this.#elements <= messageRecords) return { ...batch, records };
+      this.exceededLimit = tooMany();
+      return batch;
+    } catch (error) {
+      const issue = toFieldIssue([], error);
+      this.#elements += ERROR_WEIGHT;
+      if (issue.what.includes("(limits.elements)")) this.exceededLimit = tooMany();
+      if (issue.what.includes("(limits.decompressedBytes)")) {
+        this.exceededLimit = `the records of the message decompress to more than ${
+          formatNumber(decompressedBytes)
+        } bytes (limits.decompressedBytes)`;
+      }
+      return this.exceededLimit ? batch : { ...batch, issues: [...batch.issues, issue] };
+    }
+  }
+
+  #describeRecord(record: LogRecord, isControl: boolean, content: RecordContent) {
+    const { offset, sequence, timestamp: time, createTimestamp, key, value, headers } = record;
+    const { redact, showRecords } = this.#options;
+    const issues: FieldIssue[] = [];
+    const decoded = readRecordContent(record, isControl, content, this.#registry, issues);
+    this.#elements += 1 + headers.length + issues.length * ERROR_WEIGHT;
+    // An invalid option must not reveal the records.
+    const data = redact === false
+      ? { key, value, headers, ...decoded }
+      : redactRecord(record, decoded, this.#registry, showRecords === true);
+    const created = createTimestamp !== undefined && { createTimestamp };
+    return { offset, sequence, ...data, time, ...created, issues };
+  }
 }
 
 /** Converts an event of `readSegment` to a capture event, redacting it if requested. */
@@ -151,10 +248,13 @@ export function fromSegmentEvent(
 ): CaptureEvent {
   if (event.kind === "batch") {
     const { bytes, block, ...header } = event;
-    return { ...header, size: bytes.length, ...(!redact && { bytes, block }) };
+    // The segment reader has its own name for this limit.
+    const issues = header.issues.map((issue) => ({
+      ...issue,
+      what: issue.what.replace("(limits.elements)", "(limits.messageRecords)"),
+    }));
+    return { ...header, issues, size: bytes.length, ...(!redact && { bytes, block }) };
   }
   if (event.kind === "warning" || !redact) return event;
-  const isShown = showRecords && event.metadata === undefined && event.issues.length === 0;
-  const data = isShown ? undefined : redactRecordData(event);
-  return { ...event, ...redactRecordContent(event, registry), ...data };
+  return { ...event, ...redactRecord(event, event, registry, showRecords) };
 }

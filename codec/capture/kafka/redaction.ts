@@ -1,17 +1,45 @@
 // Removes credentials and application data from events. All redaction happens in this file.
+//
+// Masking a secret by its field name works only if the frame is the message that it is presumed to
+// be, and if every field was read from the right offset. Where that is in doubt, any byte could be
+// part of a secret, so the rule is reversed: everything is masked except what is known to be safe.
 
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import { type SecretField, secrets } from "../../protocol/catalog/secrets.ts";
-import { findFieldSpans, traceMessage } from "../../protocol/inspect/mod.ts";
+import { apis } from "../../protocol/frame/apis.ts";
+import { findFieldSpans, type Span, traceMessage } from "../../protocol/inspect/mod.ts";
+import { decodeMetadataRecord, readMetadataFrame } from "../../protocol/records/metadata_record.ts";
 import type { LogRecord } from "../../protocol/records/mod.ts";
 import type { DecodedContent } from "../../protocol/records/record_content.ts";
-import type { MessageCodec, Registry } from "../../protocol/wire/mod.ts";
-import type { LogRecordEvent, MessageEvent, UndecodableEvent } from "../event.ts";
+import { type MessageCodec, type Registry, ZERO_UUID } from "../../protocol/wire/mod.ts";
+import type {
+  DecodeFailure,
+  FrameEventBase,
+  LogRecordEvent,
+  MessageEvent,
+  UndecodableEvent,
+} from "../event.ts";
 import type { Draft } from "./event_queue.ts";
-import { groupByMessage, type Struct } from "./fields.ts";
-import { classifyRequest, findRequestBody, RESPONSE_HEADER_END, SIZE_BYTES } from "./header.ts";
+import { findFields, groupByMessage, type Struct } from "./fields.ts";
+import {
+  CLIENT_ID_START,
+  findRequestBody,
+  type Mutable,
+  readResponseHeader,
+  REQUEST_HEADER_END,
+  RESPONSE_HEADER_END,
+  SIZE_BYTES,
+  tryDecode,
+} from "./header.ts";
 
-/** The fields to redact, by message name. `records` fields count as secrets. */
+type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
+type Masking = FrameEventBase["masked"];
+type RecordData = Pick<LogRecord, "key" | "value" | "headers">;
+
+/** The fields that may hold credentials, by message name. */
+const CREDENTIAL_FIELDS = /* @__PURE__ */ groupByMessage(secrets);
+
+/** The fields to mask, by message name: the credentials and the `records` fields. */
 const SECRET_FIELDS = /* @__PURE__ */ groupByMessage<SecretField>([
   ...secrets,
   ...recordFields.map((field) => ({ ...field, when: null })),
@@ -19,6 +47,15 @@ const SECRET_FIELDS = /* @__PURE__ */ groupByMessage<SecretField>([
 
 /** The byte that replaces each byte of a secret. */
 export const ASTERISK = 0x2a;
+
+/** This many printable bytes in a row are treated as text, even if they were read as numbers. */
+const MIN_TEXT_BYTES = 3;
+
+/** Control characters other than white space. The length prefixes of most fields contain them. */
+const BINARY_CHARACTER = /[^\P{Cc}\t\n\r]/u;
+
+/** The frame behind each masked `rawBytes`. */
+const unmaskedFrames = /* @__PURE__ */ new WeakMap<Uint8Array, Uint8Array>();
 
 /** Returns the placeholder for a secret of `length` bytes. */
 export function formatMask(length: number): string {
@@ -31,27 +68,108 @@ function mask(secret: string | Uint8Array): string {
   );
 }
 
-/**
- * Returns a message with its secrets replaced by placeholders. The argument is not modified.
- *
- * @param isAligned Whether every field is known to have been read from the right offset. If not, a
- * corrupt length may have moved a secret into any field, so all strings and bytes are masked.
- */
-export function redactMessage(name: string, message: object, isAligned: boolean): object {
-  const fields = SECRET_FIELDS.get(name);
-  if (fields === undefined) return message;
-  if (!isAligned) return maskEverything(message) as object;
-  return fields.reduce(
-    (struct, { path, when }) => maskField(struct, path, when),
-    message as Struct,
-  );
+/** Masks a name with control characters, whose corrupt length may cover the bytes after it. */
+export function redactName(name: string): string {
+  return /\p{Cc}/u.test(name) ? mask(name) : name;
 }
 
-function maskEverything(value: unknown): unknown {
-  if (typeof value === "string" || value instanceof Uint8Array) return mask(value);
-  if (Array.isArray(value)) return value.map(maskEverything);
-  if (typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, v]) => [key, maskEverything(v)]));
+/**
+ * Returns how much of a frame to mask in addition to its secret fields, if anything.
+ *
+ * @param fields The message, or as much of it as was decoded.
+ * @param fit How the bytes fit the schema. `"incomplete"` means that they fit as far as they were
+ * captured.
+ */
+export function chooseMasking(
+  name: string,
+  fields: object,
+  fit: "exact" | "incomplete" | "mismatch",
+): Masking {
+  const credentials = CREDENTIAL_FIELDS.get(name);
+  if (fit === "mismatch") return credentials ? "body" : "text";
+  if (fit === "incomplete") return SECRET_FIELDS.has(name) ? "text" : undefined;
+  // A corrupt length can move a credential into the preceding string and still fit by chance.
+  return credentials && hasBinaryText(redactFields(name, fields)) ? "body" : undefined;
+}
+
+function hasBinaryText(value: unknown): boolean {
+  if (typeof value === "string") return BINARY_CHARACTER.test(value);
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
+  return Object.values(value).some(hasBinaryText);
+}
+
+/** Returns whether a response is also valid as the response of another API, with a secret in it. */
+export function fitsSecretResponse(frame: Uint8Array, apiKey: number, registry: Registry): boolean {
+  return getSecretResponses(registry).some(({ codec, version }) => {
+    if (codec.apiKey === apiKey) return false;
+    const body = frame.subarray(readResponseHeader(frame, codec.apiKey!, version).bodyStart);
+    const message = tryDecode(() => codec.decode(body, version));
+    return message !== undefined &&
+      SECRET_FIELDS.get(codec.name)!.some(({ path }) =>
+        [...findFields(message, path)].some(({ value }) => (value as string | null)?.length)
+      );
+  });
+}
+
+function getSecretResponses(registry: Registry): { codec: MessageCodec; version: number }[] {
+  return apis.flatMap(({ key, name }) => {
+    const codec = SECRET_FIELDS.has(`${name}Response`) && registry.api(key)?.response;
+    if (!codec) return [];
+    const length = codec.maxVersion - codec.minVersion + 1;
+    return Array.from({ length }, (_, i) => ({ codec, version: codec.minVersion + i }));
+  });
+}
+
+/**
+ * Masks the secrets in a new event, in place.
+ *
+ * @param codec The codec with which the body was decoded, or `undefined` if it was not.
+ * @param masking The result of {@linkcode chooseMasking}.
+ */
+export function redactEvent(
+  event: Mutable<FrameDraft>,
+  codec: MessageCodec | undefined,
+  masking: Masking,
+): void {
+  const { header, rawBytes } = event;
+  if (header.clientId && (masking || !codec)) {
+    (header as Mutable<typeof header>).clientId = redactName(header.clientId);
+  }
+  if (masking) event.masked = masking;
+  if (rawBytes) {
+    event.rawBytes = redactFrame(rawBytes, event, masking === "body" ? undefined : codec);
+    unmaskedFrames.set(event.rawBytes, getUnmaskedFrame(rawBytes));
+  }
+  if (event.kind === "undecodable") {
+    if (event.failedAt) event.failedAt = redactFailure(event.failedAt);
+    if (masking === "body") delete event.partial;
+    else if (event.partial && masking) event.partial = maskText(event.partial, true) as object;
+  } else if (masking === "body") {
+    delete event.message;
+    delete event.records;
+    delete event.topicNames;
+  } else if (event.message) {
+    event.message = masking
+      ? maskText(event.message, false) as object
+      : redactFields(codec!.name, event.message);
+    if (masking && event.records) { // The topic is one of the masked strings.
+      for (const set of event.records) delete (set as Mutable<typeof set>).topic;
+    }
+  }
+}
+
+/** Returns the original of an event's `rawBytes`, for a caller that decodes the frame again. */
+export function getUnmaskedFrame(rawBytes: Uint8Array): Uint8Array {
+  return unmaskedFrames.get(rawBytes) ?? rawBytes;
+}
+
+/** Returns a message with its secret fields replaced by placeholders. */
+function redactFields(name: string, message: object): object {
+  const fields = SECRET_FIELDS.get(name);
+  if (fields === undefined) return message;
+  // In a message with credentials, a newer version may have added one in a tagged field.
+  const struct = CREDENTIAL_FIELDS.has(name) ? maskUnknownTags(message) : message;
+  return fields.reduce((struct, { path, when }) => maskField(struct, path, when), struct as Struct);
 }
 
 /** Masks the field at `path`, unless the flag at `when` (such as `isSensitive`) is false. */
@@ -68,73 +186,159 @@ function maskField(struct: Struct, path: readonly string[], when: SecretField["w
   return { ...struct, [name]: Array.isArray(value) ? value.map(redact) : redact(value) };
 }
 
-/** Masks a client ID with control characters, whose corrupt length may cover part of the body. */
-export function redactClientId(header: { clientId?: string | null }): void {
-  const { clientId } = header;
-  if (clientId && /\p{Cc}/u.test(clientId)) header.clientId = mask(clientId);
+function maskUnknownTags(value: unknown, name?: string): unknown {
+  if (name === "unknownTaggedFields") return maskText(value, false);
+  return value instanceof Uint8Array ? value : mapChildren(value, maskUnknownTags);
 }
 
-/**
- * Returns a frame with its secrets overwritten by `*`. If the secrets cannot be located, because
- * the API is unknown or the body did not decode exactly, the whole body is overwritten.
- */
-export function redactFrame(
+/** Masks all strings, UUIDs and bytes and, with `includeNumbers`, the numbers that spell text. */
+function maskText(value: unknown, includeNumbers: boolean): unknown {
+  if (value === "" || value === ZERO_UUID) return value;
+  if (typeof value === "string" || value instanceof Uint8Array) return mask(value);
+  if (includeNumbers && (typeof value === "bigint" || Number.isInteger(value))) {
+    return maskTextualNumber(BigInt(value as number | bigint)) ?? value;
+  }
+  return mapChildren(value, (child) => maskText(child, includeNumbers));
+}
+
+function mapChildren(value: unknown, map: (child: unknown, name?: string) => unknown): unknown {
+  if (Array.isArray(value)) return value.map((item) => map(item));
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([name, child]) => [name, map(child, name)]));
+}
+
+/** Returns a placeholder if all the significant bytes of a number are printable. */
+function maskTextualNumber(value: bigint): string | undefined {
+  let length = 0;
+  for (; value > 0n; value >>= 8n, length++) {
+    if (!isPrintable(Number(value & 255n))) return undefined;
+  }
+  return length < MIN_TEXT_BYTES ? undefined : formatMask(length);
+}
+
+function isPrintable(byte: number): boolean {
+  return byte >= 0x20 && byte < 0x7f;
+}
+
+/** An invalid length is quoted in the error, and may be text that was read as a length. */
+function redactFailure(failure: DecodeFailure): DecodeFailure {
+  const redact = (text: string) =>
+    text.replace(/\d{7,}/g, (digits) => maskTextualNumber(BigInt(digits)) ?? digits);
+  const { found, problem } = failure;
+  return { ...failure, found: redact(found), ...(problem && { problem: redact(problem) }) };
+}
+
+/** Returns a copy of a frame with `*` in place of every byte that the event does not show. */
+function redactFrame(
   frame: Uint8Array,
-  event: Draft<MessageEvent | UndecodableEvent>,
+  event: FrameDraft,
   codec: MessageCodec | undefined,
 ): Uint8Array {
-  const fields = codec && SECRET_FIELDS.get(codec.name);
-  if (codec && !fields) return frame;
-  const { direction, header, bodyStart, flags } = event;
+  const { bodyStart, version } = event;
+  const copy = new Uint8Array(frame.length).fill(ASTERISK);
+  const show = (start: number, end: number) => copy.set(frame.subarray(start, end), start);
+  const headerEnd = Math.min(findHeaderEnd(frame, event), bodyStart);
+  show(0, headerEnd);
+  // The header's tagged fields stay masked, because a corrupt count makes them cover the body.
+  if (bodyStart === headerEnd + 1 && frame[headerEnd] === 0) show(headerEnd, bodyStart);
+  if (codec === undefined) return copy;
 
-  // The header's tagged fields are not safe to show: a corrupt count makes them cover the body.
-  let safeEnd = SIZE_BYTES;
-  if (direction === "response") safeEnd = Math.min(RESPONSE_HEADER_END, bodyStart);
-  else if (classifyRequest(frame, Infinity) !== "invalid") {
-    safeEnd = findRequestBody(frame, header.headerVersion === 0 ? 0 : 1) ?? SIZE_BYTES;
+  const fields = SECRET_FIELDS.get(codec.name);
+  if (event.kind === "message" && !event.masked && !fields) {
+    show(bodyStart, frame.length);
+    return copy;
   }
-
-  const copy = new Uint8Array(frame);
-  if (!codec || !fields || event.kind === "undecodable" || flags.includes("trailing-bytes")) {
-    return copy.fill(ASTERISK, safeEnd);
-  }
-  // A single byte is the count of an empty set of tagged fields.
-  if (bodyStart - safeEnd > 1) copy.fill(ASTERISK, safeEnd, bodyStart);
   const body = frame.subarray(bodyStart);
-  const trace = traceMessage(codec, body, event.version, { allowTrailingBytes: true });
-  if (trace.error || trace.omitted > 0) return copy.fill(ASTERISK, bodyStart);
-  for (const { path } of fields) {
-    for (const { start, end } of findFieldSpans(trace.spans, path)) {
-      copy.fill(ASTERISK, bodyStart + start, bodyStart + end);
-    }
+  const options = { allowTrailingBytes: true, missing: event.range.missing };
+  const { spans, omitted } = traceMessage(codec, body, version!, options);
+  if (omitted > 0) return copy;
+  const secretSpans = new Set(fields?.flatMap(({ path }) => findFieldSpans(spans, path)));
+  const hasCredentials = CREDENTIAL_FIELDS.has(codec.name);
+  const failure = event.kind === "undecodable" ? event.failedAt : undefined;
+  const isShown = (span: Span) => {
+    if (span.role !== "data" && span.type !== "uuid") return true;
+    if (event.masked || secretSpans.has(span)) return false;
+    if (failure && span.end > failure.offset) return false;
+    return !(hasCredentials && span.type === "unknown tagged field");
+  };
+  const shown = new Uint8Array(body.length);
+  for (const [i, span] of spans.entries()) {
+    const isLeaf = spans[i + 1]?.parent !== i && (span.role !== "field" || "value" in span);
+    if (isLeaf && isShown(span)) shown.fill(1, span.start, span.end);
   }
+  if (event.masked) hideText(body, shown);
+  for (let i = 0; i < body.length; i++) if (shown[i]) copy[bodyStart + i] = body[i]!;
   return copy;
 }
 
-/** Masks a record's key, value and header values. Applications often put tokens in headers. */
-export function redactRecordData(
-  { key, value, headers }: Pick<LogRecord, "key" | "value" | "headers">,
-): Pick<LogRecordEvent, "key" | "value" | "headers"> {
+/** Clears the entries of `shown` for runs of printable bytes, which may be misread text. */
+function hideText(bytes: Uint8Array, shown: Uint8Array): void {
+  for (let i = 0, start = 0; i <= bytes.length; i++) {
+    if (shown[i] && isPrintable(bytes[i]!)) continue;
+    if (i - start >= MIN_TEXT_BYTES) shown.fill(0, start, i);
+    start = i + 1;
+  }
+}
+
+/** Returns the end of the header fields that the event shows. */
+function findHeaderEnd(frame: Uint8Array, { direction, header }: FrameDraft): number {
+  if (header.correlationId === undefined) return SIZE_BYTES;
+  if (direction === "response") return RESPONSE_HEADER_END;
+  if (header.clientId === undefined) return REQUEST_HEADER_END;
+  const end = findRequestBody(frame, 1)!;
+  const isText = frame.subarray(CLIENT_ID_START, end).every((byte) => byte >= 0x20);
+  return isText ? end : CLIENT_ID_START;
+}
+
+/**
+ * Returns the fields of a record's event that redaction affects.
+ *
+ * @param content The decoded content, if the record is one of Kafka's own.
+ * @param showRecords Whether to show the key, value and headers unless they hold a credential.
+ */
+export function redactRecord(
+  record: RecordData,
+  content: DecodedContent,
+  registry: Registry,
+  showRecords: boolean,
+): Pick<LogRecordEvent, "key" | "value" | "headers"> & DecodedContent {
+  const { key, value, headers } = record;
+  const redacted = redactRecordContent(content);
+  if (showRecords && !hasCredentials(record, content, registry)) {
+    return { key, value, headers, ...redacted };
+  }
   return {
     key: key && mask(key),
     value: value && mask(value),
-    headers: headers.map((header) => ({ ...header, value: header.value && mask(header.value) })),
+    // Applications often put tokens in headers.
+    headers: headers.length === 0
+      ? []
+      : headers.map((header) => ({ ...header, value: header.value && mask(header.value) })),
+    ...redacted,
   };
 }
 
-/** Redacts the decoded content of one of Kafka's own records, such as a ConfigRecord. */
-export function redactRecordContent(
-  { metadata, control, coordinator }: DecodedContent,
+/** Returns whether the bytes of a record may contain a field that is masked in its content. */
+function hasCredentials(
+  { key, value }: RecordData,
+  { metadata }: DecodedContent,
   registry: Registry,
-): DecodedContent {
-  const others = { ...(control && { control }), ...(coordinator && { coordinator }) };
-  if (metadata === undefined) return others;
+): boolean {
+  if (metadata) return !("name" in metadata) || CREDENTIAL_FIELDS.has(metadata.name);
+  // The metadata log is not recognised if its topic is unknown or its first record is damaged.
+  if (value?.[0] !== 1) return false;
+  const frame = tryDecode(() => readMetadataFrame(value));
+  if (!frame || !CREDENTIAL_FIELDS.has(registry.record(frame.type)?.name ?? "")) return false;
+  return key === null || tryDecode(() => decodeMetadataRecord(value, registry)) !== undefined;
+}
+
+/** Redacts the decoded content of one of Kafka's own records, such as a ConfigRecord. */
+function redactRecordContent({ metadata, control, coordinator }: DecodedContent): DecodedContent {
+  if (control) return { control };
+  if (coordinator) return { coordinator };
+  if (metadata === undefined) return {};
   if ("data" in metadata) {
-    const data = redactMessage(metadata.name, metadata.data, true);
-    return { ...others, metadata: { ...metadata, data } };
+    return { metadata: { ...metadata, data: redactFields(metadata.name, metadata.data) } };
   }
-  const name = registry.record(metadata.type)?.name;
-  if (name === undefined || !SECRET_FIELDS.has(name)) return { ...others, metadata };
-  const body = new Uint8Array(metadata.body.length).fill(ASTERISK);
-  return { ...others, metadata: { ...metadata, body } };
+  return { metadata: { ...metadata, body: new Uint8Array(metadata.body.length).fill(ASTERISK) } };
 }

@@ -15,7 +15,10 @@ export interface DialTarget {
 
 /** A two-way byte stream, such as a socket. */
 export interface Duplex {
-  /** The bytes from the broker. The stream ends when the broker closes the connection. */
+  /**
+   * The bytes from the broker. The stream ends when the broker closes the connection. Responses are
+   * views of its chunks, so it must not reuse their buffers.
+   */
   readonly readable: ReadableStream<Uint8Array>;
   /** The bytes to the broker. A write completes when the runtime has accepted them. */
   readonly writable: WritableStream<Uint8Array>;

@@ -44,6 +44,12 @@ export const secrets: readonly SecretField[] = [
     path: ["results", "configs", "synonyms", "value"],
     when: ["results", "configs", "isSensitive"],
   },
+  { message: "CreateTopicsRequest", path: ["topics", "configs", "value"], when: null },
+  {
+    message: "CreateTopicsResponse",
+    path: ["topics", "configs", "value"],
+    when: ["topics", "configs", "isSensitive"],
+  },
   { message: "EnvelopeRequest", path: ["requestData"], when: null },
   { message: "EnvelopeResponse", path: ["responseData"], when: null },
   { message: "PushTelemetryRequest", path: ["metrics"], when: null },

@@ -147,7 +147,7 @@ export interface CreateTopicsRequestCreatableTopicConfig {
    */
   name: string;
   /**
-   * Type string, versions 0+, nullable in 0+.
+   * Type string, versions 0+, nullable in 0+, secret.
    *
    * @generated from CreateTopicsRequest.json CreatableTopicConfig.Value
    */
@@ -499,7 +499,7 @@ export interface CreateTopicsResponseCreatableTopicConfigs {
    */
   name: string;
   /**
-   * Type string, versions 5+, nullable in 5+.
+   * Type string, versions 5+, nullable in 5+, secret.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.Value
    */

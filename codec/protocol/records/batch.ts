@@ -93,6 +93,11 @@ export interface LogRecord {
   readonly offset: bigint;
   /** The timestamp in epoch milliseconds, or -1. */
   readonly timestamp: bigint;
+  /**
+   * In a batch with log append time, the timestamp that the producer set. Kafka stores it, but
+   * reports the append time instead. Absent if it equals `timestamp`.
+   */
+  readonly createTimestamp?: bigint;
   /** The sequence number, or -1 if the producer is not idempotent. */
   readonly sequence: number;
   /** The record key. */
@@ -107,6 +112,8 @@ export interface LogRecord {
 export interface RecordInit {
   /** The timestamp in epoch milliseconds, or -1 for no timestamp. Magic 0 requires -1. */
   readonly timestamp: bigint;
+  /** With `"logAppend"`, the timestamp to store in the record. Defaults to `timestamp`. */
+  readonly createTimestamp?: bigint;
   /** The record key. Defaults to `null`. */
   readonly key?: Uint8Array | null;
   /** The record value. Defaults to `null`, a tombstone. */

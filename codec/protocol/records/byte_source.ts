@@ -3,7 +3,12 @@
 import { describeKind, isBytes } from "../wire/mod.ts";
 import { concatBytes } from "./concat_bytes.ts";
 
-/** The input of a log or capture: bytes, a `Blob` or `File`, a web stream, or a Node.js stream. */
+/**
+ * The input of a log or capture: bytes, a `Blob` or `File`, a web stream, or a Node.js stream.
+ *
+ * The chunks of a stream are copied, so it may reuse its buffer. If reading stops early, the stream
+ * is cancelled. A web stream is unlocked in either case.
+ */
 export type ByteSource =
   | Uint8Array
   | Blob
@@ -86,14 +91,17 @@ type Result = IteratorResult<Uint8Array, undefined>;
 
 const DONE: Result = { done: true, value: undefined };
 
-/** Wraps the caller's iterable to validate each chunk and to release it on an early exit. */
+/** Wraps the caller's iterable to validate and copy each chunk, and to release it on an early exit. */
 function validateChunks(
   source: AsyncIterable<Uint8Array> & { destroy?(): void },
 ): AsyncIterable<Uint8Array> {
   return {
     [Symbol.asyncIterator]() {
       const chunks = source[Symbol.asyncIterator]();
+      let hasEnded = false;
       const end = async (): Promise<Result> => {
+        if (hasEnded) return DONE;
+        hasEnded = true;
         // Ending the iterator of a Node.js stream has no effect before the first read.
         if (typeof source.destroy === "function") source.destroy();
         await chunks.return?.();
@@ -102,7 +110,8 @@ function validateChunks(
       const next = async (): Promise<Result> => {
         const { done, value } = await chunks.next();
         if (done) return DONE;
-        if (isBytes(value)) return { done: false, value };
+        // Results are views of the chunks, and outlive the source's next read.
+        if (isBytes(value)) return { done: false, value: new Uint8Array(value) };
         end().catch(() => {}); // The TypeError is more useful than a cleanup failure.
         throw sourceError("Uint8Array chunks", value);
       };
@@ -119,11 +128,28 @@ function readStream(stream: ReadableStream<Uint8Array>): AsyncIterable<Uint8Arra
   return {
     [Symbol.asyncIterator]() {
       const reader = stream.getReader();
+      let isLocked = true;
+      const unlock = () => {
+        isLocked = false;
+        reader.releaseLock();
+      };
+      const next = async (): Promise<Result> => {
+        if (!isLocked) return DONE;
+        let result = DONE;
+        try {
+          return result = await reader.read() as Result;
+        } finally {
+          if (result.done) unlock();
+        }
+      };
       const end = async (): Promise<Result> => {
-        await reader.cancel();
+        if (!isLocked) return DONE;
+        const cancelled = reader.cancel();
+        unlock();
+        await cancelled;
         return DONE;
       };
-      return { next: () => reader.read() as Promise<Result>, return: end };
+      return { next, return: end };
     },
   };
 }

@@ -1,5 +1,6 @@
 import { validateOptions } from "../options/validate.ts";
 import { type Bytes, EncodeError, isBytes, runEncode, type Writer } from "../wire/mod.ts";
+import { byteCount } from "../wire/writer.ts";
 import type { BatchInit, Codec, Compress } from "./batch.ts";
 import { compressGzip } from "./compression/gzip.ts";
 import { compressLz4 } from "./compression/lz4.ts";
@@ -47,7 +48,9 @@ export async function encodeBatch(
     throw new EncodeError("Batch", ["codec"], problem);
   }
   const block = await compress(magic === 2 ? plain.subarray(V2_HEADER_SIZE) : plain);
-  if (!isBytes(block)) throw new TypeError(`The ${codec} compressor must return a Uint8Array`);
+  if (!isBytes(block) || block.length !== byteCount(block)) {
+    throw new TypeError(`The ${codec} compressor must return a Uint8Array`);
+  }
   if (magic !== 2) return encode(init, (w) => writeWrapper(w, init, magic, block));
 
   const batch = new Uint8Array(V2_HEADER_SIZE + block.length);

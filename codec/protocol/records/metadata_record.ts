@@ -14,6 +14,7 @@ import {
   type Writer,
   writeUvarint,
 } from "../wire/mod.ts";
+import { append } from "../wire/writer.ts";
 import { decodeAfterPrefix, unknownTypeError } from "./prefixed.ts";
 
 /** A metadata record whose body has not been decoded. */
@@ -123,5 +124,5 @@ function writeFrame(w: Writer, { type, version, body }: MetadataFrame): void {
   writeUvarint(w, FRAME_VERSION);
   writeUvarint(w, type);
   writeUvarint(w, version);
-  w.bytes.set(body, w.reserve(body.length));
+  append(w, body);
 }

@@ -50,9 +50,17 @@ export async function decompressAndRead(
   batch: Batch,
   options: OpenBatchOptions,
 ): Promise<readonly LogRecord[]> {
+  return decodeRecords(batch, await decompressBatch(batch, options), options);
+}
+
+/** Returns the input for `decodeRecords`: the decompressed block, or else the whole batch. */
+export async function decompressBatch(
+  batch: Batch,
+  options: OpenBatchOptions,
+): Promise<Uint8Array> {
   const { block, codec, count } = batch;
-  if (codec === "none") return decodeRecords(batch, batch.bytes, options);
-  if (count === 0 && block.length === 0) return [];
+  if (codec === "none") return batch.bytes;
+  if (count === 0 && block.length === 0) return block;
   const decompress = options.decompressors?.[codec] ?? BUILT_IN[codec];
   if (decompress === undefined) {
     throw missingDecompressorError(codec, "Pass one in the `decompressors` option.");
@@ -82,5 +90,5 @@ export async function decompressAndRead(
       problem: describeOutputLimit(maxBytes),
     });
   }
-  return decodeRecords(batch, bytes, options);
+  return bytes;
 }

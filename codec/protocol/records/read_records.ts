@@ -24,6 +24,7 @@ import { readVarint, readVarlong } from "./varint.ts";
 
 // Heap bytes charged to `limits.budget` per object: 0.95 to 1.4 times what V8 uses in Node.js 20.
 const RECORD_COST = 152;
+const CREATE_TIMESTAMP_COST = 40;
 const HEADER_COST = 56;
 const STRING_COST = 24;
 const REPLACED_KEY_COST = 256;
@@ -95,20 +96,27 @@ function readRecord(r: Reader, i: number, batch: Batch, replace: boolean): LogRe
   r.take(1, "attributes");
   const timestampDelta = readVarlong(r);
   const offsetDelta = readVarint(r);
-  const record = {
+  const record: MutableRecord = {
     offset: batch.baseOffset + BigInt(offsetDelta),
-    timestamp: batch.timestampType === "create"
-      ? batch.baseTimestamp + timestampDelta
-      : batch.maxTimestamp,
+    timestamp: batch.baseTimestamp + timestampDelta,
     // Sequence numbers wrap from 2^31 - 1 to 0.
     sequence: batch.baseSequence < 0 ? -1 : (batch.baseSequence + offsetDelta) & 0x7fffffff,
     key: readVarBytes(r, "key"),
     value: readVarBytes(r, "value"),
     headers: readHeaders(r, replace),
   };
+  if (batch.timestampType === "logAppend") setAppendTime(r, record, batch.maxTimestamp);
   r.up();
   if (r.position === end) return record;
   throw r.error("corrupt", start, `${length} bytes`, `${length + r.position - end}`);
+}
+
+/** Replaces a record's timestamp, and keeps the stored one so that it can be encoded again. */
+function setAppendTime(r: Reader, record: MutableRecord, appendTime: bigint): void {
+  if (record.timestamp === appendTime) return;
+  r.charge(CREATE_TIMESTAMP_COST, 0);
+  record.createTimestamp = record.timestamp;
+  record.timestamp = appendTime;
 }
 
 function readVarBytes(r: Reader, key: string): Uint8Array | null {
@@ -194,7 +202,7 @@ function readMessageSet(r: Reader, wrapper: Batch, { crc }: OpenBatchOptions): L
     r.charge(RECORD_COST, 1);
     const record = readMessage(r, offset, message);
     if (magic === 1 && wrapper.timestampType === "logAppend") {
-      record.timestamp = wrapper.baseTimestamp;
+      setAppendTime(r, record, wrapper.baseTimestamp);
     }
     records.push(record);
     r.up();

@@ -115,25 +115,24 @@ class EventBuilder {
     this.#content = options.topic === undefined ? undefined : getRecordContent(options.topic);
   }
 
-  async addBatch(batch: Batch): Promise<readonly SegmentEvent[]> {
+  async addBatch(batch: Batch): Promise<Iterable<SegmentEvent>> {
     const issues: FieldIssue[] = [];
-    const records = await this.#readRecords(batch, issues);
+    return this.#createEvents(batch, await this.#readRecords(batch, issues), issues);
+  }
+
+  /** Decodes the content of one record at a time, because it can be much larger than its bytes. */
+  *#createEvents(
+    batch: Batch,
+    records: readonly LogRecord[],
+    issues: readonly FieldIssue[],
+  ): Generator<SegmentEvent> {
     const { offset: fileOffset, crcValid, isControl: control, ...header } = batch;
     const id = ++this.#id;
-    const events: SegmentEvent[] = [{
-      kind: "batch",
-      id,
-      ...header,
-      fileOffset,
-      crcOk: crcValid === true,
-      control,
-      issues,
-    }];
+    yield { kind: "batch", id, ...header, fileOffset, crcOk: crcValid === true, control, issues };
     for (const record of records) {
       const event = this.#toRecordEvent(record, batch, id);
-      if (event) events.push(event);
+      if (event) yield event;
     }
-    return events;
   }
 
   async #readRecords(batch: Batch, issues: FieldIssue[]): Promise<readonly LogRecord[]> {

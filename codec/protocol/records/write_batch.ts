@@ -1,5 +1,6 @@
 // Writes record batches of magic 2.
 
+import { append, byteCount } from "../wire/writer.ts";
 import {
   EMPTY,
   EncodeError,
@@ -31,7 +32,8 @@ export function writeBatch(w: Writer, init: BatchInit): void {
   const { baseOffset = 0n, partitionLeaderEpoch = -1, deleteHorizonMs = null } = init;
   const { producerId = -1n, producerEpoch = -1, baseSequence = -1 } = init;
   const resolved = resolveRecords(w, init, baseOffset);
-  const baseTimestamp = deleteHorizonMs ?? init.baseTimestamp ?? resolved[0]?.timestamp ?? -1n;
+  const baseTimestamp = deleteHorizonMs ?? init.baseTimestamp ?? resolved[0]?.createTimestamp ??
+    -1n;
   writeInt64(w, "baseOffset", baseOffset);
   w.reserve(4); // batchLength
   writeInt32(w, "partitionLeaderEpoch", partitionLeaderEpoch);
@@ -102,11 +104,11 @@ function writeRecord(
 ): void {
   w.at("records");
   w.down(i);
-  const { timestamp, offset, key, value, headers } = entry;
+  const { createTimestamp, offset, key, value, headers } = entry;
   const width = sizeOfVarint((key?.length ?? 0) + (value?.length ?? 0));
   const start = w.reserve(width);
   w.bytes[w.reserve(1)] = 0;
-  const delta = timestamp - baseTimestamp;
+  const delta = createTimestamp - baseTimestamp;
   w.at("timestamp");
   if (BigInt.asIntN(64, delta) !== delta) {
     throw fieldError(w, "the difference from baseTimestamp does not fit in an int64");
@@ -142,11 +144,10 @@ let utf8: TextEncoder | undefined;
 
 function writeVarBytes(w: Writer, key: string, x: Uint8Array | null): void {
   if (x === null) return writeVarint(w, -1);
-  w.at(key);
+  checkLength(w, key, x);
   if (!isBytes(x)) throw w.typeError("Uint8Array or null", x);
-  const n = x.length;
-  writeVarint(w, n);
-  w.bytes.set(x, w.reserve(n));
+  writeVarint(w, byteCount(x));
+  append(w, x);
 }
 
 /** Returns the size of `n` as a varint. */
@@ -187,7 +188,7 @@ export function resolveRecords(
   if (!Array.isArray(records)) throw w.typeError("array", records);
   let next = baseOffset;
   return Array.from<RecordInit, ResolvedRecord>(records, (record, i) => {
-    const entry = resolveRecord(w, i, record, next);
+    const entry = resolveRecord(w, i, record, next, init.timestampType === "logAppend");
     if (entry.offset < (i === 0 ? minOffset : next)) {
       w.down(i);
       w.at("offset");
@@ -198,18 +199,34 @@ export function resolveRecords(
   });
 }
 
-function resolveRecord(w: Writer, i: number, record: RecordInit, next: bigint): ResolvedRecord {
+function resolveRecord(
+  w: Writer,
+  i: number,
+  record: RecordInit,
+  next: bigint,
+  isLogAppend: boolean,
+): ResolvedRecord {
   w.enterStruct(i, record);
   const { timestamp, key = null, value = null, headers = EMPTY, offset = next } = record;
   checkInt64(w, "timestamp", timestamp);
+  const createTimestamp = isLogAppend ? record.createTimestamp ?? timestamp : timestamp;
+  if (isLogAppend) checkInt64(w, "createTimestamp", createTimestamp);
   checkInt64(w, "offset", offset);
   w.up();
-  return { timestamp, key, value, headers, offset };
+  return { timestamp, createTimestamp, key, value, headers, offset };
 }
 
 /** Returns an error for the writer's current field. */
 export function fieldError(w: Writer, problem: string): EncodeError {
   return new EncodeError("Batch", [...w.path], problem);
+}
+
+/** Throws if `x` is a subclass of `Uint8Array` whose `length` is not the number of its bytes. */
+export function checkLength(w: Writer, key: Key, x: Uint8Array | null): void {
+  w.at(key);
+  if (isBytes(x) && x.length !== byteCount(x)) {
+    throw fieldError(w, "the Uint8Array misreports its length");
+  }
 }
 
 /** Throws unless `x` is a bigint in the int64 range. */

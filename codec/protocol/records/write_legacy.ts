@@ -4,6 +4,7 @@ import { CLASSIC, writeInt64, writeNullableBytes, type Writer } from "../wire/mo
 import type { BatchInit } from "./batch.ts";
 import { crc32 } from "./crc32.ts";
 import {
+  checkLength,
   encodeCodec,
   encodeTimestampType,
   fieldError,
@@ -34,7 +35,9 @@ export function writeMessageSet(w: Writer, init: BatchInit, magic: 0 | 1): void 
   w.at("records");
   resolved.forEach((entry, i) => {
     w.down(i);
-    writeMessage(w, magic, attributes, { ...entry, offset: entry.offset - base });
+    // Without a wrapper, the message itself has to carry the append time.
+    const timestamp = isWrapped ? entry.createTimestamp : entry.timestamp;
+    writeMessage(w, magic, attributes, { ...entry, timestamp, offset: entry.offset - base });
     w.up();
   });
 }
@@ -57,7 +60,7 @@ function writeMessage(
   w: Writer,
   magic: 0 | 1,
   attributes: number,
-  entry: Omit<ResolvedRecord, "headers">,
+  entry: Omit<ResolvedRecord, "headers" | "createTimestamp">,
 ): void {
   writeInt64(w, "offset", entry.offset);
   const sizeAt = w.reserve(4);
@@ -66,8 +69,10 @@ function writeMessage(
   w.bytes[start] = magic;
   w.bytes[start + 1] = attributes;
   if (magic === 1) writeInt64(w, "timestamp", entry.timestamp);
-  writeNullableBytes(w, "key", entry.key, CLASSIC);
-  writeNullableBytes(w, "value", entry.value, CLASSIC);
+  for (const field of ["key", "value"] as const) {
+    checkLength(w, field, entry[field]);
+    writeNullableBytes(w, field, entry[field], CLASSIC);
+  }
   w.view.setInt32(sizeAt, w.position - crcAt);
   w.view.setUint32(crcAt, crc32(w.bytes, start, w.position));
 }

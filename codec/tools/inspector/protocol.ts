@@ -4,6 +4,8 @@
 export interface ReadOptions {
   /** Whether secrets and record data are masked. */
   readonly redact: boolean;
+  /** Whether record keys, values and headers are shown although secrets are masked. */
+  readonly showRecords: boolean;
   /** Broker ports, as a hint for protocol detection. */
   readonly ports: readonly number[];
   readonly decode: "all" | "headers";

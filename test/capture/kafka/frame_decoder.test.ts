@@ -279,10 +279,15 @@ describe("An undecodable frame", () => {
       kind: "undecodable",
       direction: "response",
       reason: "malformed",
-      partial: { brokers: [{ host: "broker-1" }, { host: "broker-2" }], controllerId: 1 },
+      masked: "text",
+      partial: { brokers: [{ host: "«8 bytes»", port: 9092 }, { nodeId: 2 }], controllerId: 1 },
       failedAt: { reason: "null-not-allowed", path: ["topics"], offset },
     });
     expect(next).toMatchObject({ kind: "message", pairedWith: 4 });
+    const capture = createCapture({ requests, responses: [bad] });
+    expect(selectFrames(await decodeAll(capture, { redact: false }))[1]).toMatchObject({
+      partial: { brokers: [{ host: "broker-1" }, { host: "broker-2" }], controllerId: 1 },
+    });
     const text = new EventFormatter();
     const lines = events.flatMap((event) => text.format(event)).join("\n");
     expect(lines).toMatch(

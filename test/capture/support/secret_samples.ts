@@ -69,6 +69,8 @@ const SECRET_FIELDS: readonly (readonly [message: string, ...path: string[]])[] 
   ["IncrementalAlterConfigsRequest", "resources", "configs", "value"],
   ["DescribeConfigsResponse", "results", "configs", "value"],
   ["DescribeConfigsResponse", "results", "configs", "synonyms", "value"],
+  ["CreateTopicsRequest", "topics", "configs", "value"],
+  ["CreateTopicsResponse", "topics", "configs", "value"],
   ["EnvelopeRequest", "requestData"],
   ["EnvelopeResponse", "responseData"],
   ["PushTelemetryRequest", "metrics"],
@@ -186,6 +188,14 @@ function tokenSamples(secret: string): Sample[] {
   const first = token(ascii("n,,n=user,r=abcdef"));
   const bytes = ascii(secret);
   return [
+    {
+      name: "PLAIN after SaslHandshake v1",
+      frames: [
+        ["request", handshakeRequest(1, "PLAIN", 1)],
+        ["response", handshakeResponse(1, 1)],
+        token(ascii(`\0u\0${secret}`)),
+      ],
+    },
     { name: "PLAIN", frames: [...handshake("PLAIN"), token(ascii(`\0user\0${secret}`))] },
     {
       name: "SCRAM server",
@@ -276,6 +286,7 @@ function metadataLogs(secret: string): (readonly [name: string, batch: Uint8Arra
     ["ConfigRecord", configValue],
     ["UserScramCredentialRecord", encodeMetadataRecord(UserScramCredentialRecordCodec, scram, 0)],
     ["a short ConfigRecord", configValue.subarray(0, configValue.length - 4)],
+    ["a record of a future type", Uint8Array.from(configValue, (byte, i) => i === 1 ? 99 : byte)],
     ["a long ConfigRecord", concat(configValue, bytes)],
     [
       "a ConfigRecord of a future version",
@@ -363,7 +374,7 @@ export function canCorruptByte({ name, frames }: Sample, at: number): boolean {
   const [direction, frame] = frames.at(-1)!;
   if (direction === "request" && at >= 4 && at < 8) return false;
   if (name.startsWith("EnvelopeRequest") && at >= 20 && at < 24) return false;
-  return !name.startsWith("DescribeConfigsResponse") || frame[at] !== 1;
+  return !/^(?:DescribeConfigs|CreateTopics)Response/.test(name) || frame[at] !== 1;
 }
 
 /** Returns the events' contents together with every output format, as one string. */

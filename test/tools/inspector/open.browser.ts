@@ -134,6 +134,31 @@ browserTest("Record data is redacted in both the field tree and the hex view", a
   expect(bytes.slice(4).join("").replace(/[*\s]/g, "")).toBe("");
 });
 
+browserTest("Record contents can be shown while credentials stay masked", async () => {
+  const inspector = await openInspector();
+  await inspector.page.check("#show-records");
+  await inspector.open(ORDERS_LOG);
+  await inspector.page.locator("#events [data-index='1']").click();
+  await inspector.waitForDetails();
+  expect(await inspector.field("value").innerText()).not.toMatch(/«\d+ bytes»/);
+
+  // A PLAIN token with the password hunter2-hunter2, sent where a request is due.
+  await inspector.page.click("#toggle-start");
+  await inspector.paste(
+    "0000000b00120000000000000001630000001200110001000000010001630005504c41494e" +
+      "000000160041646d696e0068756e746572322d68756e74657232",
+  );
+  await inspector.selectRow("not a request header");
+  await inspector.waitForText("#hex", "**");
+  await inspector.page.click("text=Link…");
+  await inspector.page.locator("#link-dialog[open]").waitFor();
+  const text = await inspector.getText("#workspace");
+  expect(text).toContain("The body is masked because it could contain a secret.");
+  expect(text).not.toMatch(/hunter|68 ?75 ?6e/);
+  expect(new URL(await inspector.page.inputValue("#link-url")).hash)
+    .toBe(`#request=${btoa(`\0\0\0\x16${"*".repeat(22)}`).replaceAll("=", "")}`);
+});
+
 browserTest("A raw TCP stream of requests is decoded", async () => {
   const inspector = await openInspector();
   const request = [0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 7, 255, 255, 255, 255, 255, 255];

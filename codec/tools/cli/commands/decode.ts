@@ -124,6 +124,7 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
     decode: args.has("headers") ? "headers" : "all",
     redact: !args.has("no-redact"),
     showRecords: args.has("show-records"),
+    records: printsRecords(args) ? "records" : "batches",
   } as const;
 
   // If the text output and standard error share a terminal, a warning is not printed to both.
@@ -138,6 +139,11 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   });
   await output.print(outputFormat.flush());
   return ExitStatus.SUCCESS;
+}
+
+/** Returns whether the output contains the records of messages. If not, batches stay compressed. */
+function printsRecords(args: Arguments): boolean {
+  return args.get("details") === "all" || args.has("ndjson") && !args.has("summary");
 }
 
 function createOutputFormat(

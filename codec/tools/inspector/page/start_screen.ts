@@ -55,11 +55,12 @@ function render({ sources, isStartScreenVisible, error }: PageState, previous: P
 
 function setUpOptions(actions: Actions): void {
   const showSecrets = byId<HTMLInputElement>("show-secrets");
+  const showRecords = byId<HTMLInputElement>("show-records");
   const ports = byId<HTMLInputElement>("ports");
   const decode = byId<HTMLSelectElement>("decode");
   const orphans = byId<HTMLSelectElement>("orphans");
   // Browsers restore form values after a reload, but the page must always start with redaction on.
-  showSecrets.checked = false;
+  showSecrets.checked = showRecords.checked = false;
   ports.value = "";
   decode.value = actions.state.options.decode;
   orphans.value = actions.state.options.orphans;
@@ -70,6 +71,7 @@ function setUpOptions(actions: Actions): void {
     setInputError("ports", invalid ? `Invalid port "${invalid}". Use 1 to 65535.` : "");
     return {
       redact: !showSecrets.checked,
+      showRecords: showRecords.checked,
       ports: invalid ? [] : words.map(Number),
       decode: decode.value as ReadOptions["decode"],
       orphans: orphans.value as ReadOptions["orphans"],

@@ -71,7 +71,7 @@ export const NO_SELECTION: SelectionState = {
 
 const INITIAL_STATE: PageState = {
   ...NO_SELECTION,
-  options: { redact: true, ports: [], decode: "all", orphans: "infer" },
+  options: { redact: true, showRecords: false, ports: [], decode: "all", orphans: "infer" },
   sources: [],
   sourceId: 0,
   isStartScreenVisible: true,

@@ -2,6 +2,7 @@
 
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import { EventFormatter } from "../../../analysis/text/event_formatter.ts";
+import { describeMasking } from "../../../analysis/text/masking.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
 import type { FrameFlag, UndecodableEvent } from "../../../capture/event.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
@@ -34,6 +35,7 @@ const FLAG_DESCRIPTIONS: Readonly<Record<FrameFlag, string>> = {
   "inferred": "The request is not in the capture, so the API was inferred from the response.",
   "trailing-bytes": "There are extra bytes after the last field.",
   "late-pair": "The request was captured after the response.",
+  "ambiguous": "The response may belong to another request, whose response would hold a secret.",
   "deprecated-version": "Kafka 4.0 removed this version (KIP-896).",
   "retransmitted": "Some bytes of the frame were retransmitted.",
 };
@@ -80,6 +82,7 @@ function describeFrame(
   const codec = findBodyCodec(event);
   const extents = index.getExtents(row);
   const pairedLabel = event.direction === "request" ? "response" : "request";
+  const { masked: _, ...withoutHint } = event; // The CLI's hint names its own option.
   const details: EventDetails = {
     id,
     title: `${title} ${event.direction}`,
@@ -107,7 +110,7 @@ function describeFrame(
     expanded: listInitiallyExpanded(tree),
     // The first line of the CLI's output repeats the row, so it is dropped.
     failureReport: event.kind === "undecodable"
-      ? new EventFormatter({ details: "all", width: 100 }).format(event).slice(1).join("\n")
+      ? new EventFormatter({ details: "all", width: 100 }).format(withoutHint).slice(1).join("\n")
       : undefined,
     isFrame: true,
   };
@@ -145,6 +148,12 @@ function listFrameNotices(index: EventIndex, row: number, event: FrameEvent): No
   const warnings = index.getFrameFlags(row).map((flag) => FLAG_DESCRIPTIONS[flag]);
   const missing = index.columns.missingBytes.get(row);
   if (missing > 0) warnings.push(`The capture is missing ${formatCount(missing, "byte")} of it.`);
+  if (event.masked) {
+    warnings.push(
+      `${describeMasking(event.masked)} To see it, click Open…, select "Show everything, ` +
+        'including secrets" and apply the options.',
+    );
+  }
   const notices = warnings.map((text): Notice => ({ severity: "warning", text }));
   if (event.kind !== "message") return notices;
   const batches = (event.records ?? []).flatMap(({ batches }) => batches);

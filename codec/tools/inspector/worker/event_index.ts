@@ -12,6 +12,7 @@ import type {
   MessageEvent,
   UndecodableEvent,
 } from "../../../capture/event.ts";
+import { getUnmaskedFrame } from "../../../capture/kafka/redaction.ts";
 import type { CaptureTime } from "../../../capture/packet.ts";
 import { ABSENT, Float64Column, Int32Column, Int8Column } from "./columns.ts";
 import { getRecordTypeName } from "./format.ts";
@@ -35,6 +36,7 @@ const FRAME_FLAGS: readonly FrameFlag[] = [
   "late-pair",
   "deprecated-version",
   "retransmitted",
+  "ambiguous",
 ];
 const REASONS = [
   "unsupported-version",
@@ -42,16 +44,17 @@ const REASONS = [
   "malformed",
   "orphan",
   "short-header",
+  "invalid-header",
 ] as const;
 
-/** Bits of the `flags` column. The low eight bits are reserved for the frame flags. */
+/** Bits of the `flags` column. The low 16 bits are reserved for the frame flags. */
 export const RowFlag = {
-  HAS_ISSUES: 1 << 8,
-  HAS_TOPIC_NAMES: 1 << 9,
-  HEADER_GUESSED: 1 << 10,
-  CONTROL_BATCH: 1 << 11,
+  HAS_ISSUES: 1 << 16,
+  HAS_TOPIC_NAMES: 1 << 17,
+  HEADER_GUESSED: 1 << 18,
+  CONTROL_BATCH: 1 << 19,
   /** A valid NoOpRecord, or a valid batch that contains nothing else. */
-  NO_OP: 1 << 12,
+  NO_OP: 1 << 20,
 } as const;
 
 /** The events that are rare and small enough to be stored as objects. */
@@ -102,13 +105,15 @@ export class EventIndex {
   readonly columns = new Columns();
   /** By row. */
   readonly storedEvents = new Map<number, StoredEvent>();
-  /** The bytes of each frame by row, if the source is text and so has no file offsets. */
+  /** The unmasked bytes of each frame by row, if the source is text and so has no file offsets. */
   readonly storedFrames = new Map<number, Uint8Array>();
   /** For each row with an incomplete frame, the number of bytes before the first missing one. */
   readonly prefixLengths = new Map<number, number>();
   /** Topic names by topic ID. */
   readonly topicNames = new Map<string, string>();
   length = 0;
+  /** Whether the source is a segment or snapshot of the metadata log. */
+  isMetadataLog = false;
   /** The time of the first packet, or without packets, of the first event. */
   startTime: CaptureTime | undefined;
   readonly #storesFrames: boolean;
@@ -259,7 +264,9 @@ export class EventIndex {
       columns.errorCodeCount.set(row, errorCodes.size);
     }
     if (rawBytes && event.range.missing > 0) this.prefixLengths.set(row, rawBytes.length);
-    if (rawBytes && this.#storesFrames) this.storedFrames.set(row, rawBytes.slice());
+    if (rawBytes && this.#storesFrames) {
+      this.storedFrames.set(row, getUnmaskedFrame(rawBytes).slice());
+    }
   }
 
   /** Stores the topic names and record count of a message, and returns its row flags. */
@@ -291,6 +298,7 @@ export class EventIndex {
     const { columns } = this;
     const { value } = event;
     const name = getRecordTypeName(event);
+    if (event.metadata) this.isMetadataLog = true;
     this.#setName(row, name);
     columns.parentRow.set(row, this.findRow(event.batch));
     columns.version.set(row, event.metadata?.version);

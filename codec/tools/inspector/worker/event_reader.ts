@@ -6,7 +6,7 @@ import { decodeCapture } from "../../../capture/decode_capture.ts";
 import type { CaptureEvent, LogBatchEvent, LogRecordEvent } from "../../../capture/event.ts";
 import { KafkaTracker } from "../../../capture/kafka/kafka_tracker.ts";
 import { openBatches } from "../../../capture/kafka/record_sets.ts";
-import { ASTERISK } from "../../../capture/kafka/redaction.ts";
+import { ASTERISK, redactEvent } from "../../../capture/kafka/redaction.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
@@ -46,11 +46,19 @@ export class EventReader {
   readonly #index: EventIndex;
   readonly #options: CaptureOptions;
 
-  constructor(source: Source, index: EventIndex, redact: boolean) {
+  constructor(source: Source, index: EventIndex, options: CaptureOptions) {
+    const { redact = true, showRecords = false, limits = {} } = options;
     this.redact = redact;
     this.#source = source;
     this.#index = index;
-    this.#options = { redact, keepRaw: "always", orphans: "header", decompressors };
+    this.#options = {
+      redact,
+      showRecords,
+      limits,
+      keepRaw: "always",
+      orphans: "header",
+      decompressors,
+    };
   }
 
   /** Decodes the frame of a row. Returns `undefined` if its bytes are not available. */
@@ -80,6 +88,10 @@ export class EventReader {
         (event.enclosedBy !== undefined) === isNested
       );
     if (!frame) return undefined;
+    // The doubt about a pairing comes from other frames, which this tracker has not seen.
+    if (this.redact && index.getFrameFlags(row).includes("ambiguous")) {
+      redactEvent(frame, undefined, "body");
+    }
     const event = frame.kind === "message"
       ? await openBatches(frame, registry, this.#options)
       : frame;
@@ -96,7 +108,9 @@ export class EventReader {
     const bytes = await readBytes(this.#source, position, LOG_OVERHEAD + length);
     let batch: LogBatchEvent | undefined;
     const records: LogRecordEvent[] = [];
-    for await (const event of decodeCapture(bytes, registry, this.#options)) {
+    // One batch may not be enough to recognise the metadata log, whose secrets must stay masked.
+    const topic = this.#index.isMetadataLog && { topic: "__cluster_metadata" };
+    for await (const event of decodeCapture(bytes, registry, { ...this.#options, ...topic })) {
       if (event.kind === "batch") batch ??= event;
       if (event.kind === "record") records.push(event);
     }

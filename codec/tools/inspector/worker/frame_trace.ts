@@ -2,7 +2,6 @@
 
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
-import { ASTERISK } from "../../../capture/kafka/redaction.ts";
 import { recordFields } from "../../../protocol/catalog/field_locations.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { secrets } from "../../../protocol/catalog/secrets.ts";
@@ -44,7 +43,8 @@ export function buildSpanTree(
   otherVersion: number | undefined,
 ): { spanTree: SpanTree; notices: Notice[] } {
   const codec = findBodyCodec(event);
-  const trace = codec && traceWithCodec(codec, event, bytes, otherVersion);
+  const isTraceable = codec && event.masked !== "body";
+  const trace = isTraceable ? traceWithCodec(codec, event, bytes, otherVersion) : undefined;
   const spans = trace?.spans ?? traceUnknownFrame(event, bytes);
   const notices: Notice[] = [];
   if (trace?.omitted) {
@@ -59,10 +59,6 @@ export function buildSpanTree(
         : checkTrailingBytes(spans, bytes.length, otherVersion),
     );
   }
-  // Redaction masks the whole body of an undecodable frame, since a secret could be anywhere in it.
-  const body = bytes.subarray(event.bodyStart);
-  const isBodyRedacted = event.kind === "undecodable" && body.length > 0 &&
-    body.every((byte) => byte === ASTERISK);
   const spanTree = new SpanTree({
     spans,
     bytes,
@@ -73,7 +69,7 @@ export function buildSpanTree(
     },
     secretPaths: [...secrets, ...recordFields]
       .filter(({ message }) => message === codec?.name).map(({ path }) => path),
-    redactedFrom: isBodyRedacted ? event.bodyStart : Infinity,
+    redactedFrom: event.masked ? event.bodyStart : Infinity,
     batches: otherVersion === undefined ? findBatches(event, spans) : new Map(),
   });
   return { spanTree, notices };
@@ -104,7 +100,7 @@ function traceWithCodec(
   return traceRequestFrame(serverApi, frame, options);
 }
 
-/** Returns spans for a frame of an unknown API: its length, header and opaque body. */
+/** Returns spans for a frame whose fields are unknown or masked: its length, header and opaque body. */
 function traceUnknownFrame({ direction, bodyStart }: FrameEvent, bytes: Uint8Array): Span[] {
   const { length } = bytes;
   const spans: Span[] = [];
@@ -116,10 +112,10 @@ function traceUnknownFrame({ direction, bodyStart }: FrameEvent, bytes: Uint8Arr
 
   const view = toDataView(bytes);
   add("frame", "int32", { end: 4, role: "length", value: view.getInt32(0) });
-  const headerEnd = Math.min(Math.max(bodyStart, 8), length);
+  const headerEnd = Math.min(bodyStart, length);
   const header = add("header", "struct", { start: 4, end: headerEnd });
   for (const [name, start, size] of HEADER_FIELDS[direction]) {
-    if (start + size > length) break;
+    if (start + size > Math.min(length, bodyStart)) break;
     const value = size === 2 ? view.getInt16(start) : view.getInt32(start);
     const field = { start, end: start + size, path: [name], parent: header, value };
     add("header", size === 2 ? "int16" : "int32", field);

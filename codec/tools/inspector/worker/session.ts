@@ -1,5 +1,6 @@
 import { parseFilter } from "../../../analysis/filter/filter.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
+import { formatCount } from "../../../analysis/text/strings.ts";
 import type {
   AnnotatedByte,
   CanarySettings,
@@ -37,6 +38,8 @@ import { buildSummaryReport } from "./summary.ts";
 
 const PROGRESS_INTERVAL_MS = 120;
 const EVENTS_PER_PROGRESS_CHECK = 4_096;
+/** Bounds the index, because a small log segment can hold millions of compressed records. */
+const MAX_RECORD_ROWS = 1_000_000;
 
 /** Shared by all sessions, so that reopening a source also invalidates the page's cached rows. */
 let lastGeneration = 0;
@@ -175,7 +178,7 @@ export class Session implements SessionApi {
   }
 
   createLink(id: number): Promise<string> {
-    return exportLink(this.#index, this.#createReader(true), this.#getRow(id));
+    return exportLink(this.#index, this.#createReader({ redact: true }), this.#getRow(id));
   }
 
   getConnections(): ConnectionRow[] {
@@ -208,8 +211,8 @@ export class Session implements SessionApi {
     return row;
   }
 
-  #createReader(redact = this.#options.redact): EventReader {
-    return new EventReader(this.#source, this.#index, redact);
+  #createReader(overrides?: Partial<ReadOptions>): EventReader {
+    return new EventReader(this.#source, this.#index, { ...this.#options, ...overrides });
   }
 
   async #buildIndex(): Promise<void> {
@@ -220,7 +223,13 @@ export class Session implements SessionApi {
     const keepRaw = isText ? "always" : "on-error";
     const events = decodeSource(this.#source, { ...this.#options, keepRaw }, this.#onRead);
     this.#summary = new Summary(events);
+    let recordCount = 0;
     for await (const event of events) {
+      if (event.kind === "record" && ++recordCount > MAX_RECORD_ROWS) {
+        this.#error ??= `Only the first ${formatCount(MAX_RECORD_ROWS, "record")} are listed. ` +
+          "Select a later batch to see its records.";
+        continue;
+      }
       this.#index.startTime ??= events.statistics.start;
       this.#index.add(event);
       this.#connections.add(event);
@@ -249,6 +258,7 @@ export class Session implements SessionApi {
       let row = 0;
       for await (const event of decodeSource(this.#source, options, onRead)) {
         if (!isCurrent() || row >= this.#index.length) break;
+        if (event.id !== this.#index.columns.id.get(row)) continue; // A record that is not listed.
         if (filter(event)) matches.add(row);
         row++;
       }

@@ -25,7 +25,7 @@ export interface TracedFrame {
   readonly schemaNames: Readonly<Partial<Record<Span["part"], string | undefined>>>;
   /** The paths of the fields that redaction masks. */
   readonly secretPaths: readonly (readonly string[])[];
-  /** The offset from which all bytes are masked, or `Infinity`. */
+  /** The offset from which any `*` is a masked byte, or `Infinity`. */
   readonly redactedFrom: number;
   /** The batches of each `records` field, by formatted path. */
   readonly batches: ReadonlyMap<string, LazyChildren>;
@@ -105,7 +105,9 @@ export class SpanTree implements ByteAnnotations {
   }
 
   #isRedacted(offset: number, span: Span | undefined): boolean {
-    return offset >= this.#frame.redactedFrom || (!!span && this.#redactedSpans.has(span));
+    const { bytes, redactedFrom } = this.#frame;
+    return (offset >= redactedFrom && bytes[offset] === ASTERISK) ||
+      (!!span && this.#redactedSpans.has(span));
   }
 
   #listChildren(parent: number): number[] {
@@ -143,7 +145,9 @@ export class SpanTree implements ByteAnnotations {
     if (value === null) return "null";
     const data = spans.slice(i + 1, i + 1 + MAX_PREFIX_SPANS)
       .find(({ parent, role }) => parent === i && role === "data");
-    if (data && this.#isRedacted(data.start, data)) return formatMask(data.end - data.start);
+    if (data && data.end > data.start && this.#isRedacted(data.start, data)) {
+      return formatMask(data.end - data.start);
+    }
     if (this.#isRedacted(span.start, span)) return "redacted";
 
     if (type === "uuid") {

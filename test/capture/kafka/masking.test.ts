@@ -1,0 +1,130 @@
+import { describe, expect, it } from "vitest";
+import { EventFormatter } from "../../../codec/analysis/mod.ts";
+import type { CaptureEvent } from "../../../codec/capture/mod.ts";
+import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
+import { ConfigRecordCodec } from "../../../codec/protocol/messages/config-record.ts";
+import { encodeMetadataRecord, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import { BYTES, leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
+import { ascii, concat } from "../../support/capture_writer.ts";
+import { fromHex } from "../../support/hex.ts";
+import { request as buildRequest } from "../../tools/cli/frames.ts";
+import { decodeAll, selectFrames } from "../support/events.ts";
+import { framed, metadataRequest, metadataResponse, request, response } from "../support/frames.ts";
+import {
+  decodeSample,
+  type DirectedFrame,
+  KEEP_RAW,
+  renderAllOutputs,
+} from "../support/secret_samples.ts";
+
+/** Returns the frames' events, and checks that no output contains the secret. */
+async function decodeSafely(...frames: DirectedFrame[]) {
+  const decoded = await decodeSample(frames, KEEP_RAW);
+  expect(leaks(renderAllOutputs(decoded))).toBe(false);
+  return selectFrames([...decoded.events]);
+}
+
+function format(events: readonly CaptureEvent[]): string {
+  const formatter = new EventFormatter({ details: "all" });
+  return events.flatMap((event) => formatter.format(event)).join("\n");
+}
+
+describe("A frame that is not the presumed message", () => {
+  it("hides a PLAIN token that follows SaslHandshake v1", async () => {
+    const stream = fromHex(
+      "0000000b0012000000000000000163 0000001200110001000000010001630005504c41494e " +
+        "000000160041646d696e0068756e746572322d68756e74657232",
+    );
+    const events = await decodeAll(stream);
+    const token = selectFrames(events)[2]!;
+    expect(token).toMatchObject({ reason: "invalid-header", masked: "body" });
+    expect(token.header).toEqual({});
+    expect(token.rawBytes).toEqual(framed(ascii("*".repeat(22))));
+    expect(format(events)).toContain("Use --no-redact to show it.");
+    expect(format(await decodeAll(stream, { redact: false }))).toContain("hunter2");
+  });
+
+  it("keeps its numbers, but not its text or the frame that it swallowed", async () => {
+    const heartbeat = buildRequest(ApiKey.Heartbeat, 0, 1, { groupId: "g", generationId: 7 });
+    const login = buildRequest(ApiKey.SaslAuthenticate, 1, 2, { authBytes: BYTES });
+    const [event] = await decodeSafely(["request", framed(heartbeat.subarray(4), login)]);
+    expect(event).toMatchObject({
+      masked: "text",
+      trailingBytes: login.length,
+      message: { groupId: "«1 bytes»", generationId: 7 },
+    });
+    expect(event!.rawBytes!.subarray(event!.bodyStart))
+      .toEqual(concat(fromHex("0001 2a 00000007 0000"), ascii("*".repeat(login.length))));
+  });
+
+  it("reports where it failed, without quoting text that was read as a length", async () => {
+    const [event] = await decodeSafely(["request", request(ApiKey.Metadata, 1, 1, BYTES)]);
+    expect(event).toMatchObject({
+      apiName: "Metadata",
+      version: 1,
+      failedAt: { path: ["topics"], offset: 0 },
+    });
+    expect(format([event!])).toContain("found «4 bytes»");
+  });
+
+  // Valid as a SaslAuthenticate v2 response, and as SyncGroup v4 with the token as its assignment.
+  const login = buildRequest(ApiKey.SaslAuthenticate, 2, 1, {});
+  const sync = buildRequest(ApiKey.SyncGroup, 4, 1, {});
+  const token = response(
+    1,
+    concat(fromHex("00 0000 00 15 0000 1a"), BYTES, fromHex("0000000000000000 00")),
+  );
+  const doubts: Readonly<Record<string, DirectedFrame[]>> = {
+    "its correlation ID was repeated": [["request", sync], ["request", login], ["response", token]],
+    "an earlier response is missing": [
+      ["request", metadataRequest(0)],
+      ["request", sync],
+      ["response", token],
+    ],
+    "it was captured before its request": [["response", token], ["request", sync]],
+  };
+  for (const [doubt, frames] of Object.entries(doubts)) {
+    it(`has no fields if it also fits an API with secrets and ${doubt}`, async () => {
+      const events = await decodeSafely(...frames);
+      const event = events.find(({ direction }) => direction === "response")!;
+      expect(event).toMatchObject({ kind: "message", apiName: "SyncGroup", masked: "body" });
+      expect(event.flags).toContain("ambiguous");
+      expect(event).not.toHaveProperty("message");
+    });
+  }
+
+  it("is shown despite a repeated correlation ID if it fits no API with secrets", async () => {
+    const events = await decodeSafely(
+      ["request", metadataRequest(1)],
+      ["request", login],
+      ["response", metadataResponse(1)],
+    );
+    expect(events[2]).toMatchObject({ flags: [], message: { clusterId: "cluster" } });
+  });
+});
+
+describe("A message with credentials", () => {
+  it("has its unknown tagged fields masked", async () => {
+    const unknownTaggedFields = [{ tag: 9, data: BYTES }];
+    const login = buildRequest(ApiKey.SaslAuthenticate, 2, 1, { unknownTaggedFields });
+    const [event] = await decodeSafely(["request", login]);
+    expect(event).toMatchObject({ message: { unknownTaggedFields: [{ data: "«17 bytes»" }] } });
+  });
+
+  it("is masked as a whole if a string covers the length of the next field", async () => {
+    const configs = [{ name: `sasl.jaas.config\0\x11${SECRET}`, value: "" }];
+    const alter = buildRequest(ApiKey.AlterConfigs, 1, 1, { resources: [{ configs }] });
+    expect(await decodeSafely(["request", alter])).toMatchObject([{ masked: "body" }]);
+  });
+});
+
+describe("showRecords", () => {
+  it("masks a ConfigRecord even if the log is not recognised as the metadata log", async () => {
+    const config = { resourceType: 4, resourceName: "1", name: "ssl.key.password", value: SECRET };
+    const values = [ascii("plain"), encodeMetadataRecord(ConfigRecordCodec, config, 0)];
+    const log = encodePlainBatch({ records: values.map((value) => ({ timestamp: 1n, value })) });
+    const [, first, second] = await decodeAll(log, { showRecords: true });
+    expect(first).toMatchObject({ value: values[0] });
+    expect(second).toMatchObject({ value: `«${values[1]!.length} bytes»` });
+  });
+});
