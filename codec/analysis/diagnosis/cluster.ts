@@ -16,7 +16,7 @@ const MAX_BROKERS = 1_000;
 const MAX_NAMES = 20_000;
 const MAX_PARTITIONS = 200_000;
 const MAX_HISTORY = 10_000;
-const IPV4_ADDRESS = /^\d{1,3}(?:\.\d{1,3}){3}$/;
+const IPV4_ADDRESS = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
 const IPV6_ADDRESS = /^\[?([\da-f.]*:[\da-f.:]*)\]?$/i;
 
 /** A broker's address as Metadata or FindCoordinator reports it. */

@@ -5,10 +5,20 @@ import { elapsedMs } from "../../capture/time.ts";
 import type { FrameEvent } from "../event_fields.ts";
 import { MemoryBudget } from "../summary/counting.ts";
 import { Cluster } from "./cluster.ts";
+import { FailedAttempts } from "./failed_attempts.ts";
 import type { Observations, Rule } from "./rule.ts";
+import { AuthenticationFailure } from "./rules/authentication_failure.ts";
 import { AuthorizationFailure } from "./rules/authorization_failure.ts";
+import { BrokerDown } from "./rules/broker_down.ts";
+import { ErrorResponses } from "./rules/error_responses.ts";
+import { HotPartition } from "./rules/hot_partition.ts";
+import { IncompleteCapture } from "./rules/incomplete_capture.ts";
 import { MessageTooLarge } from "./rules/message_too_large.ts";
+import { ProtocolMismatch } from "./rules/protocol_mismatch.ts";
+import { RebalanceStorm } from "./rules/rebalance_storm.ts";
 import { Throttled } from "./rules/throttled.ts";
+import { UnreachableAdvertisedListener } from "./rules/unreachable_advertised_listener.ts";
+import { UnresponsiveBroker } from "./rules/unresponsive_broker.ts";
 import { type Connection, Traffic } from "./traffic.ts";
 import type { ExaminedTraffic, Finding } from "./types.ts";
 
@@ -41,6 +51,7 @@ export class Diagnosis {
   readonly #rules: readonly Rule[];
   #origin: CaptureTime | undefined;
   #latest = 0;
+  #connections = 0;
   #requests = 0;
   #responses = 0;
 
@@ -50,38 +61,51 @@ export class Diagnosis {
    */
   constructor(source?: Pick<CaptureReading, "observe" | "statistics">) {
     const budget = new MemoryBudget();
-    const observations = { budget, traffic: new Traffic(budget), cluster: new Cluster(budget) };
+    const traffic = new Traffic(budget);
+    const attempts = new FailedAttempts(budget, traffic);
+    const toSeconds = this.#toSeconds.bind(this);
+    const observations = { budget, traffic, attempts, cluster: new Cluster(budget), toSeconds };
     this.#statistics = source?.statistics;
     this.#observations = observations;
     // Within a severity, findings appear in this order, which puts causes before their symptoms.
     this.#rules = [
+      new UnreachableAdvertisedListener(observations),
+      new ProtocolMismatch(observations),
+      new AuthenticationFailure(observations),
+      new BrokerDown(observations),
+      new UnresponsiveBroker(observations),
       new AuthorizationFailure(observations),
       new MessageTooLarge(observations),
       new Throttled(observations),
+      new RebalanceStorm(observations),
+      new ErrorResponses(observations),
+      new HotPartition(observations),
+      new IncompleteCapture(observations, source?.statistics),
     ];
     source?.observe((event) => this.add(event));
   }
 
   /** How much traffic has been examined so far. Without any, no findings prove nothing. */
   get examined(): ExaminedTraffic {
-    const { traffic } = this.#observations;
     return {
       seconds: Math.round(this.#now * 1_000) / 1_000,
       requests: this.#requests,
       responses: this.#responses,
-      connections: traffic.connectionCount,
-      brokers: traffic.servers.size,
+      connections: this.#connections,
+      brokers:
+        [...this.#observations.traffic.servers.values()].filter(({ hasKafka }) => hasKafka).length,
     };
   }
 
   /** Examines the next event. */
   add(event: CaptureEvent): void {
     if (event.kind === "batch" || event.kind === "record") return;
-    const { traffic } = this.#observations;
+    const { traffic, attempts } = this.#observations;
     const time = this.#toSeconds("time" in event ? event.time : undefined);
     this.#latest = Math.max(this.#latest, time);
     const connection = this.#findConnection(event);
     for (const rule of this.#rules) rule.onEvent?.(event, time, connection);
+    if (event.kind === "connection") attempts.add(event, time, connection);
     if (connection === undefined) return;
 
     if (event.kind === "message" || event.kind === "undecodable") {
@@ -89,6 +113,11 @@ export class Diagnosis {
       if (event.enclosedBy === undefined) this.#addFrame(connection, event, time);
     } else if (event.kind === "gap") {
       if (event.direction === "response") traffic.dropPending(connection);
+    } else if (event.kind === "connection" && event.tls) {
+      const hasResponded = event.tls.cipherSuite !== undefined;
+      if (hasResponded) traffic.addTlsResponse(connection, { id: event.id, time });
+    } else if (event.kind === "connection" && event.state === "not-kafka") {
+      traffic.remove(event.connection);
     } else if (event.kind === "connection" && ["closed", "reset"].includes(event.state)) {
       const closure = { id: event.id, time, closedBy: event.closedBy };
       for (const rule of this.#rules) rule.onClose?.(connection, closure);
@@ -119,15 +148,19 @@ export class Diagnosis {
   #findConnection(event: CaptureEvent): Connection | undefined {
     const { traffic } = this.#observations;
     if (event.kind === "connection") {
-      return event.state === "open" || event.state === "midstream"
+      const { state, tls, server } = event;
+      const isTlsCandidate = tls && (tls.decrypted || !isWebPort(server?.port ?? Infinity));
+      return state === "open" || state === "midstream" || isTlsCandidate
         ? traffic.getConnection(event.connection, event)
         : traffic.findConnection(event.connection);
     }
+    if ("alert" in event) return traffic.findConnection(event.connection ?? -1);
     return "direction" in event ? traffic.getConnection(event.connection) : undefined;
   }
 
   #addFrame(connection: Connection, event: FrameEvent, time: number): void {
     const { traffic, cluster } = this.#observations;
+    if (connection.requests + connection.responses === 0) this.#connections++;
     const isDecoded = event.kind === "message" && event.message !== undefined;
     if (event.direction === "request") {
       if (isDecoded) this.#requests++;
@@ -140,4 +173,9 @@ export class Diagnosis {
       for (const rule of this.#rules) rule.onResponse?.(connection, response, referrals);
     }
   }
+}
+
+/** Encrypted traffic on these ports is not blamed on Kafka. */
+function isWebPort(port: number): boolean {
+  return port < 1_024 || port % 1_000 === 443;
 }

@@ -1,7 +1,9 @@
 import type { CaptureEvent } from "../../capture/event.ts";
+import type { CaptureTime } from "../../capture/packet.ts";
 import type { FrameEvent } from "../event_fields.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 import type { Cluster, Listener } from "./cluster.ts";
+import type { FailedAttempts } from "./failed_attempts.ts";
 import type { Moment } from "./evidence.ts";
 import type { Connection, Request, Response, Traffic } from "./traffic.ts";
 import type { Finding } from "./types.ts";
@@ -11,6 +13,9 @@ export interface Observations {
   readonly budget: MemoryBudget;
   readonly traffic: Traffic;
   readonly cluster: Cluster;
+  readonly attempts: FailedAttempts;
+  /** Converts a timestamp to seconds from the first packet. */
+  readonly toSeconds: (time: CaptureTime | undefined) => number;
 }
 
 /** The end of a connection. */

@@ -13,6 +13,8 @@ import { quote } from "./wording.ts";
 
 const MAX_CONNECTIONS = 50_000;
 const MAX_SERVERS = 2_000;
+const MAX_SILENCES = 100;
+const MIN_SILENCE_SECONDS = 1;
 const MAX_PENDING_PER_CONNECTION = 256;
 /** The maximum number of pending requests and of their batches, on all connections. */
 const MAX_PENDING = 100_000;
@@ -35,18 +37,31 @@ const BOOTSTRAP_APIS: ReadonlySet<number | undefined> = new Set([
   ApiKey.PushTelemetry,
 ]);
 
-/** An address that clients sent Kafka requests to. It may differ from the advertised address. */
+/** An address that clients connected to. It may differ from the advertised address. */
 export interface Server {
   /** The address and port as text. */
   readonly name: string;
   readonly endpoint: TcpEndpoint | undefined;
   /** For each client address, whether it sent more than the requests for bootstrapping. */
   readonly hosts: Map<string, boolean>;
-  firstResponse?: Moment;
+  /** Whether a Kafka message to or from it was readable, and whether it has used TLS. */
+  hasKafka?: boolean;
+  hasTls?: boolean;
+  /** The latest response. For connections that are not decrypted, the TLS handshake counts. */
   lastResponse?: Moment;
+  /** The longest silences that have ended. */
+  readonly silences: Silence[];
 }
 
-/** A connection with Kafka traffic. */
+/** A period of at least a second in which a server sent no response on any connection. */
+export interface Silence {
+  /** The last response before it. Absent for the time before the server's first response. */
+  readonly after: Moment | undefined;
+  /** The response that ended it, if there is one yet. */
+  readonly until: Moment | undefined;
+}
+
+/** A connection that has Kafka traffic, or may have because it is encrypted or still empty. */
 export interface Connection {
   readonly server: Server;
   /** The client's IP address, or `""` if the input has no addresses. */
@@ -67,6 +82,7 @@ export interface Connection {
 export interface Request extends Moment {
   readonly apiKey: number | undefined;
   readonly apiName: string;
+  readonly version: number;
   /** Whether the request was meant for this particular broker, unlike Metadata for example. */
   readonly isWork: boolean;
   /** The seconds for which the request allows the broker to wait, if it has such a field. */
@@ -99,7 +115,6 @@ export class Traffic {
   readonly servers: Table<string, Server>;
   readonly #budget: MemoryBudget;
   readonly #connections = new Map<number, Connection>();
-  #connectionCount = 0;
   #pendingCount = 0;
 
   constructor(budget: MemoryBudget) {
@@ -107,14 +122,17 @@ export class Traffic {
     this.servers = new Table(budget, MAX_SERVERS);
   }
 
-  /** The number of connections so far, including closed ones. */
-  get connectionCount(): number {
-    return this.#connectionCount;
-  }
-
   /** The connections that have not ended. */
   get connections(): Iterable<Connection> {
     return this.#connections.values();
+  }
+
+  /** Returns whether a server is probably a broker, even if none of its traffic is readable. */
+  mayBeBroker({ hasKafka, endpoint }: Server): boolean {
+    if (hasKafka || endpoint === undefined || isKafkaPort(endpoint.port)) return true;
+    const brokers = [...this.servers.values()].filter((server) => server.hasKafka);
+    return brokers.length === 0 ||
+      brokers.some((server) => server.endpoint?.address === endpoint.address);
   }
 
   /** Returns a connection, adding it if it is new. `start` is the event that opened it. */
@@ -127,21 +145,29 @@ export class Traffic {
     }
     const endpoint = start?.server;
     const name = endpoint ? formatEndpoint(endpoint) : "(unknown address)";
-    const server = this.servers.getOrAdd(name, () => ({ name, endpoint, hosts: new Map() }));
+    const server = this.servers.getOrAdd(
+      name,
+      () => ({ name, endpoint, hosts: new Map(), silences: [] }),
+    );
     const host = start?.client?.address ?? "";
     if (!server.hosts.has(host) && this.#budget.charge(1)) server.hosts.set(host, false);
     const connection = {
       server,
       host,
-      isMidstream: start?.state !== "open",
+      isMidstream: start === undefined || start.state === "midstream",
       client: host || "(unknown)",
       requests: 0,
       responses: 0,
       pending: [],
     };
     this.#connections.set(id, connection);
-    this.#connectionCount++;
     return connection;
+  }
+
+  /** Notes that a server has responded to a TLS handshake. */
+  addTlsResponse({ server }: Connection, moment: Moment): void {
+    server.hasTls = true;
+    endSilence(server, moment);
   }
 
   /** Returns a connection if it is open. */
@@ -172,6 +198,7 @@ export class Traffic {
       time,
       apiKey,
       apiName,
+      version: event.version ?? 0,
       isWork: !BOOTSTRAP_APIS.has(apiKey),
       timeout: typeof waitMs === "number" && waitMs >= 0 ? waitMs / 1_000 : undefined,
       acks: typeof acks === "number" ? acks : undefined,
@@ -180,6 +207,7 @@ export class Traffic {
 
     const { server, host, pending } = connection;
     connection.requests++;
+    server.hasKafka = true;
     if (clientId && clientId !== connection.client) connection.client = quote(clientId);
     if (apiKey === ApiKey.SaslHandshake) connection.mechanism = quote(`${mechanism ?? "unknown"}`);
     if (request.isWork && server.hosts.has(host)) server.hosts.set(host, true);
@@ -200,11 +228,11 @@ export class Traffic {
     while ((connection.pending[count]?.id ?? Infinity) <= pairedWith) count++;
     const last = this.dropPending(connection, count).at(-1);
     connection.responses++;
-    connection.server.lastResponse = { id, time };
-    connection.server.firstResponse ??= connection.server.lastResponse;
+    connection.server.hasKafka = true;
+    endSilence(connection.server, { id, time });
     // A body that was inferred or is malformed may have any value in any field.
     const isReliable = event.kind === "message" && !event.flags.includes("inferred") &&
-      !event.flags.includes("trailing-bytes");
+      !event.flags.includes("trailing-bytes") && event.message !== undefined;
     return {
       id,
       time,
@@ -214,6 +242,29 @@ export class Traffic {
       request: last?.id === pairedWith ? last : undefined,
     };
   }
+}
+
+/** Returns whether a port is one that Kafka's listeners conventionally use. */
+export function isKafkaPort(port: number): boolean {
+  return port % 10_000 >= 9_092 && port % 10_000 <= 9_098;
+}
+
+/** Returns the silences of a server that overlap a period, including one that has not ended. */
+export function findSilences(server: Server | undefined, from: number, to: number): Silence[] {
+  return [...server?.silences ?? [], { after: server?.lastResponse, until: undefined }]
+    .filter(({ after, until }) => (after?.time ?? 0) <= to && from < (until?.time ?? Infinity));
+}
+
+function endSilence(server: Server, response: Moment): void {
+  const { silences, lastResponse: after } = server;
+  if (after && response.time < after.time) return;
+  server.lastResponse = response;
+  if (after && response.time - after.time < MIN_SILENCE_SECONDS) return;
+  if (silences.length === MAX_SILENCES) {
+    const lengths = silences.map(({ after, until }) => until!.time - (after?.time ?? -Infinity));
+    silences.splice(lengths.indexOf(Math.min(...lengths)), 1);
+  }
+  silences.push({ after, until: response });
 }
 
 function listBatches(event: FrameEvent): ProducedBatch[] {

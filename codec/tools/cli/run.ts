@@ -2,6 +2,7 @@ import { OptionsError } from "../../protocol/options/options_error.ts";
 import { Arguments, describeUnknown, HELP_OPTION, usageError } from "./arguments.ts";
 import type { Command } from "./command.ts";
 import { decodeCommand } from "./commands/decode.ts";
+import { diagnoseCommand } from "./commands/diagnose.ts";
 import { podsCommand } from "./commands/pods.ts";
 import { registrationsCommand } from "./commands/registrations.ts";
 import { versionsCommand } from "./commands/versions.ts";
@@ -13,6 +14,7 @@ import { Output } from "./output.ts";
 /** All commands, in the order in which `--help` lists them. */
 export const COMMANDS: readonly Command[] = [
   decodeCommand,
+  diagnoseCommand,
   versionsCommand,
   registrationsCommand,
   podsCommand,

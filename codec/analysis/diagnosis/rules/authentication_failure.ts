@@ -1,0 +1,130 @@
+// A SASL exchange fails, or one side of a TLS handshake rejects the other's certificate.
+
+import type { CaptureEvent, TlsAlert } from "../../../capture/event.ts";
+import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { Evidence, type Moment, Names, Table } from "../evidence.ts";
+import type { Closure, Observations, Rule } from "../rule.ts";
+import type { Connection, Response, Server } from "../traffic.ts";
+import type { Finding } from "../types.ts";
+import { formatTimes, joinSentences, quote } from "../wording.ts";
+
+/** A connection that is closed later than this after a SASL token was just idle. */
+const MAX_REJECTION_SECONDS = 10;
+const CERTIFICATE_ALERT = /certificate|^(?:unknown_ca|handshake_failure|access_denied|encrypted)$/;
+const CREDENTIALS_ADVICE = "Check the client's user name and password or token, and that the " +
+  "user has credentials for this mechanism. The broker's log has the details.";
+
+interface Failure {
+  readonly mechanism: string;
+  readonly explanation: string;
+  readonly advice: string;
+  readonly isIndirect?: boolean;
+}
+
+interface Failures extends Failure {
+  readonly client: string;
+  readonly server: Server;
+  readonly servers: Names;
+  readonly evidence: Evidence;
+}
+
+export class AuthenticationFailure implements Rule {
+  readonly #observations: Observations;
+  readonly #failures: Table<string, Failures>;
+  /** The raw tokens, as sent after SaslHandshake v0, to which the broker has not responded. */
+  readonly #tokens = new WeakMap<Connection, Moment>();
+
+  constructor(observations: Observations) {
+    this.#observations = observations;
+    this.#failures = new Table(observations.budget);
+  }
+
+  onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
+    if (connection === undefined) return;
+    if (event.kind === "sasl" && event.direction === "request") {
+      this.#tokens.set(connection, { id: event.id, time });
+    } else if ("direction" in event && event.direction === "response") {
+      this.#tokens.delete(connection);
+    } else if (event.kind === "warning" && event.code === "tls-alert" && event.alert?.fatal) {
+      if (connection.responses > 0 || !CERTIFICATE_ALERT.test(event.alert.name)) return;
+      this.#add(connection, { id: event.id, time }, describeAlert(event.alert));
+    }
+  }
+
+  onResponse(connection: Connection, response: Response): void {
+    const { event: { apiKey }, errors: [error], body } = response;
+    if (error === undefined) return;
+    const mechanism = getMechanism(connection);
+    if (apiKey === ApiKey.SaslAuthenticate) {
+      const explanation = `The broker responded with ${error.name}` +
+        (error.message === null ? "." : `: ${quote(error.message)}.`);
+      this.#add(connection, response, { mechanism, explanation, advice: CREDENTIALS_ADVICE });
+    } else if (apiKey === ApiKey.SaslHandshake && error.code !== ErrorCode.ILLEGAL_SASL_STATE) {
+      const enabled = new Names((body!["mechanisms"] as string[]).map(quote));
+      this.#add(connection, response, {
+        mechanism,
+        explanation: `The broker responded with ${error.name}` +
+          (enabled.isEmpty ? "." : `, and offers ${enabled}.`),
+        advice: "Set the client's sasl.mechanism to one of the listener's sasl.enabled.mechanisms.",
+      });
+    }
+  }
+
+  onClose(connection: Connection, closure: Closure): void {
+    const token = this.#tokens.get(connection);
+    if (!token || closure.closedBy !== "server") return;
+    if (closure.time - token.time > MAX_REJECTION_SECONDS) return;
+    this.#add(connection, closure, {
+      mechanism: getMechanism(connection),
+      explanation: "The broker closed the connection after the client's token. The evidence is " +
+        "indirect, because SaslHandshake v0 has no way to report an error.",
+      advice: CREDENTIALS_ADVICE,
+    });
+  }
+
+  read(): Finding[] {
+    return [...this.#failures.values()]
+      .filter(({ server }) => this.#observations.traffic.mayBeBroker(server))
+      .map(({ client, mechanism, servers, evidence, explanation, advice, isIndirect }) => ({
+        kind: "authentication-failure",
+        severity: isIndirect ? "warning" : "error",
+        title: `Client ${client} failed to authenticate with ${mechanism}`,
+        detail: joinSentences(
+          `It failed ${formatTimes(evidence.count)} at ${servers.after("broker")}.`,
+          explanation,
+        ),
+        advice,
+        ...evidence.read(),
+      }));
+  }
+
+  #add({ client, server }: Connection, moment: Moment, failure: Failure): void {
+    const failures = this.#failures.getOrAdd(
+      `${client} ${failure.mechanism}`,
+      () => ({ ...failure, client, server, servers: new Names(), evidence: new Evidence() }),
+    );
+    failures.servers.add(server.name);
+    failures.evidence.add(moment);
+  }
+}
+
+function getMechanism({ mechanism }: Connection): string {
+  return mechanism === undefined ? "SASL" : `SASL ${mechanism}`;
+}
+
+function describeAlert({ sender, name }: TlsAlert): Failure {
+  const isIndirect = name === "encrypted";
+  return {
+    mechanism: "TLS",
+    isIndirect,
+    explanation: isIndirect
+      ? `The ${sender} ended the handshake with an encrypted alert. The evidence is indirect, but ` +
+        "that nearly always means that it rejected the certificate."
+      : `The ${sender === "server" ? "broker" : sender} sent the TLS alert ${name}.`,
+    advice: sender === "client"
+      ? "Check that the client trusts the CA of the broker's certificate, and that the " +
+        "certificate has not expired and names the host that the client connects to."
+      : "Check that the client sends a valid certificate from a CA in the broker's truststore " +
+        "(ssl.client.auth), and that both have a cipher suite in common.",
+  };
+}

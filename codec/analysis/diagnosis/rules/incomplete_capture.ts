@@ -1,0 +1,141 @@
+// Lists what the other rules could not examine, so that an unreadable capture does not look healthy.
+// These are properties of the capture, and never a fault of a client or broker.
+
+import type { CaptureEvent, CaptureStatistics } from "../../../capture/event.ts";
+import { formatCount } from "../../text/strings.ts";
+import { Evidence, Names } from "../evidence.ts";
+import type { Observations, Rule } from "../rule.ts";
+import type { Connection } from "../traffic.ts";
+import type { Finding } from "../types.ts";
+import { joinSentences } from "../wording.ts";
+
+/** A connection with fewer frames may just have been cut off by the start or end of the capture. */
+const MIN_ONE_WAY_FRAMES = 3;
+/** TLS connections that ended for these reasons had no traffic to hide. */
+const EMPTY_TLS_REASONS = ["no-server-hello", "handshake-failed", "no-data"];
+const DAMAGED_FILE_CODES = ["capture-truncated", "capture-corrupt"];
+
+type Limitation = readonly [isPresent: boolean, detail: string, advice: string];
+
+export class IncompleteCapture implements Rule {
+  readonly #observations: Observations;
+  readonly #statistics: CaptureStatistics | undefined;
+  readonly #evidence = new Evidence();
+  readonly #encrypted = new WeakSet<Connection>();
+  readonly #counts = { encrypted: 0, oneWay: 0, truncated: 0, gaps: 0, undecodable: 0 };
+  readonly #frames = { request: 0, response: 0 };
+  #tlsAdvice: string | undefined;
+  #hasTimes = false;
+  #isDamaged = false;
+
+  constructor(observations: Observations, statistics: CaptureStatistics | undefined) {
+    this.#observations = observations;
+    this.#statistics = statistics;
+  }
+
+  onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
+    const counts = this.#counts;
+    if (event.kind === "message" || event.kind === "undecodable") {
+      this.#frames[event.direction]++;
+      this.#hasTimes ||= event.time !== undefined;
+      const isUnread = event.kind === "message" ? !event.message : event.reason !== "orphan";
+      if (event.range.missing > 0) counts.truncated++;
+      else if (isUnread) counts.undecodable++;
+      else return;
+    } else if (event.kind === "gap" && /lost-segment|snaplen|encrypted/.test(event.cause)) {
+      counts.gaps++;
+    } else if (event.kind === "warning" && DAMAGED_FILE_CODES.includes(event.code)) {
+      this.#isDamaged = true;
+    } else if (event.kind === "connection" && event.tls) {
+      // The event is repeated if the keys arrive late.
+      if (connection && this.#encrypted.delete(connection)) counts.encrypted--;
+      if (event.tls.decrypted || EMPTY_TLS_REASONS.includes(event.tls.reason!)) return;
+      if (connection) this.#encrypted.add(connection);
+      counts.encrypted++;
+      this.#tlsAdvice ??= event.advice;
+    } else return;
+    this.#evidence.add({ id: event.id, time });
+  }
+
+  onClose(connection: Connection): void {
+    if (isOneWay(connection)) this.#counts.oneWay++;
+  }
+
+  read(): Finding[] {
+    const limitations = this.#listLimitations().filter(([isPresent]) => isPresent);
+    if (limitations.length === 0) return [];
+    const isEmpty = this.#frames.request + this.#frames.response === 0;
+    return [{
+      kind: "incomplete-capture",
+      severity: "info",
+      title: isEmpty ? "No Kafka traffic could be examined" : "Some traffic could not be examined",
+      detail: joinSentences(...limitations.map(([, detail]) => detail)),
+      advice: joinSentences(...new Set(limitations.map(([, , advice]) => advice))),
+      ...this.#evidence.read(),
+    }];
+  }
+
+  #listLimitations(): Limitation[] {
+    const { traffic, attempts, budget } = this.#observations;
+    const { encrypted, truncated, gaps, undecodable } = this.#counts;
+    const { request: requests, response: responses } = this.#frames;
+    const { lostPackets = 0, skipped } = this.#statistics ?? {};
+    const unread = (skipped?.unsupportedLinkPackets ?? 0) + (skipped?.unreadablePackets ?? 0);
+    const oneWay = this.#counts.oneWay + [...traffic.connections].filter(isOneWay).length;
+    const isEmpty = requests + responses === 0;
+    const lacksDirection = !isEmpty && (requests === 0 || responses === 0);
+    const unreachable = new Names(attempts.listUnreachable().map(({ name }) => name));
+    const bothWays = "Capture both directions, with a filter such as 'tcp port 9092'.";
+    const buffer = "Give tcpdump a larger buffer (-B) or a narrower filter.";
+    const warnings = "Run kafka-wire decode to see what is affected.";
+    return [
+      [
+        isEmpty && encrypted === 0,
+        "The input contains no Kafka requests or responses." +
+        (unreachable.isEmpty ? "" : ` Attempts to connect to ${unreachable} failed.`),
+        "Check the interface and the filter of the capture.",
+      ],
+      [
+        encrypted > 0,
+        `${formatCount(encrypted, "TLS connection")} could not be decrypted.`,
+        this.#tlsAdvice ?? "Pass a key log with --keylog.",
+      ],
+      [
+        lacksDirection,
+        `The capture has no ${requests === 0 ? "requests" : "responses"}.`,
+        bothWays,
+      ],
+      [
+        oneWay > 0 && !lacksDirection,
+        `${formatCount(oneWay, "connection")} had messages in only one direction.`,
+        bothWays,
+      ],
+      [
+        truncated > 0,
+        `Bytes are missing from ${formatCount(truncated, "message")}.`,
+        "Capture whole packets (tcpdump -s 0).",
+      ],
+      [gaps > 0, `The connections have ${formatCount(gaps, "gap")}.`, buffer],
+      [lostPackets > 0, `The capture tool dropped ${formatCount(lostPackets, "packet")}.`, buffer],
+      [undecodable > 0, `${formatCount(undecodable, "message")} could not be decoded.`, warnings],
+      [unread > 0, `${formatCount(unread, "packet")} could not be read.`, warnings],
+      [this.#isDamaged, "The file is truncated or corrupt.", warnings],
+      [
+        !isEmpty && !this.#hasTimes,
+        "The input has no timestamps, so delays and outages cannot be seen.",
+        "Use a pcap or pcapng file.",
+      ],
+      [
+        budget.hasOmitted,
+        "Some clients, topics or connections were left out to limit memory use.",
+        "Diagnose a shorter capture.",
+      ],
+    ];
+  }
+}
+
+function isOneWay({ requests, responses, pending }: Connection): boolean {
+  return responses === 0
+    ? pending.length >= MIN_ONE_WAY_FRAMES
+    : requests === 0 && responses >= MIN_ONE_WAY_FRAMES;
+}

@@ -1,0 +1,201 @@
+// A client's `security.protocol` does not match the listener. Kafka has no error code for most of
+// these cases. The broker closes the connection, and the point at which it does shows the cause.
+
+import type { CaptureEvent } from "../../../capture/event.ts";
+import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import type { ApiVersionsResponse } from "../../../protocol/messages/api-versions.ts";
+import { formatCount } from "../../text/strings.ts";
+import { Evidence, type Moment, Names, Table } from "../evidence.ts";
+import type { Closure, Observations, Rule } from "../rule.ts";
+import {
+  type Connection,
+  HANDSHAKE_APIS,
+  isKafkaPort,
+  type Response,
+  type Server,
+} from "../traffic.ts";
+import type { Finding } from "../types.ts";
+import { joinSentences } from "../wording.ts";
+
+/** A broker that rejects a request closes the connection sooner than this. */
+const MAX_REJECTION_SECONDS = 2;
+
+const SYMPTOMS = {
+  "plaintext-client": {
+    problem: "a plaintext client on a TLS port",
+    evidence: "sent plaintext Kafka requests to a listener that uses TLS",
+    advice: "Set the client's security.protocol to SSL or SASL_SSL, or use a plaintext listener.",
+  },
+  "tls-client": {
+    problem: "a TLS client on a plaintext port",
+    evidence: "started a TLS handshake, and the broker closed the connection without a response",
+    advice: "Use the port of a TLS listener, or set the client's security.protocol to PLAINTEXT " +
+      "or SASL_PLAINTEXT.",
+  },
+  "tls-version": {
+    problem: "no TLS version in common",
+    evidence: "started a TLS handshake that ended with the alert protocol_version",
+    advice: "Compare ssl.enabled.protocols on the client and the broker.",
+  },
+  "missing-sasl": {
+    problem: "a client without SASL on a SASL port",
+    evidence: "did not log in, and the broker closed the connection at the first request that " +
+      "needs a login",
+    advice: "Set the client's security.protocol to SASL_PLAINTEXT or SASL_SSL, and configure " +
+      "sasl.mechanism and the credentials.",
+  },
+  "unexpected-sasl": {
+    problem: "a SASL client on a port without SASL",
+    evidence: "received ILLEGAL_SASL_STATE in response to SaslHandshake",
+    advice: "Use the port of a SASL listener, or set the client's security.protocol to PLAINTEXT " +
+      "or SSL.",
+  },
+  "no-response": {
+    problem: "probably a plaintext client on a port that requires TLS or SASL",
+    evidence: "sent a plaintext request, and the broker closed the connection without a response",
+    advice: "Compare the client's security.protocol with the listener's. If a proxy or a " +
+      "forwarded port is in between, check that it can reach the broker.",
+  },
+} as const;
+
+type Symptom = keyof typeof SYMPTOMS;
+
+interface Mismatch {
+  readonly server: Server;
+  readonly symptom: Symptom;
+  readonly evidence: Evidence;
+  readonly clients: Names;
+  /** Whether a connection that got no response began with a request that needs a login. */
+  skippedHandshake?: boolean;
+}
+
+/** What a server has shown about its listener. */
+interface Behaviour {
+  usesSasl?: boolean;
+  servesWithoutSasl?: boolean;
+  hasResponded?: boolean;
+  /** The highest version of each API. A broker also closes the connection at an unknown one. */
+  versions?: ReadonlyMap<number, number>;
+}
+
+export class ProtocolMismatch implements Rule {
+  readonly #observations: Observations;
+  readonly #mismatches: Table<string, Mismatch>;
+  readonly #behaviours = new WeakMap<Server, Behaviour>();
+  readonly #encrypted = new WeakSet<Connection>();
+
+  constructor(observations: Observations) {
+    this.#observations = observations;
+    this.#mismatches = new Table(observations.budget);
+  }
+
+  onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
+    if (connection === undefined) return;
+    if (event.kind === "connection" && event.tls) {
+      this.#encrypted.add(connection);
+      if (event.tls.reason !== "no-server-hello") return;
+      this.#add("tls-client", connection, { id: event.id, time });
+    } else if (event.kind === "warning" && event.code === "tls-required") {
+      this.#add("plaintext-client", connection, { id: event.id, time });
+    } else if ("alert" in event && event.alert?.name === "protocol_version") {
+      this.#add("tls-version", connection, { id: event.id, time });
+    }
+  }
+
+  onResponse(connection: Connection, response: Response): void {
+    const { event: { apiKey }, errors, body } = response;
+    const behaviour = this.#getBehaviour(connection.server);
+    behaviour.hasResponded = true;
+    if (apiKey === ApiKey.SaslHandshake) {
+      const isUnexpected = errors[0]?.code === ErrorCode.ILLEGAL_SASL_STATE;
+      if (isUnexpected) this.#add("unexpected-sasl", connection, response);
+      else behaviour.usesSasl = true;
+    } else if (apiKey === ApiKey.ApiVersions && body && errors.length === 0) {
+      behaviour.versions ??= new Map(
+        (body as unknown as ApiVersionsResponse).apiKeys.slice(0, 200)
+          .map(({ apiKey, maxVersion }) => [apiKey, maxVersion]),
+      );
+    } else if (body && !HANDSHAKE_APIS.has(apiKey)) {
+      behaviour.servesWithoutSasl ||= !connection.isMidstream && !connection.mechanism;
+    }
+  }
+
+  onClose(connection: Connection, closure: Closure): void {
+    const { server, isMidstream, mechanism, responses, pending: [request] } = connection;
+    if (closure.closedBy !== "server" || isMidstream || mechanism || !request) return;
+    if (closure.time - request.time > MAX_REJECTION_SECONDS) return;
+    const needsLogin = !HANDSHAKE_APIS.has(request.apiKey);
+    const { versions } = this.#getBehaviour(server);
+    if (needsLogin && versions && !(request.version <= (versions.get(request.apiKey!) ?? -1))) {
+      return;
+    }
+    if (responses === 0 && !this.#encrypted.has(connection)) {
+      this.#add("no-response", connection, closure, request).skippedHandshake ||= needsLogin;
+    } else if (needsLogin) this.#add("missing-sasl", connection, closure, request);
+  }
+
+  read(): Finding[] {
+    return [...this.#mismatches.values()].flatMap((mismatch) => {
+      const { server, evidence, clients } = mismatch;
+      const verdict = this.#assess(mismatch);
+      if (verdict === undefined) return [];
+      const { problem, evidence: observation, advice } = SYMPTOMS[verdict.symptom];
+      return {
+        kind: "protocol-mismatch",
+        severity: verdict.doubt && evidence.count === 1 ? "warning" : "error",
+        title: `Protocol mismatch at ${this.#observations.cluster.describe(server)}: ${problem}`,
+        detail: joinSentences(
+          `On ${formatCount(evidence.count, "connection")}, ${clients.after("client")} ` +
+            `${observation}.`,
+          verdict.doubt && `The evidence is indirect: ${verdict.doubt}.`,
+        ),
+        advice,
+        ...evidence.read(),
+      };
+    });
+  }
+
+  /** Checks a symptom against the server's other connections. */
+  #assess(mismatch: Mismatch): { symptom: Symptom; doubt?: string } | undefined {
+    const { server, symptom, evidence, skippedHandshake } = mismatch;
+    const { usesSasl, servesWithoutSasl, hasResponded } = this.#getBehaviour(server);
+    if (!this.#observations.traffic.mayBeBroker(server)) return undefined;
+    switch (symptom) {
+      case "tls-client": {
+        if (server.hasTls) return undefined;
+        if (hasResponded) return { symptom };
+        const isLikely = evidence.count > 1 || isKafkaPort(server.endpoint?.port ?? 0);
+        const doubt = "no client got a response from this address, so it could also be a proxy " +
+          "that cannot reach its broker";
+        return isLikely ? { symptom, doubt } : undefined;
+      }
+      case "missing-sasl":
+        if (servesWithoutSasl) return undefined;
+        return usesSasl ? { symptom } : { symptom, doubt: "no client logged in at this address" };
+      case "no-response":
+        if (this.#mismatches.has(`plaintext-client ${server.name}`)) return undefined;
+        if (server.hasTls) return { symptom: "plaintext-client" };
+        if (usesSasl && skippedHandshake) return { symptom: "missing-sasl" };
+        return hasResponded || evidence.count === 1
+          ? undefined
+          : { symptom, doubt: "this address never responded, and did not say why" };
+      default:
+        return { symptom };
+    }
+  }
+
+  #add(symptom: Symptom, { server, client }: Connection, moment: Moment, request?: Moment) {
+    const create = () => ({ server, symptom, evidence: new Evidence(), clients: new Names() });
+    const mismatch: Mismatch = this.#mismatches.getOrAdd(`${symptom} ${server.name}`, create);
+    if (request) mismatch.evidence.cite(request.id);
+    mismatch.evidence.add(moment);
+    mismatch.clients.add(client);
+    return mismatch;
+  }
+
+  #getBehaviour(server: Server): Behaviour {
+    let behaviour = this.#behaviours.get(server);
+    if (behaviour === undefined) this.#behaviours.set(server, behaviour = {});
+    return behaviour;
+  }
+}

@@ -1,0 +1,244 @@
+// A group rebalances again and again because a member keeps leaving and returning, or keeps
+// requesting a rebalance.
+//
+// A rolling restart also has many departures and returns, often under one client ID. The difference
+// is that its replacements stay. So the rule links each join to the departure before it, and looks
+// for long chains.
+
+import type { CaptureEvent } from "../../../capture/event.ts";
+import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
+import { GroupHistory } from "../../groups/group_history.ts";
+import type { GroupSummary, MembershipChange } from "../../groups/types.ts";
+import { formatCount } from "../../text/strings.ts";
+import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
+import type { Observations, Rule } from "../rule.ts";
+import type { Connection, Request } from "../traffic.ts";
+import type { Finding } from "../types.ts";
+import { formatDuration, formatTimes, joinSentences, quote } from "../wording.ts";
+
+const MIN_REPEATS = 3;
+/** A member that stays longer is stable. This is three times the default `max.poll.interval.ms`. */
+const MAX_STAY_SECONDS = 900;
+/** A member that sends nothing for longer has crashed. KIP-848 does not announce its removal. */
+const MAX_HEARTBEAT_SECONDS = 12;
+/** Rebalances that are further apart on average are not a storm. */
+const MAX_SECONDS_PER_REBALANCE = 120;
+const MIN_UNEXPLAINED_REBALANCES = 5;
+/** A classic member ID is the client ID or instance ID, followed by a UUID. */
+const MEMBER_ID_SUFFIX = /-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
+
+type Change = MembershipChange & { readonly at: Moment; readonly client: string };
+
+/** The time that a member spent in the group. The capture may lack its start or its end. */
+interface Stay {
+  readonly client: string;
+  readonly memberId: string;
+  readonly join: Change | undefined;
+  departure?: Change;
+  /** When it was last active, if it has ended. */
+  end: number;
+  /** The stay that this one replaced, and the number of stays before it in that chain. */
+  previous?: Stay;
+  returns: number;
+}
+
+type Cause = Pick<Finding, "severity" | "detail" | "advice"> & {
+  readonly culprit?: string;
+  readonly evidence: Evidence;
+};
+
+export class RebalanceStorm implements Rule {
+  readonly #observations: Observations;
+  readonly #history = new GroupHistory();
+  /** When each member ID last appeared in a request. */
+  readonly #lastSeen: Table<string, { time: number }>;
+
+  constructor(observations: Observations) {
+    this.#observations = observations;
+    this.#lastSeen = new Table(observations.budget, 20_000);
+  }
+
+  onEvent(event: CaptureEvent): void {
+    this.#history.add(event);
+    if (this.#history.isIncomplete) this.#observations.budget.noteOmission();
+  }
+
+  onRequest(_connection: Connection, { time }: Request, event: FrameEvent): void {
+    const memberId = getFrameBody(event)?.["memberId"];
+    if (typeof memberId !== "string" || memberId === "") return;
+    this.#lastSeen.getOrAdd(quote(memberId), () => ({ time })).time = time;
+  }
+
+  read(now: number): Finding[] {
+    const { toSeconds } = this.#observations;
+    return this.#history.read().flatMap((group) => {
+      const generations = group.generations
+        .map(({ event, time }) => ({ id: event, time: toSeconds(time) }));
+      const changes = group.changes.map((change) => ({
+        ...change,
+        at: { id: change.event, time: toSeconds(change.time) },
+        client: quote(
+          change.instanceId ?? change.clientId ?? change.memberId.replace(MEMBER_ID_SUFFIX, ""),
+        ),
+      }));
+      const cause = findReturningMember(group, this.#listStays(changes, now)) ??
+        findRejoiningMember(changes, generations) ?? findUnseenCause(changes, generations);
+      if (cause === undefined) return [];
+      const { culprit, evidence, severity, detail, advice } = cause;
+      const rebalances = generations.filter(({ time }) => time >= evidence.start);
+      // A static member that restarts within its session causes none, and neither does a lone one.
+      if (rebalances.length < 2) return [];
+      return {
+        kind: "rebalance-storm",
+        severity,
+        title: `Group ${quote(group.groupId)} rebalanced ${formatTimes(rebalances.length)} in ` +
+          formatDuration(Math.max(evidence.end, rebalances.at(-1)!.time) - evidence.start) +
+          (culprit ? ` because of ${culprit}` : ""),
+        detail,
+        advice,
+        ...evidence.read(),
+      };
+    });
+  }
+
+  /** Returns the stays in the order in which they began. */
+  #listStays(changes: readonly Change[], now: number): Stay[] {
+    const stays: Stay[] = [];
+    const current = new Map<string, Stay>();
+    const getLastSeen = (memberId: string) => this.#lastSeen.get(quote(memberId))?.time;
+    for (const change of changes) {
+      const { type, client, memberId, at } = change;
+      if (type === "rejoined") continue;
+      let stay = type === "joined" ? undefined : current.get(memberId);
+      if (stay === undefined) {
+        const join = type === "joined" ? change : undefined;
+        stays.push(stay = { client, memberId, join, end: Infinity, returns: 0 });
+        current.set(memberId, stay);
+      }
+      if (type === "joined") continue;
+      // The replacement of a crashed member can join before the coordinator removes that member.
+      stay.end = Math.min(at.time, getLastSeen(memberId) ?? Infinity);
+      stay.departure = change;
+      current.delete(memberId);
+    }
+    for (const stay of current.values()) {
+      const lastSeen = getLastSeen(stay.memberId) ?? now;
+      if (now - lastSeen > MAX_HEARTBEAT_SECONDS) stay.end = lastSeen;
+    }
+    return stays;
+  }
+}
+
+/** Links each stay to the one that ended last before it, and returns the longest chain. */
+function findLongestChain(original: readonly Stay[]): Stay[] {
+  const stays = original.map((stay) => ({ ...stay }));
+  const ended = stays.filter(({ end, join }) => end - (join?.at.time ?? end) <= MAX_STAY_SECONDS)
+    .sort((a, b) => b.end - a.end);
+  for (const stay of stays) {
+    const { join } = stay;
+    const index = ended.findIndex((other) =>
+      join && other.end <= join.at.time && (other.join?.at.id ?? 0) < join.at.id &&
+      join.at.time - other.end <= MAX_STAY_SECONDS
+    );
+    if (index < 0) continue;
+    stay.previous = ended.splice(index, 1)[0]!;
+    stay.returns = stay.previous.returns + 1;
+  }
+  const chain = stays.sort((a, b) => b.returns - a.returns).slice(0, 1);
+  while (chain[0]?.previous) chain.unshift(chain[0].previous);
+  return chain;
+}
+
+function findReturningMember(group: GroupSummary, stays: readonly Stay[]): Cause | undefined {
+  const [own = []] = [...groupBy(stays, ({ client }) => client).values()].map(findLongestChain)
+    .sort((a, b) => b.length - a.length);
+  const hasTimedOut = ({ departure }: Stay) =>
+    departure?.type === "removed" || /poll/i.test(departure?.reason ?? "");
+  const hasOthers = group.generations.some(({ members }) => members.length > 1);
+  // Two returns are enough if other members suffer from them, or if they follow timeouts.
+  const isEnough = own.length > MIN_REPEATS ||
+    (own.length === MIN_REPEATS && (hasOthers || own.some(hasTimedOut)));
+  // Some clients generate a new client ID each time that they start.
+  const chain = isEnough ? own : findLongestChain(stays);
+  if (!isEnough && chain.length <= MIN_REPEATS) return undefined;
+
+  const evidence = new Evidence();
+  for (const { join, departure, previous } of chain) {
+    if (join && previous) evidence.add(join.at);
+    if (departure) evidence.add(departure.at);
+  }
+  const culprit = new Names(chain.map(({ client }) => client)).after("client");
+  const ended = chain.slice(0, -1);
+  const reasons = new Names(ended.flatMap(({ departure }) => departure?.reason ?? []).map(quote));
+  const hasLeft = ended.some(({ departure }) => departure?.type === "left");
+  const isClosing = ended.every(({ departure }) => /clos|unsubscr/.test(departure?.reason ?? ""));
+  return {
+    // A short job that runs several times in an otherwise empty group disturbs no other member.
+    severity: !hasOthers && (isClosing || !isEnough) ? "info" : "warning",
+    culprit,
+    evidence,
+    detail: joinSentences(
+      `${culprit} ${hasLeft ? "left" : "dropped out of"} the group and joined again ` +
+        `${formatTimes(ended.length)}, and each change moves partitions between the members.`,
+      reasons.isEmpty
+        ? "The capture does not show why, so the advice lists the usual causes."
+        : `The reason was ${reasons}.`,
+    ),
+    advice: hasLeft
+      ? "A consumer leaves when processing takes longer than max.poll.interval.ms, or when it is " +
+        "closed. Raise that interval or lower max.poll.records, and check whether it restarts."
+      : "A member is removed when it sends no heartbeat for session.timeout.ms, or does not rejoin " +
+        "within max.poll.interval.ms. Check it for crashes, long pauses and slow processing.",
+  };
+}
+
+function findRejoiningMember(
+  changes: readonly Change[],
+  generations: readonly Moment[],
+): Cause | undefined {
+  let lastMembershipChange = 0;
+  const rejoins = changes.filter(({ type, at, reason = "" }) => {
+    if (type !== "rejoined") lastMembershipChange = at.id;
+    if (type !== "rejoined" || /revok/.test(reason)) return false;
+    // In the cooperative protocol (KIP-429), members rejoin at once after giving up partitions.
+    const since = generations.filter(({ id }) => id > lastMembershipChange && id < at.id);
+    return /subscri/.test(reason) || (since.length > 1 && at.time - since.at(-1)!.time >= 1);
+  });
+  const [own = []] = [...groupBy(rejoins, ({ client }) => client).values()]
+    .sort((a, b) => b.length - a.length);
+  const evidence = own.reduce((all, { at }) => all.add(at), new Evidence());
+  if (!isFrequent(evidence, MIN_REPEATS)) return undefined;
+  const culprit = `client ${own[0]!.client}`;
+  const reasons = new Names(own.flatMap(({ reason }) => reason ?? []).map(quote));
+  return {
+    severity: "warning",
+    culprit,
+    evidence,
+    detail: joinSentences(
+      `${culprit} started a rebalance of the stable group ${formatTimes(own.length)}.`,
+      !reasons.isEmpty && `The reason was ${reasons}.`,
+    ),
+    advice: "Check whether the application calls subscribe() or enforceRebalance() repeatedly, " +
+      "and whether the topics that match its subscription keep changing.",
+  };
+}
+
+function findUnseenCause(
+  changes: readonly Change[],
+  generations: readonly Moment[],
+): Cause | undefined {
+  const evidence = generations.slice(1).reduce((all, moment) => all.add(moment), new Evidence());
+  if (!isFrequent(evidence, changes.length + MIN_UNEXPLAINED_REBALANCES)) return undefined;
+  return {
+    severity: "info",
+    evidence,
+    detail: `The capture shows only ${formatCount(changes.length, "change")} of membership, so ` +
+      "the cause is probably a member on another host. A deployment looks the same from here.",
+    advice:
+      "Capture on the group's coordinator, or read the reasons for the rebalances in its log.",
+  };
+}
+
+function isFrequent({ count, duration }: Evidence, minCount: number): boolean {
+  return count >= minCount && duration / (count - 1) <= MAX_SECONDS_PER_REBALANCE;
+}

@@ -1,0 +1,234 @@
+// A broker is unresponsive if it sends nothing on any connection while a response is due.
+//
+// A broker handles one request per connection at a time, so only the oldest can be due, and only
+// after the time for which it lets the broker wait. A wait counts when it ends on its own
+// connection. By then the decoder has reported any lost packets, which cancel it.
+
+import { ApiKey } from "../../../protocol/catalog/constants.ts";
+import { getThrottleTimeMs } from "../../event_fields.ts";
+import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
+import type { Closure, Observations, Rule } from "../rule.ts";
+import {
+  type Connection,
+  findSilences,
+  type Request,
+  type Response,
+  type Server,
+} from "../traffic.ts";
+import type { Finding } from "../types.ts";
+import { formatDuration, joinSentences } from "../wording.ts";
+
+/** Shorter silences are common on a loaded machine. */
+const MIN_SILENT_SECONDS = 3;
+/** Shorter waits do not count, for example those of a client that is shutting down. */
+const MIN_WAIT_SECONDS = 0.9;
+/** A response in more packets than this may have been slow to transfer rather than late. */
+const MAX_RESPONSE_PACKETS = 50;
+/** The default of `offsets.commit.timeout.ms`, for which a coordinator waits for its replicas. */
+const COORDINATOR_WRITE_SECONDS = 5;
+
+/** The APIs that a broker responds to without waiting for anything. */
+const IMMEDIATE_APIS: ReadonlySet<number | undefined> = new Set([
+  ApiKey.ApiVersions,
+  ApiKey.SaslHandshake,
+  ApiKey.Metadata,
+  ApiKey.FindCoordinator,
+  ApiKey.ListOffsets,
+  ApiKey.Heartbeat,
+  ApiKey.OffsetFetch,
+  ApiKey.DescribeCluster,
+]);
+
+/** The APIs that wait for other members or for data, for a time that may not be known. */
+const LONG_POLL_APIS: ReadonlySet<number | undefined> = new Set([
+  ApiKey.Fetch,
+  ApiKey.ShareFetch,
+  ApiKey.JoinGroup,
+  ApiKey.SyncGroup,
+]);
+
+/** The time for which one request was overdue during one silence of its server. */
+interface Wait {
+  readonly server: Server;
+  /** Identifies the silence: the ID of the response before it, or 0. */
+  readonly silence: number;
+  readonly evidence: Evidence;
+  readonly clients: Names;
+  readonly apis: Names;
+  /** Whether the request may have waited for other brokers. `maybe` if the replicas are unknown. */
+  readonly needsReplicas: "no" | "maybe" | "yes";
+}
+
+export class UnresponsiveBroker implements Rule {
+  readonly #observations: Observations;
+  /** The waits that have ended, merged by silence. */
+  readonly #waits: Table<string, Wait>;
+  /** When the broker could start on each connection's next request. */
+  readonly #readyAt = new WeakMap<Connection, number>();
+  /** Servers whose clients got past the handshake although no response was captured. */
+  readonly #oneWayServers = new WeakSet<Server>();
+
+  constructor(observations: Observations) {
+    this.#observations = observations;
+    this.#waits = new Table(observations.budget, 10_000);
+  }
+
+  onRequest(connection: Connection, request: Request): void {
+    if (connection.responses === 0 && !isOpening(connection)) {
+      this.#oneWayServers.add(connection.server);
+    }
+    // Without a response, a client is not told that it is being throttled.
+    if (request.acks === 0) this.#readyAt.set(connection, Infinity);
+  }
+
+  onResponse(connection: Connection, response: Response): void {
+    const { request, event, time } = response;
+    const throttleSeconds = getThrottleTimeMs(event) / 1_000;
+    // Before KIP-219, a broker delayed the throttled response itself.
+    if (request && throttleSeconds === 0 && event.packets.length <= MAX_RESPONSE_PACKETS) {
+      this.#addWaits(this.#waits, connection, request, response);
+    }
+    this.#readyAt.set(connection, throttleSeconds > 0 ? Infinity : time);
+  }
+
+  onClose(connection: Connection, closure: Closure): void {
+    this.#addPendingWaits(this.#waits, connection, closure);
+  }
+
+  read(now: number): Finding[] {
+    const { traffic, attempts, budget } = this.#observations;
+    const open = new Table<string, Wait>(budget, 10_000);
+    for (const connection of traffic.connections) {
+      this.#addPendingWaits(open, connection, { id: connection.pending[0]?.id ?? 0, time: now });
+    }
+    const { outages } = attempts.classify(now);
+    const down = new Set(outages.map(({ name, after }) => `${name} ${after?.id ?? 0}`));
+    const waits = [...this.#waits.values(), ...open.values()]
+      .filter(({ server }) => server.lastResponse || !this.#oneWayServers.has(server));
+    const silences = [...groupBy(waits, ({ server, silence }) => `${server.name} ${silence}`)]
+      .flatMap(([key, waits]) => down.has(key) ? [] : this.#mergeWaits(waits) ?? []);
+
+    // Produce requests that wait for a dead or silent replica are a symptom of that.
+    const causes = [
+      ...outages.map(({ after, until }) => ({ start: after?.time ?? 0, end: until?.time ?? now })),
+      ...silences.flatMap(({ needsReplicas, evidence }) => needsReplicas === "no" ? evidence : []),
+    ];
+    const unexplained = silences.filter(({ needsReplicas, evidence }) =>
+      needsReplicas === "no" ||
+      !causes.some(({ start, end }) => start <= evidence.end && evidence.start <= end)
+    );
+    return [...groupBy(unexplained, ({ server }) => server).values()]
+      .map((silences) => this.#describe(silences, now));
+  }
+
+  #addPendingWaits(waits: Table<string, Wait>, connection: Connection, end: Moment): void {
+    const [oldest] = connection.pending;
+    // Otherwise, the capture may lack the connection's responses altogether.
+    if (oldest && (connection.responses > 0 || isOpening(connection))) {
+      this.#addWaits(waits, connection, oldest, end);
+    }
+  }
+
+  #addWaits(waits: Table<string, Wait>, connection: Connection, request: Request, end: Moment) {
+    const { server, client } = connection;
+    const due = Math.max(request.time, this.#readyAt.get(connection) ?? 0) + getAllowance(request);
+    if (!(end.time - due >= MIN_WAIT_SECONDS)) return;
+    for (const { after, until } of findSilences(server, due, end.time)) {
+      const from = Math.max(due, after?.time ?? 0);
+      const to = Math.min(end.time, until?.time ?? Infinity);
+      if (to - from < MIN_WAIT_SECONDS) continue;
+      const silence = after?.id ?? 0;
+      const needsReplicas = this.#needsReplicas(request);
+      const wait = waits.getOrAdd(`${server.name} ${silence} ${needsReplicas}`, () => ({
+        server,
+        silence,
+        needsReplicas,
+        evidence: new Evidence(),
+        clients: new Names(),
+        apis: new Names(),
+      }));
+      wait.evidence.add({ id: request.id, time: from }).add({ id: end.id, time: to });
+      wait.clients.add(client);
+      wait.apis.add(request.apiName);
+    }
+  }
+
+  #needsReplicas({ acks, batches }: Request): Wait["needsReplicas"] {
+    if (acks !== -1) return "no";
+    const counts = batches.map(({ topic, partition }) =>
+      this.#observations.cluster.getPartitions(topic)?.get(partition)?.inSyncReplicas
+    );
+    if (counts.some((count = 0) => count > 1)) return "yes";
+    return counts.length === 0 || counts.includes(undefined) ? "maybe" : "no";
+  }
+
+  /** Merges the waits of one silence. Returns `undefined` if they are too short to report. */
+  #mergeWaits(waits: readonly Wait[]): Wait | undefined {
+    const merge = (waits: readonly Wait[]) =>
+      waits.reduce((merged, { evidence }) => merged.merge(evidence), new Evidence());
+    const { server, silence } = waits[0]!;
+    const evidence = merge(waits);
+    if (evidence.duration < MIN_SILENT_SECONDS) return undefined;
+    const [clients, apis] = [new Names(), new Names()];
+    for (const wait of waits) {
+      clients.merge(wait.clients);
+      apis.merge(wait.apis);
+    }
+    const isProven = waits.some(({ needsReplicas }) => needsReplicas === "no") ||
+      this.#findRemoval(server, evidence) !== undefined;
+    const isReplicated = waits.some(({ needsReplicas }) => needsReplicas === "yes");
+    const needsReplicas = isProven ? "no" : isReplicated ? "yes" : "maybe";
+    return { server, silence, evidence, clients, apis, needsReplicas };
+  }
+
+  #findRemoval(server: Server, { start, end }: Evidence): Moment | undefined {
+    const { cluster } = this.#observations;
+    const nodeId = cluster.removals.length > 0 ? cluster.findNodeId(server) : undefined;
+    return cluster.removals.find((removal) =>
+      removal.nodeId === nodeId && removal.time >= start && removal.time <= end + 1
+    );
+  }
+
+  #describe(silences: readonly Wait[], now: number): Finding {
+    const proven = silences.filter(({ needsReplicas }) => needsReplicas === "no");
+    const reported = [...proven.length > 0 ? proven : silences]
+      .sort((a, b) => b.evidence.duration - a.evidence.duration);
+    const { server, silence, evidence, clients, apis, needsReplicas } = reported[0]!;
+    const removal = this.#findRemoval(server, evidence);
+    const broker = this.#observations.cluster.describe(server);
+    const isOngoing = silence === (server.lastResponse?.id ?? 0);
+    return {
+      kind: "unresponsive-broker",
+      severity: ({ no: "error", maybe: "warning", yes: "info" } as const)[needsReplicas],
+      title: joinSentences(`${broker} did not respond for ${formatDuration(evidence.duration)}`),
+      detail: joinSentences(
+        `From ${formatDuration(evidence.start)} to ${formatDuration(evidence.end)} it sent no ` +
+          `response on any connection, while ${clients.after("client")} waited for ${apis}.`,
+        needsReplicas === "no"
+          ? "Long polls and throttling do not explain the wait."
+          : "The evidence is indirect: with acks=all, it may have been waiting for a replica.",
+        removal && `Metadata no longer listed it at ${formatDuration(removal.time)}.`,
+        isOngoing && `It had not responded when the capture ended at ${formatDuration(now)}.`,
+        reported.length > 1 && `This was the longest of ${reported.length} such silences.`,
+      ),
+      advice: needsReplicas === "no"
+        ? "Look on the broker for a long garbage collection, a stalled disk, or a paused process " +
+          "or virtual machine. If there was none, check the network path for dropped packets."
+        : "Check this broker and the followers of its partitions for pauses, and look for " +
+          "under-replicated partitions.",
+      ...reported.reduce((all, wait) => all.merge(wait.evidence), new Evidence()).read(),
+    };
+  }
+}
+
+/** Returns whether a new connection has sent only its first request, which needs no response yet. */
+function isOpening({ isMidstream, requests, pending }: Connection): boolean {
+  return !isMidstream && requests === 1 && pending[0]?.apiKey === ApiKey.ApiVersions;
+}
+
+/** Returns the seconds for which a healthy broker may hold a request. */
+function getAllowance({ apiKey, timeout }: Request): number {
+  if (apiKey === ApiKey.Produce || IMMEDIATE_APIS.has(apiKey)) return 0;
+  if (LONG_POLL_APIS.has(apiKey) || apiKey === ApiKey.CreateTopics) return timeout ?? Infinity;
+  return Math.max(timeout ?? 0, COORDINATOR_WRITE_SECONDS);
+}

@@ -1,0 +1,50 @@
+import { Diagnosis, formatDiagnosis } from "../../../analysis/mod.ts";
+import { CAPTURE_OPTIONS, CaptureInput, MAX_CAPTURE_FILES } from "../capture_input.ts";
+import type { Command } from "../command.ts";
+import { ExitStatus } from "../errors.ts";
+import { formatJsonLine } from "../json_line.ts";
+
+const MAX_WIDTH = 100;
+
+/** `kafka-wire diagnose` prints what is wrong in a capture. */
+export const diagnoseCommand: Command = {
+  name: "diagnose",
+  operands: "FILE...",
+  summary: "Say what is wrong in a capture, and what to do about it.",
+  description: `Usage: kafka-wire diagnose [OPTIONS] FILE...
+
+Looks for wrong advertised listeners, brokers that are down or silent, rebalance storms, failed
+logins, denied requests, TLS and SASL mismatches, throttling, oversized batches, hot partitions and
+persistent errors. The most severe findings come first, and causes come before their symptoms.
+
+FILE is any capture that "kafka-wire decode" accepts. Times are seconds from the first packet, and
+events have the numbers that "kafka-wire decode" prints.
+
+Examples:
+  kafka-wire diagnose kafka.pcap
+  tcpdump -i any -U -w - 'tcp port 9092' | kafka-wire diagnose -    # Press Ctrl-C for the result.
+  kafka-wire diagnose --json kafka.pcap | jq '.findings[] | select(.severity != "info")'`,
+  options: [
+    { name: "json", description: "Print one JSON object with all findings." },
+    ...CAPTURE_OPTIONS,
+  ],
+  maxFiles: MAX_CAPTURE_FILES,
+
+  async run(args, io, output) {
+    const input = await CaptureInput.open(args, io, output, {
+      records: "batches",
+      keepRaw: "never",
+    });
+    const diagnosis = new Diagnosis(input.reading);
+    // The findings cover the decoder's warnings, so these are not printed.
+    await input.print(() => []);
+    const findings = diagnosis.read();
+    const { examined } = diagnosis;
+    await output.print(
+      args.has("json")
+        ? [formatJsonLine({ findings, examined })]
+        : formatDiagnosis(findings, examined, Math.min(io.columns ?? MAX_WIDTH, MAX_WIDTH)),
+    );
+    return ExitStatus.SUCCESS;
+  },
+};
