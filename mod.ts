@@ -2,7 +2,8 @@
  * Apache Kafka's wire protocol for Deno, Node, Bun and browsers.
  *
  * This entry has the codecs for BrokerRegistration, RegisterBrokerRecord, Metadata, DescribeCluster
- * and DescribeConfigs, the functions for frames, the error classes, the `Connection` state machine
+ * and DescribeConfigs, Kafka's constants, the functions for frames and UUIDs, the
+ * error classes, the `Connection` state machine
  * and redirect rules. The other messages are in `kafka-wire/messages`, and the promise-based
  * clients are in `kafka-wire/node` and `kafka-wire/deno`.
  *
@@ -25,6 +26,8 @@ export * from "./codec/protocol/messages/describe-configs.ts";
 export * from "./codec/protocol/messages/metadata.ts";
 export * from "./codec/protocol/messages/register-broker-record.ts";
 export { ApiKey, ErrorCode } from "./codec/protocol/catalog/constants.ts";
+export * from "./codec/protocol/enums.ts";
+export { randomUuid, toKafkaUuid, toStandardUuid, toUuidBytes } from "./codec/protocol/uuids.ts";
 export {
   type Api,
   type Bytes,

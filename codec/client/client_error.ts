@@ -1,3 +1,4 @@
+import type { ResponseError } from "../protocol/response/find_errors.ts";
 import type { Route } from "./cluster/inputs.ts";
 import type { ConnectionPhase, RequestFailureReason } from "./connection/effects.ts";
 import type { Endpoint } from "./redirect/decision.ts";
@@ -16,6 +17,7 @@ import type { Endpoint } from "./redirect/decision.ts";
  * | `ALL_NODES_DOWN` | Every bootstrap server failed. |
  * | `QUEUE_FULL` | Too many calls are pending. |
  * | `FRAME_TOO_LARGE` | The request is larger than `receiveMaxFrameBytes`. |
+ * | `ERROR_RESPONSE` | `throwOnError` or `callWithRetries` found an error code in a response. |
  * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. |
  * | `CLOSED` | The client is closed. |
  */
@@ -28,6 +30,7 @@ export type ClientErrorReason =
   | "ALL_NODES_DOWN"
   | "QUEUE_FULL"
   | "FRAME_TOO_LARGE"
+  | "ERROR_RESPONSE"
   | "ABORTED"
   | "CLOSED";
 
@@ -35,7 +38,7 @@ export type ClientErrorReason =
  * Thrown when a client cannot connect or authenticate, or when a call gets no response.
  *
  * It contains names, addresses and codes but no credentials or message contents, so it is safe to
- * log. Error codes inside a response are not thrown; check the response's `errorCode` fields.
+ * log. `client.call` does not throw the error codes inside a response, but `throwOnError` does.
  *
  * @example
  * ```ts
@@ -70,8 +73,10 @@ export class ClientError extends Error {
   declare readonly route?: Route | undefined;
   /** For a cluster client, the node that the request was last sent to or meant for. */
   declare readonly nodeId?: number | undefined;
-  /** For a cluster client, the Kafka error code of the last response that caused a retry. */
+  /** The Kafka error code of an `ERROR_RESPONSE`, or of the last response that caused a retry. */
   declare readonly errorCode?: number | undefined;
+  /** For `ERROR_RESPONSE`, every error in the response. */
+  declare readonly errors?: readonly ResponseError[] | undefined;
 
   /** Creates the error. `details` sets its properties, and `sent` defaults to `"no"`. */
   constructor(

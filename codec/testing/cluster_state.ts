@@ -1,6 +1,7 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
+import { ConfigResourceType } from "../protocol/enums.ts";
 import { formatUuid } from "../protocol/wire/uuid.ts";
-import { ConfigStore, type FakeConfigs, ResourceType } from "./config_store.ts";
+import { ConfigStore, type FakeConfigs } from "./config_store.ts";
 import { PartitionLog } from "./partition_log.ts";
 
 /** A broker as the cluster's metadata describes it. Tests can modify it at any time. */
@@ -173,12 +174,12 @@ export class StaticClusterState implements ClusterState {
       },
     };
     this.#topics.set(name, topic);
-    this.configs.set(ResourceType.TOPIC, name, configs);
+    this.configs.set(ConfigResourceType.TOPIC, name, configs);
     return topic;
   }
 
   deleteTopic(name: string): boolean {
-    this.configs.delete(ResourceType.TOPIC, name);
+    this.configs.delete(ConfigResourceType.TOPIC, name);
     return this.#topics.delete(name);
   }
 

@@ -1,37 +1,17 @@
-/** Kafka's `ConfigResource.Type`. */
-export const ResourceType = {
-  TOPIC: 2,
-  BROKER: 4,
-  BROKER_LOGGER: 8,
-  CLIENT_METRICS: 16,
-  GROUP: 32,
-} as const;
-
-/** Kafka's `DescribeConfigsResponse.ConfigSource`. */
-export const ConfigSource = {
-  TOPIC: 1,
-  DYNAMIC_BROKER: 2,
-  DYNAMIC_DEFAULT_BROKER: 3,
-  STATIC_BROKER: 4,
-  DEFAULT: 5,
-  DYNAMIC_BROKER_LOGGER: 6,
-  CLIENT_METRICS: 7,
-  GROUP: 8,
-} as const;
+import { ConfigResourceType, ConfigSource, ConfigType } from "../protocol/enums.ts";
 
 const DYNAMIC_SOURCES = new Map<number, number>([
-  [ResourceType.TOPIC, ConfigSource.TOPIC],
-  [ResourceType.BROKER, ConfigSource.DYNAMIC_BROKER],
-  [ResourceType.BROKER_LOGGER, ConfigSource.DYNAMIC_BROKER_LOGGER],
-  [ResourceType.CLIENT_METRICS, ConfigSource.CLIENT_METRICS],
-  [ResourceType.GROUP, ConfigSource.GROUP],
+  [ConfigResourceType.TOPIC, ConfigSource.TOPIC_CONFIG],
+  [ConfigResourceType.BROKER, ConfigSource.DYNAMIC_BROKER_CONFIG],
+  [ConfigResourceType.BROKER_LOGGER, ConfigSource.DYNAMIC_BROKER_LOGGER_CONFIG],
+  [ConfigResourceType.CLIENT_METRICS, ConfigSource.CLIENT_METRICS_CONFIG],
+  [ConfigResourceType.GROUP, ConfigSource.GROUP_CONFIG],
 ]);
 
-const CONFIG_TYPE_STRING = 2;
 const ENTRY_DEFAULTS = {
   isSensitive: false,
   readOnly: false,
-  type: CONFIG_TYPE_STRING,
+  type: ConfigType.STRING,
   documentation: null,
 };
 
@@ -72,7 +52,7 @@ export class ConfigStore {
   /** Sets configs of a resource. Each config can have one value per source. */
   set(resourceType: number, resourceName: string, configs: FakeConfigs): void {
     const defaultSource = isSingleBroker(resourceType, resourceName)
-      ? ConfigSource.STATIC_BROKER
+      ? ConfigSource.STATIC_BROKER_CONFIG
       : getDynamicSource(resourceType, resourceName);
     for (const [name, config] of Object.entries(configs)) {
       const fields = typeof config === "string" ? { value: config } : config;
@@ -98,7 +78,7 @@ export class ConfigStore {
     const entries = [...this.#get(resourceType, resourceName)];
     if (isSingleBroker(resourceType, resourceName)) entries.push(...this.#get(resourceType, ""));
     // Lower source IDs take precedence, except that the IDs after DEFAULT are dynamic sources.
-    const rank = ({ source }: ConfigEntry) => source > ConfigSource.DEFAULT ? 0 : source;
+    const rank = ({ source }: ConfigEntry) => source > ConfigSource.DEFAULT_CONFIG ? 0 : source;
     const byName = new Map<string, ConfigEntry[]>();
     for (const entry of entries.sort((a, b) => rank(a) - rank(b))) {
       byName.set(entry.name, [...byName.get(entry.name) ?? [], entry]);
@@ -130,11 +110,11 @@ export function isResourceType(resourceType: number): boolean {
 }
 
 function isSingleBroker(resourceType: number, resourceName: string): boolean {
-  return resourceType === ResourceType.BROKER && resourceName !== "";
+  return resourceType === ConfigResourceType.BROKER && resourceName !== "";
 }
 
 function getDynamicSource(resourceType: number, resourceName: string): number {
-  return resourceType === ResourceType.BROKER && resourceName === ""
-    ? ConfigSource.DYNAMIC_DEFAULT_BROKER
-    : DYNAMIC_SOURCES.get(resourceType) ?? ConfigSource.DEFAULT;
+  return resourceType === ConfigResourceType.BROKER && resourceName === ""
+    ? ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
+    : DYNAMIC_SOURCES.get(resourceType) ?? ConfigSource.DEFAULT_CONFIG;
 }

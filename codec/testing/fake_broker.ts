@@ -1,3 +1,4 @@
+import { ConfigResourceType } from "../protocol/enums.ts";
 import { findApi } from "../protocol/frame/headers.ts";
 import type { BrokerRegistrationRequest } from "../protocol/messages/broker-registration.ts";
 import {
@@ -15,7 +16,7 @@ import {
   type FakeTopicInit,
   StaticClusterState,
 } from "./cluster_state.ts";
-import { type FakeConfigs, ResourceType } from "./config_store.ts";
+import { type FakeConfigs } from "./config_store.ts";
 import {
   BrokerSession,
   type FakeSession,
@@ -110,7 +111,7 @@ export class FakeBroker {
     this.cluster = options.cluster ?? new StaticClusterState(options.clusterId);
     if (!options.cluster) populateCluster(this.cluster, options);
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
-    this.cluster.configs.set(ResourceType.BROKER, `${nodeId}`, options.configs ?? {});
+    this.cluster.configs.set(ConfigResourceType.BROKER, `${nodeId}`, options.configs ?? {});
     for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
     this.#host = {
       broker: this,
@@ -262,5 +263,5 @@ export function populateCluster(cluster: ClusterState, options: FakeBrokerOption
   const { nodes = [], topics = [], defaultConfigs = {} } = options;
   for (const node of nodes) cluster.addNode(node);
   for (const topic of topics) cluster.createTopic(topic);
-  cluster.configs.set(ResourceType.BROKER, "", defaultConfigs);
+  cluster.configs.set(ConfigResourceType.BROKER, "", defaultConfigs);
 }

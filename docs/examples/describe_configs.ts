@@ -3,23 +3,25 @@
 //   deno run --allow-net --allow-sys docs/examples/describe_configs.ts localhost:9092 1
 
 import process from "node:process";
+import { ConfigResourceType, ConfigSource } from "kafka-wire";
 import { connectBroker } from "kafka-wire/node";
 import { DescribeConfigs } from "kafka-wire/messages/describe-configs";
-
-const BROKER = 4; // ConfigResource.Type.BROKER
-const DEFAULT_CONFIG = 5; // ConfigSource.DEFAULT_CONFIG
 
 const [bootstrap, brokerId = "1"] = process.argv.slice(2);
 if (bootstrap === undefined) throw new Error("Usage: describe_configs.ts HOST:PORT [NODE]");
 const { hostname: host, port } = new URL(`kafka://${bootstrap}`);
 const client = await connectBroker({ host, port: Number(port) });
 
-const resource = { resourceType: BROKER, resourceName: brokerId, configurationKeys: null };
+const resource = {
+  resourceType: ConfigResourceType.BROKER,
+  resourceName: brokerId,
+  configurationKeys: null,
+};
 const { results } = await client.call(DescribeConfigs, { resources: [resource] });
 for (const { errorCode, errorMessage, configs } of results) {
   if (errorCode !== 0) throw new Error(`Cannot describe broker ${brokerId}: ${errorMessage}`);
   for (const { name, value, configSource } of configs) {
-    if (configSource !== DEFAULT_CONFIG) console.log(`${name}=${value ?? ""}`);
+    if (configSource !== ConfigSource.DEFAULT_CONFIG) console.log(`${name}=${value ?? ""}`);
   }
 }
 await client.close();

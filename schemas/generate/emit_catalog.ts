@@ -27,6 +27,7 @@ export function emitEntry(files: readonly MessageFile[]): string {
  *
  * @module
  */
+export * from "../enums.ts";
 export * from "./constants.ts";
 export * from "./error_codes.ts";
 export * from "./registry.ts";

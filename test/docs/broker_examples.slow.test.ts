@@ -39,12 +39,6 @@ describe("the example program", () => {
         .toBe(`${clusterLine}\n`);
     }));
 
-  it("produce_consume.ts reads back the records that it produced", () =>
-    withFakeBroker(async (address) => {
-      expect(await runExample("produce_consume.ts", address, "orders", "one", "two"))
-        .toBe("2 records at offset 0\n0: one\n1: two\n");
-    }));
-
   it("port_forward.ts names the advertised and redirected addresses when it cannot connect", async () => {
     const { port } = await findFreeEndpoint();
     const rule = `*.invalid => 127.0.0.1:${port}`;
@@ -60,8 +54,11 @@ describe("the example program", () => {
     "list_brokers.ts": "HOST:PORT",
     "list_cluster.ts": "HOST:PORT,…",
     "port_forward.ts": "HOST:PORT [RULE]",
-    "produce_consume.ts": "HOST:PORT TOPIC LINE…",
-    "produce_idempotently.ts": "HOST:PORT,… TOPIC [COUNT]",
+    "producer.ts": "HOST:PORT,… TOPIC",
+    "consumer.ts": "HOST:PORT,… TOPIC GROUP",
+    "classic_consumer.ts": "HOST:PORT,… TOPIC GROUP",
+    "transactional_loop.ts": "HOST:PORT,… INPUT OUTPUT ID",
+    "lag.ts": "HOST:PORT,… GROUP",
     "read_topic.ts": "HOST:PORT,… TOPIC [RULES]",
   };
   for (const [file, usage] of Object.entries(USAGES)) {

@@ -7,6 +7,7 @@ import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { InitProducerIdServer } from "../../codec/protocol/messages/init-producer-id.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker, FakeCluster, type FakeTopicInit, serve } from "../../codec/testing/mod.ts";
+import { Program } from "../support/program.ts";
 import { runExample } from "./run_example.ts";
 
 /** Serves a fake broker on a free port. It advertises a host name that cannot be resolved. */
@@ -84,7 +85,7 @@ describe("the example program", () => {
         .toBe("0/0: a0\n0/1: b0\n1/0: a1\n1/1: b1\n");
     }));
 
-  it("produce_idempotently.ts writes each record once although the leader drops connections", () =>
+  it("producer.ts writes each record once although the leader drops connections", () =>
     withBrokers({ name: "orders", assignments: [[2]] }, async (first, leader) => {
       // A cluster that has just started returns this error until it has producer IDs.
       const errorCodes: number[] = [ErrorCode.COORDINATOR_LOAD_IN_PROGRESS];
@@ -99,8 +100,8 @@ describe("the example program", () => {
       }
       leader.injectFault({ kind: "hangUp", times: 2 });
       leader.injectFault({ kind: "close", api: "Produce", times: 2 }); // Closes after the append.
-      expect(await runExample("produce_idempotently.ts", `127.0.0.1:${first.port}`, "orders", "3"))
-        .toBe("line 0 at offset 0\nline 1 at offset 1\nline 2 at offset 2\n");
+      const producer = Program.startExample("producer.ts", `127.0.0.1:${first.port}`, "orders");
+      expect(await producer.write(["a", "key:b", "c"]).finish()).toEqual(["0/0", "0/1", "0/2"]);
       expect(leader.requests.filter(({ apiName }) => apiName === "Produce").length).toBe(5);
     }));
 });

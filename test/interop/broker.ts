@@ -7,6 +7,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
+import { Program } from "../support/program.ts";
 
 /** The cluster ID that broker.sh formats the nodes with. */
 export const CLUSTER_ID = "a2Fma2Etd2lyZS10ZXN0MQ";
@@ -45,6 +46,15 @@ class Nodes {
   /** Like `tool`, but writes `input` to the tool's standard input. */
   toolWithInput(input: string, name: string, ...args: readonly string[]): Promise<string> {
     return this.runScript(["tool", name, ...args], input);
+  }
+
+  /** Starts one of Kafka's command-line tools in the background. */
+  startTool(name: string, ...args: readonly string[]): Program {
+    return new Program(
+      "bash",
+      ["test/interop/broker.sh", "tool", name, ...args],
+      this.#environment,
+    );
   }
 
   /** Kills a node with SIGKILL. */

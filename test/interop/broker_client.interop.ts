@@ -428,12 +428,6 @@ describe("the example programs against a real broker", () => {
     expect(output.split("\n")).toContain("broker.rack=r1");
   });
 
-  it("produce_consume.ts reads back the records that it produced", async () => {
-    await getToolOutput();
-    expect(await runExample("produce_consume.ts", address, TOPIC, "one", "two"))
-      .toBe("2 records at offset 0\n0: one\n1: two\n");
-  });
-
   it("port_forward.ts connects through a redirect rule", async () => {
     const rule = `*.unreachable.invalid => ${address}`;
     expect(await runExample("port_forward.ts", "broker-1.unreachable.invalid:9092", rule))

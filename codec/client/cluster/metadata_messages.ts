@@ -2,6 +2,7 @@
 // This file presents both as one API.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { EndpointType } from "../../protocol/enums.ts";
 import { DescribeCluster } from "../../protocol/messages/describe-cluster.ts";
 import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
@@ -31,8 +32,6 @@ export interface MetadataUpdate {
 
 /** An API whose request is a list of topic names, or `null` for all topics. */
 export type MetadataApi = Api<readonly string[] | null, MetadataUpdate>;
-
-const CONTROLLER_ENDPOINT_TYPE = 2;
 
 export const BROKER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
   ...Metadata,
@@ -71,7 +70,7 @@ export const CONTROLLER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
   minVersion: 1,
   encodeRequest: (_topics: readonly string[] | null, version: number) =>
     DescribeCluster.encodeRequest(
-      { includeClusterAuthorizedOperations: false, endpointType: CONTROLLER_ENDPOINT_TYPE },
+      { includeClusterAuthorizedOperations: false, endpointType: EndpointType.CONTROLLER },
       version,
     ),
   decodeResponse(body: Uint8Array, version: number) {

@@ -84,7 +84,7 @@ export interface CallOptions {
 
 /** The longest delay that `setTimeout` supports. */
 export const MAX_TIMEOUT_MS = 2_147_483_647;
-const DEFAULT_API_TIMEOUT_MS = 60_000;
+export const DEFAULT_API_TIMEOUT_MS = 60_000;
 
 export const aSignal: Check = /* @__PURE__ */ nullable({
   expected: "an AbortSignal",

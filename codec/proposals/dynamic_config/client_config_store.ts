@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ConfigOperation, ConfigType } from "../../protocol/enums.ts";
 import type {
   DescribeConfigsRequestResource,
   DescribeConfigsResponseResourceResultInit,
@@ -18,11 +19,6 @@ import {
   SOURCE_CLIENT,
   SOURCE_CLIENT_DEFAULT,
 } from "./keys.ts";
-
-const OPERATION_SET = 0;
-const OPERATION_DELETE = 1;
-const TYPE_STRING = 2;
-const TYPE_INT = 3;
 
 const ACKS_VALUES = ["all", "-1", "0", "1"];
 const QUOTA_KEYS = [
@@ -105,7 +101,7 @@ export class ClientConfigStore {
         configSource: synonyms[0].source,
         isSensitive: false,
         synonyms: includeSynonyms ? synonyms : [],
-        configType: name === "acks" ? TYPE_STRING : TYPE_INT,
+        configType: name === "acks" ? ConfigType.STRING : ConfigType.INT,
         documentation: null,
       });
     }
@@ -134,7 +130,7 @@ export class ClientConfigStore {
     }
     if (!validateOnly) {
       for (const { name, configOperation, value } of configs) {
-        this.put(resourceName, name, configOperation === OPERATION_DELETE ? null : value);
+        this.put(resourceName, name, configOperation === ConfigOperation.DELETE ? null : value);
       }
     }
     return { errorCode: ErrorCode.NONE, errorMessage: null, resourceType, resourceName };
@@ -172,8 +168,8 @@ export class ClientConfigStore {
   #checkChange(change: IncrementalAlterConfigsRequestAlterableConfig): string | undefined {
     const { name, configOperation, value } = change;
     if (!isConfigKey(name)) return `Unknown client config ${name.slice(0, 99)}`;
-    if (configOperation === OPERATION_DELETE) return undefined;
-    if (configOperation !== OPERATION_SET) {
+    if (configOperation === ConfigOperation.DELETE) return undefined;
+    if (configOperation !== ConfigOperation.SET) {
       return `Unsupported operation ${configOperation} for ${name}. Use SET or DELETE.`;
     }
     if (value === null) return `Cannot set ${name} to null. Use DELETE to remove it.`;

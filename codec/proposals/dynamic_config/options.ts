@@ -7,6 +7,7 @@ import {
   type SettingsTable,
   withDefault,
 } from "../../client/machine/settings.ts";
+import { ConfigResourceType } from "../../protocol/enums.ts";
 import {
   aBoolean,
   anInteger,
@@ -87,7 +88,7 @@ export function completeStaticConfig({
 }
 
 /** A released broker would report success for these types and describe some other resource. */
-const RESERVED_RESOURCE_TYPES: unknown[] = [2, 4, 8, 16, 32];
+const RESERVED_RESOURCE_TYPES: unknown[] = Object.values(ConfigResourceType);
 
 const aResourceType: Check = {
   expected: "an integer from 1 to 127 other than 2, 4, 8, 16 and 32",

@@ -1,3 +1,4 @@
+import { groupBy } from "../../client/toolkit/group_by.ts";
 import {
   aFunction,
   anInteger,
@@ -6,7 +7,6 @@ import {
 } from "../../protocol/options/validate.ts";
 import { anInterval, isCanary } from "./canary.ts";
 import { anArray, MAX_PARTITIONS, rejectDuplicates } from "./cluster.ts";
-import { groupBy } from "./collections.ts";
 
 /** A member of a consumer group, as the group leader sees it. */
 export interface PodMember {

@@ -1,17 +1,5 @@
 import type { Random } from "../../client/machine/random.ts";
 
-/** Like `Map.groupBy`, which ES2022 lacks. */
-export function groupBy<T, Key>(items: readonly T[], getKey: (item: T) => Key): Map<Key, T[]> {
-  const groups = new Map<Key, T[]>();
-  for (const item of items) {
-    const key = getKey(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
-}
-
 /** Adds `delta` to the count of a broker. */
 export function addCount(counts: Map<number, number>, brokerId: number, delta: number): void {
   counts.set(brokerId, (counts.get(brokerId) ?? 0) + delta);

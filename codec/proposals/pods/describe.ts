@@ -1,3 +1,4 @@
+import { groupBy } from "../../client/toolkit/group_by.ts";
 import {
   filterActive,
   getLeader,
@@ -8,7 +9,7 @@ import {
   type PodCluster,
   type PodTopic,
 } from "./cluster.ts";
-import { addCount, groupBy } from "./collections.ts";
+import { addCount } from "./collections.ts";
 
 /**
  * Groups nodes by pod, sorted by pod name. The last entry is always `null`, for the nodes without a

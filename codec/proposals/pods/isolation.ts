@@ -5,6 +5,7 @@
 // and an unclaimed one outside every pod whose rule is in effect. Brokers without a pod may host
 // any partition.
 
+import { groupBy } from "../../client/toolkit/group_by.ts";
 import {
   aBoolean,
   anObject,
@@ -13,7 +14,6 @@ import {
   oneOf,
 } from "../../protocol/options/validate.ts";
 import { filterActive, type PodBroker } from "./cluster.ts";
-import { groupBy } from "./collections.ts";
 
 /** Maps a pod name to a predicate that returns whether a partition index belongs in that pod. */
 export type PlacementRules = ReadonlyMap<string, (partition: number) => boolean>;

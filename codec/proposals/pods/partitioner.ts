@@ -1,3 +1,4 @@
+import { murmur2 } from "../../client/toolkit/partitioner.ts";
 import { aBoolean, anInteger, required, validateOptions } from "../../protocol/options/validate.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
 import { anInterval, countCanaries } from "./canary.ts";
@@ -66,23 +67,4 @@ function hashKey(key: Uint8Array | number): number {
   if (Number.isInteger(key)) return key;
   // The key may be sensitive, so report only its type.
   throw new TypeError(`Invalid key: expected a Uint8Array or an integer, found ${typeof key}`);
-}
-
-const MURMUR_SEED = 0x9747_b28c;
-const MURMUR_MULTIPLIER = 0x5bd1_e995;
-
-/** Returns the signed 32-bit MurmurHash2 of a key, as Kafka's `Utils.murmur2` does. */
-export function murmur2(key: Uint8Array): number {
-  const { length } = key;
-  const view = new DataView(key.buffer, key.byteOffset, length);
-  const tailStart = length & ~3;
-  let hash = MURMUR_SEED ^ length;
-  for (let i = 0; i < tailStart; i += 4) {
-    const word = Math.imul(view.getInt32(i, true), MURMUR_MULTIPLIER);
-    hash = Math.imul(hash, MURMUR_MULTIPLIER) ^ Math.imul(word ^ word >>> 24, MURMUR_MULTIPLIER);
-  }
-  for (let i = tailStart; i < length; i++) hash ^= key[i]! << 8 * (i - tailStart);
-  if (length > tailStart) hash = Math.imul(hash, MURMUR_MULTIPLIER);
-  hash = Math.imul(hash ^ hash >>> 13, MURMUR_MULTIPLIER);
-  return hash ^ hash >>> 15;
 }

@@ -1,7 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { EndpointType } from "../../protocol/enums.ts";
 import type { PodBroker, PodCluster, PodTopic } from "./cluster.ts";
-
-const ENDPOINT_TYPE_BROKERS = 1;
 
 /**
  * Returns the brokers and topics of a Metadata response. Topics with an error or without a name are
@@ -61,6 +60,6 @@ export function brokersFromDescribeCluster(response: {
   }[];
 }): readonly PodBroker[] {
   const { endpointType, brokers } = response;
-  if (endpointType !== ENDPOINT_TYPE_BROKERS) return [];
+  if (endpointType !== EndpointType.BROKER) return [];
   return brokers.map(({ brokerId: id, rack, pod, isFenced }) => ({ id, rack, pod, isFenced }));
 }

@@ -8,6 +8,7 @@
  *
  * @module
  */
+export * from "../enums.ts";
 export * from "./constants.ts";
 export * from "./error_codes.ts";
 export * from "./registry.ts";

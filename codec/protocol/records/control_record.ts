@@ -29,6 +29,8 @@ const TYPES: readonly (readonly [name: string, message: string])[] = [
   ["KRAFT_VOTERS", "VotersRecord"],
 ];
 
+/** The type ID of the marker that ends an aborted transaction. */
+export const ABORT_TYPE = 0;
 /** The lowest type ID that occurs only in KRaft logs. */
 export const FIRST_KRAFT_TYPE = 2;
 const SUBJECT = "ControlRecord";

@@ -19,6 +19,11 @@ export { type ControlRecord, decodeControlRecord } from "./control_record.ts";
 export { type CoordinatorRecord, decodeCoordinatorRecord } from "./coordinator_record.ts";
 export { encodeBatch, encodePlainBatch } from "./encode_batch.ts";
 export {
+  type FetchedPartition,
+  type FetchedRecords,
+  readFetchedRecords,
+} from "./fetched_records.ts";
+export {
   decodeMetadataRecord,
   encodeMetadataRecord,
   type MetadataRecord,

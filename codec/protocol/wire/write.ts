@@ -120,7 +120,8 @@ export function writeUuid(w: Writer, key: Key, x: string): void {
 export function putUuid(w: Writer, p: number, key: Key, x: string): void {
   if (x === ZERO_UUID) w.bytes.fill(0, p, p + 16);
   else if (typeof x !== "string" || !parseUuidInto(x, w.bytes, p)) {
-    throw w.typeErrorAt(key, "uuid (22 characters of base64url)", x);
+    const expected = "uuid (22 characters of base64url, as from toKafkaUuid or randomUuid)";
+    throw w.typeErrorAt(key, expected, x);
   }
 }
 

@@ -1,3 +1,4 @@
+import { ConfigResourceType } from "../../protocol/enums.ts";
 import { AbortTransactionRecordCodec } from "../../protocol/messages/abort-transaction-record.ts";
 import { BeginTransactionRecordCodec } from "../../protocol/messages/begin-transaction-record.ts";
 import {
@@ -37,7 +38,6 @@ import {
   type FakeTopicInit,
   StaticClusterState,
 } from "../cluster_state.ts";
-import { ResourceType } from "../config_store.ts";
 import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
 import { encodeTopicRecords, NO_LEADER_CHANGE } from "./records.ts";
 import type { Registration } from "./registration.ts";
@@ -154,7 +154,7 @@ export class LoggedClusterState extends StaticClusterState {
     if (error) throw new RangeError(`Cannot create topic "${name}": ${error.errorMessage}`);
     const { topicId = this.nextTopicId() } = init;
     this.write(encodeTopicRecords({ ...init, topicId }, assignments, this.registrations));
-    this.configs.set(ResourceType.TOPIC, name, configs); // ConfigRecord has only the values.
+    this.configs.set(ConfigResourceType.TOPIC, name, configs); // ConfigRecord has only the values.
     return this.topic(name)!;
   }
 

@@ -1,5 +1,6 @@
 // Encodes the metadata records that the controller writes, in the versions that Kafka 4.4 uses.
 
+import { ConfigResourceType } from "../../protocol/enums.ts";
 import { BeginTransactionRecordCodec } from "../../protocol/messages/begin-transaction-record.ts";
 import {
   type BrokerRegistrationChangeRecord,
@@ -17,7 +18,6 @@ import { TopicRecordCodec } from "../../protocol/messages/topic-record.ts";
 import { encodeMetadataRecord } from "../../protocol/records/metadata_record.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { FakeTopicInit } from "../cluster_state.ts";
-import { ResourceType } from "../config_store.ts";
 import { FEATURES, KRAFT_VERSION, METADATA_VERSION } from "../features.ts";
 import { isActive, type Registration, type Registrations } from "./registration.ts";
 
@@ -84,7 +84,7 @@ export function encodeTopicRecords(
 ): Uint8Array[] {
   const configRecords = Object.entries(configs).map(([key, config]) =>
     encodeMetadataRecord(ConfigRecordCodec, {
-      resourceType: ResourceType.TOPIC,
+      resourceType: ConfigResourceType.TOPIC,
       resourceName: name,
       name: key,
       value: typeof config === "string" ? config : config.value,

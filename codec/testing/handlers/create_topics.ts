@@ -1,11 +1,11 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ConfigResourceType } from "../../protocol/enums.ts";
 import {
   type CreateTopicsRequestCreatableTopic,
   CreateTopicsServer,
 } from "../../protocol/messages/create-topics.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts";
-import { ResourceType } from "../config_store.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 
 const MAX_PARTITIONS = 10_000;
@@ -22,7 +22,7 @@ export const createTopicsHandler: ApiHandler = defineHandler(
       const error = validateTopic(cluster, topic);
       if (error) return { name, topicId: ZERO_UUID, configs: [], ...error };
       const topicId = request.validateOnly ? ZERO_UUID : cluster.createTopic(topic).topicId;
-      const configs = [...cluster.configs.describe(ResourceType.TOPIC, name).values()]
+      const configs = [...cluster.configs.describe(ConfigResourceType.TOPIC, name).values()]
         .map(([entry]) => {
           const { name, value, readOnly, source, isSensitive } = entry!;
           return { name, value, readOnly, configSource: source, isSensitive };

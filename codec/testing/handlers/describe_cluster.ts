@@ -1,13 +1,11 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { EndpointType } from "../../protocol/enums.ts";
 import {
   type DescribeClusterResponseInit,
   DescribeClusterServer,
 } from "../../protocol/messages/describe-cluster.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { ALL_CLUSTER_OPERATIONS } from "./shared.ts";
-
-/** Kafka's `EndpointType` (KIP-919). */
-export const EndpointType = { BROKER: 1, CONTROLLER: 2 } as const;
 
 export const describeClusterHandler: ApiHandler = defineHandler(
   DescribeClusterServer,
@@ -29,7 +27,7 @@ export const describeClusterHandler: ApiHandler = defineHandler(
 /** Returns an error response if the requested endpoint type is not that of this listener. */
 export function validateEndpointType(
   requested: number,
-  listener: keyof typeof EndpointType,
+  listener: "BROKER" | "CONTROLLER",
 ): DescribeClusterResponseInit | undefined {
   if (requested === EndpointType[listener]) return undefined;
   const other = listener === "BROKER" ? "CONTROLLER" : "BROKER";

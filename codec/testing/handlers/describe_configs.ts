@@ -1,10 +1,11 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ConfigSource } from "../../protocol/enums.ts";
 import {
   type DescribeConfigsRequest,
   type DescribeConfigsResponseResourceResultInit,
   DescribeConfigsServer,
 } from "../../protocol/messages/describe-configs.ts";
-import { type ConfigEntry, ConfigSource, isResourceType } from "../config_store.ts";
+import { type ConfigEntry, isResourceType } from "../config_store.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { validateConfigResource } from "./shared.ts";
 
@@ -48,7 +49,9 @@ function describeConfig(
     name,
     value: synonyms[0]!.value,
     readOnly,
-    ...apiVersion === 0 ? { isDefault: source === ConfigSource.DEFAULT } : { configSource: source },
+    ...apiVersion === 0
+      ? { isDefault: source === ConfigSource.DEFAULT_CONFIG }
+      : { configSource: source },
     isSensitive,
     synonyms: includeSynonyms ? synonyms : [],
     configType: type,

@@ -1,16 +1,15 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { CoordinatorType } from "../../protocol/enums.ts";
 import { FindCoordinatorServer } from "../../protocol/messages/find-coordinator.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 
 /** The first version that looks up several keys at once (KIP-699). */
 const FIRST_BATCH_VERSION = 4;
-/** The key types are 0 (group), 1 (transaction) and 2 (share group). */
-const MAX_KEY_TYPE = 2;
 
 export const findCoordinatorHandler: ApiHandler = defineHandler(
   FindCoordinatorServer,
   (request, { apiVersion, cluster }) => {
-    const isValidType = request.keyType >= 0 && request.keyType <= MAX_KEY_TYPE;
+    const isValidType = Object.values<number>(CoordinatorType).includes(request.keyType);
     const failure = isValidType ? ErrorCode.COORDINATOR_NOT_AVAILABLE : ErrorCode.INVALID_REQUEST;
     const find = (key: string) => {
       const node = isValidType ? cluster.findCoordinator(key) : undefined;

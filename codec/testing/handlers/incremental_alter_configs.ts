@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ConfigOperation } from "../../protocol/enums.ts";
 import {
   type IncrementalAlterConfigsRequestAlterableConfig,
   type IncrementalAlterConfigsRequestAlterConfigsResource,
@@ -8,9 +9,6 @@ import type { ApiError } from "../cluster_state.ts";
 import { isResourceType } from "../config_store.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { validateConfigResource } from "./shared.ts";
-
-/** Kafka's `AlterConfigOp.OpType`. */
-const OpType = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 };
 
 /** Accepts any config name and value, because the fake has no config definitions. */
 export const incrementalAlterConfigsHandler: ApiHandler = defineHandler(
@@ -38,7 +36,9 @@ function validateTypes(
   if (!isResourceType(resourceType)) {
     return { errorCode, errorMessage: `Unknown resource type ${resourceType}` };
   }
-  const invalid = configs.find((config) => !Object.values(OpType).includes(config.configOperation));
+  const invalid = configs.find((config) =>
+    !Object.values<number>(ConfigOperation).includes(config.configOperation)
+  );
   return invalid &&
     { errorCode, errorMessage: `Unknown operation type ${invalid.configOperation}` };
 }
@@ -51,11 +51,11 @@ function applyOperation(
   const items = current.split(",").filter((item) => item !== "");
   const operands = (value ?? "").split(",");
   switch (configOperation) {
-    case OpType.DELETE:
+    case ConfigOperation.DELETE:
       return null;
-    case OpType.APPEND:
+    case ConfigOperation.APPEND:
       return [...items, ...operands.filter((item) => !items.includes(item))].join();
-    case OpType.SUBTRACT:
+    case ConfigOperation.SUBTRACT:
       return items.filter((item) => !operands.includes(item)).join();
     default:
       return value;

@@ -1,11 +1,9 @@
+import { OffsetSpec } from "../../protocol/enums.ts";
 import { ListOffsetsServer } from "../../protocol/messages/list-offsets.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import type { PartitionLog } from "../partition_log.ts";
 import { findLeaderPartition } from "./shared.ts";
 
-const LATEST_TIMESTAMP = -1n;
-const EARLIEST_TIMESTAMP = -2n;
-const MAX_TIMESTAMP = -3n;
 const FIRST_LEADER_EPOCH_VERSION = 4;
 
 export const listOffsetsHandler: ApiHandler = defineHandler(
@@ -31,9 +29,9 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
 );
 
 function findOffset(log: PartitionLog, timestamp: bigint): { offset: bigint; timestamp: bigint } {
-  if (timestamp === LATEST_TIMESTAMP) return { offset: log.endOffset, timestamp: -1n };
-  if (timestamp === EARLIEST_TIMESTAMP) return { offset: log.startOffset, timestamp: -1n };
-  if (timestamp === MAX_TIMESTAMP) return log.findMaxTimestamp();
+  if (timestamp === OffsetSpec.LATEST) return { offset: log.endOffset, timestamp: -1n };
+  if (timestamp === OffsetSpec.EARLIEST) return { offset: log.startOffset, timestamp: -1n };
+  if (timestamp === OffsetSpec.MAX_TIMESTAMP) return log.findMaxTimestamp();
   // The other negative timestamps refer to tiered storage, which the fake does not have.
   return timestamp < 0n ? { offset: -1n, timestamp: -1n } : log.findByTimestamp(timestamp);
 }

@@ -1,8 +1,8 @@
 // Lookups and constants that several handlers use.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ConfigResourceType } from "../../protocol/enums.ts";
 import type { ApiError, FakeNode, FakePartition } from "../cluster_state.ts";
-import { ResourceType } from "../config_store.ts";
 import type { RequestContext } from "../handler.ts";
 
 // The `authorizedOperations` bit fields of a broker without an authorizer (KIP-430).
@@ -65,11 +65,11 @@ export function validateConfigResource(
   { cluster, node }: RequestContext,
   { resourceType, resourceName }: { resourceType: number; resourceName: string },
 ): ApiError | undefined {
-  if (resourceType === ResourceType.TOPIC && !cluster.topic(resourceName)) {
+  if (resourceType === ConfigResourceType.TOPIC && !cluster.topic(resourceName)) {
     return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage: "" };
   }
-  const isBrokerId = resourceType === ResourceType.BROKER_LOGGER ||
-    resourceType === ResourceType.BROKER && resourceName !== "";
+  const isBrokerId = resourceType === ConfigResourceType.BROKER_LOGGER ||
+    resourceType === ConfigResourceType.BROKER && resourceName !== "";
   if (!isBrokerId || resourceName === `${node.nodeId}`) return undefined;
   const errorMessage = /^[+-]?\d+$/.test(resourceName)
     ? `Unexpected broker id, expected ${node.nodeId} or empty string, but received ${resourceName}`

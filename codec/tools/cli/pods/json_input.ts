@@ -3,11 +3,11 @@
 
 import { isStruct, type Struct } from "../../../analysis/event_fields.ts";
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { EndpointType } from "../../../protocol/enums.ts";
 import { readError } from "../input.ts";
 import type { ClusterCollector } from "./cluster_collector.ts";
 
 const PEEKED_BYTES = 64;
-const ENDPOINT_TYPE_BROKERS = 1;
 
 /** Returns whether a file starts like a JSON object or array. */
 export function isJsonFile(first: Uint8Array): boolean {
@@ -94,7 +94,7 @@ function addResponse(json: Struct, fileName: string, collector: ClusterCollector
     collector.addDescribeCluster({
       clusterId: response.nullableString("clusterId"),
       errorCode: response.int32("errorCode", ErrorCode.NONE),
-      endpointType: response.int32("endpointType", ENDPOINT_TYPE_BROKERS),
+      endpointType: response.int32("endpointType", EndpointType.BROKER),
       brokers: response.structs("brokers").map((broker) => ({
         brokerId: broker.int32("brokerId"),
         rack: broker.nullableString("rack"),

@@ -1,0 +1,126 @@
+// The assignment strategies that the leader of a classic consumer group runs.
+
+import { groupBy } from "./group_by.ts";
+
+/** A member of a classic consumer group: its IDs from JoinGroup, and its subscription. */
+export interface GroupMember {
+  /** The member ID. */
+  readonly memberId: string;
+  /** The `group.instance.id` of a static member (KIP-345). */
+  readonly groupInstanceId?: string | null;
+  /** The topics that the member subscribes to. */
+  readonly topics: readonly string[];
+}
+
+/** The partitions of one member. Pass it to `encodeAssignment`. */
+export interface MemberAssignment {
+  /** The member ID. */
+  readonly memberId: string;
+  /** The member's partitions, sorted by topic and index. Empty if it gets none. */
+  readonly assignedPartitions: readonly {
+    /** The name of the topic. */
+    readonly topic: string;
+    /** The partition indexes. */
+    readonly partitions: readonly number[];
+  }[];
+}
+
+/**
+ * Divides each topic into consecutive ranges of partitions, one for each of its subscribers, as
+ * Kafka's `RangeAssignor` does. The name of this protocol in JoinGroup is `"range"`.
+ *
+ * It ignores racks. Kafka also does, unless members set `client.rack` (KIP-881).
+ *
+ * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
+ * @returns One assignment for each member, in the order of `members`.
+ * @throws {RangeError} If a partition count is not a non-negative integer.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { assignRange } from "kafka-wire/client";
+ *
+ * const members = [{ memberId: "a", topics: ["orders"] }, { memberId: "b", topics: ["orders"] }];
+ * assert.deepEqual(assignRange(members, () => 3), [
+ *   { memberId: "a", assignedPartitions: [{ topic: "orders", partitions: [0, 1] }] },
+ *   { memberId: "b", assignedPartitions: [{ topic: "orders", partitions: [2] }] },
+ * ]);
+ * ```
+ */
+export function assignRange(
+  members: readonly GroupMember[],
+  countPartitions: (topic: string) => number,
+): MemberAssignment[] {
+  return assignTopics(members, countPartitions, (partitionCount, subscribers) => {
+    const share = Math.floor(partitionCount / subscribers.length);
+    const extra = partitionCount % subscribers.length;
+    return subscribers.flatMap((rank, i) => Array(i < extra ? share + 1 : share).fill(rank));
+  });
+}
+
+/**
+ * Assigns the partitions of all topics to the members in turn, skipping members that do not
+ * subscribe to a topic, as Kafka's `RoundRobinAssignor` does. The name of this protocol in JoinGroup
+ * is `"roundrobin"`.
+ *
+ * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
+ * @returns One assignment for each member, in the order of `members`.
+ * @throws {RangeError} If a partition count is not a non-negative integer.
+ */
+export function assignRoundRobin(
+  members: readonly GroupMember[],
+  countPartitions: (topic: string) => number,
+): MemberAssignment[] {
+  let previousOwner = -1;
+  return assignTopics(members, countPartitions, (partitionCount, subscribers) => {
+    // The rotation continues where the previous topic ended.
+    const start = Math.max(subscribers.findIndex((rank) => rank > previousOwner), 0);
+    const owners = Array.from(
+      { length: partitionCount },
+      (_, partition) => subscribers[(start + partition) % subscribers.length]!,
+    );
+    previousOwner = owners.at(-1) ?? previousOwner;
+    return owners;
+  });
+}
+
+/**
+ * Assigns the subscribed topics in the order of their names. `chooseOwners` returns the owner of
+ * each partition of a topic. It knows members by their rank, which is their position after sorting.
+ */
+function assignTopics(
+  members: readonly GroupMember[],
+  countPartitions: (topic: string) => number,
+  chooseOwners: (partitionCount: number, subscribers: readonly number[]) => readonly number[],
+): MemberAssignment[] {
+  const entries = members.map((member) => ({
+    member,
+    assignedPartitions: [] as { topic: string; partitions: number[] }[],
+  }));
+  const ranked = [...entries].sort((a, b) => compareMembers(a.member, b.member));
+  const subscriptions = groupBy(
+    ranked.flatMap(({ member }, rank) =>
+      Array.from(new Set(member.topics), (topic) => ({ topic, rank }))
+    ),
+    ({ topic }) => topic,
+  );
+  for (const topic of [...subscriptions.keys()].sort()) {
+    const count = countPartitions(topic);
+    if (!Number.isInteger(count) || count < 0) {
+      throw new RangeError(`countPartitions must return a non-negative integer, not ${count}`);
+    }
+    const owners = chooseOwners(count, subscriptions.get(topic)!.map(({ rank }) => rank));
+    for (const [rank, partitions] of groupBy(owners.keys(), (partition) => owners[partition]!)) {
+      ranked[rank]!.assignedPartitions.push({ topic, partitions });
+    }
+  }
+  return entries.map(({ member: { memberId }, assignedPartitions }) => (
+    { memberId, assignedPartitions }
+  ));
+}
+
+/** Static members sort first and by instance ID, so that they keep their partitions on restart. */
+function compareMembers(a: GroupMember, b: GroupMember): number {
+  const isDynamic = (member: GroupMember) => Number(typeof member.groupInstanceId !== "string");
+  const [first, second] = [a.groupInstanceId ?? a.memberId, b.groupInstanceId ?? b.memberId];
+  return isDynamic(a) - isDynamic(b) || Number(first > second) - Number(first < second);
+}

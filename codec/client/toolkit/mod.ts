@@ -1,0 +1,20 @@
+// The building blocks of producers, consumers and admin tools.
+
+export {
+  type Assignment,
+  decodeAssignment,
+  decodeSubscription,
+  encodeAssignment,
+  encodeSubscription,
+  type Subscription,
+} from "../../protocol/consumer/consumer_protocol.ts";
+export { findErrors, type ResponseError } from "../../protocol/response/find_errors.ts";
+export {
+  assignRange,
+  assignRoundRobin,
+  type GroupMember,
+  type MemberAssignment,
+} from "./assignors.ts";
+export { groupByLeader, type LeaderGroup, type TopicPartition } from "./group_by_leader.ts";
+export { partitionForKey } from "./partitioner.ts";
+export { callWithRetries, throwOnError } from "./response_errors.ts";

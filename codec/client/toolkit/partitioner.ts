@@ -1,0 +1,53 @@
+import { isBytes } from "../../protocol/wire/mod.ts";
+
+/**
+ * Returns the partition that the Java producer chooses for a record with this key, as Kafka's
+ * `BuiltInPartitioner.partitionForKey` does. A record without a key may go to any partition.
+ *
+ * librdkafka hashes keys differently unless it has the setting `partitioner=murmur2_random`.
+ *
+ * @param key The serialized key.
+ * @param partitionCount The number of partitions of the topic, including those without a leader.
+ * @throws {TypeError} If `key` is not a `Uint8Array`.
+ * @throws {RangeError} If `partitionCount` is not a positive integer.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { partitionForKey } from "kafka-wire/client";
+ *
+ * assert.equal(partitionForKey(new TextEncoder().encode("foobar"), 12), 6);
+ * ```
+ */
+export function partitionForKey(key: Uint8Array, partitionCount: number): number {
+  // The key may be sensitive, so report only its type.
+  if (!isBytes(key)) {
+    const found = key === null ? "null" : typeof key;
+    throw new TypeError(`Invalid key: expected a Uint8Array, found ${found}`);
+  }
+  if (!Number.isInteger(partitionCount) || partitionCount < 1) {
+    throw new RangeError(
+      `Cannot choose among ${partitionCount} partitions. Check that the topic exists and that ` +
+        "the client has its metadata.",
+    );
+  }
+  return (murmur2(key) & 0x7fff_ffff) % partitionCount; // Kafka's Utils.toPositive
+}
+
+const MURMUR_SEED = 0x9747_b28c;
+const MURMUR_MULTIPLIER = 0x5bd1_e995;
+
+/** Returns the signed 32-bit MurmurHash2 of a key, as Kafka's `Utils.murmur2` does. */
+export function murmur2(key: Uint8Array): number {
+  const { length } = key;
+  const view = new DataView(key.buffer, key.byteOffset, length);
+  const tailStart = length & ~3;
+  let hash = MURMUR_SEED ^ length;
+  for (let i = 0; i < tailStart; i += 4) {
+    const word = Math.imul(view.getInt32(i, true), MURMUR_MULTIPLIER);
+    hash = Math.imul(hash, MURMUR_MULTIPLIER) ^ Math.imul(word ^ word >>> 24, MURMUR_MULTIPLIER);
+  }
+  for (let i = tailStart; i < length; i++) hash ^= key[i]! << 8 * (i - tailStart);
+  if (length > tailStart) hash = Math.imul(hash, MURMUR_MULTIPLIER);
+  hash = Math.imul(hash ^ hash >>> 13, MURMUR_MULTIPLIER);
+  return hash ^ hash >>> 15;
+}

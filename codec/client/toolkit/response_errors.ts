@@ -1,0 +1,148 @@
+// Turns the error codes in a response into exceptions, for callers that prefer them.
+
+import { validateOptions } from "../../protocol/options/validate.ts";
+import { findErrors, type ResponseError } from "../../protocol/response/find_errors.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
+import type { Api } from "../../protocol/wire/mod.ts";
+import { ClientError } from "../client_error.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
+import type { Client } from "../promises/client.ts";
+import { aClock, type Clock, systemClock } from "../promises/clock.ts";
+import { CALL_OPTIONS, type CallOptions, DEFAULT_API_TIMEOUT_MS } from "../promises/options.ts";
+
+const MAX_LISTED_ERRORS = 3;
+const MAX_QUOTED_LENGTH = 500;
+// The defaults of `retry.backoff.ms` and `retry.backoff.max.ms`.
+const RETRY_BACKOFF_MS = 100;
+const RETRY_BACKOFF_MAX_MS = 1000;
+
+/**
+ * Returns a response of any API if it contains no error code, and throws otherwise.
+ *
+ * It ignores the `topicConfigErrorCode` of CreateTopics, which means only that the caller may not
+ * read the configs of the topic that it has created.
+ *
+ * @throws {ClientError} With the reason `ERROR_RESPONSE`. `errors` lists every error, and
+ *   `errorCode` is the first that is not retriable, or else the first. Other parts of the request
+ *   may have succeeded.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { throwOnError } from "kafka-wire/client";
+ *
+ * const response = { topics: [{ name: "orders", errorCode: 36, errorMessage: null }] };
+ * assert.throws(() => throwOnError(response), {
+ *   message: 'The broker returned TOPIC_ALREADY_EXISTS for topic "orders".',
+ *   errorCode: 36,
+ * });
+ * ```
+ */
+export function throwOnError<Response extends object>(response: Response): Response {
+  const errors = findFailures(response);
+  if (errors.length > 0) throw createError("The broker returned", errors);
+  return response;
+}
+
+/**
+ * Sends a request until its response contains no error code, and returns that response. It retries
+ * after lost connections, like a call with `idempotent: true`, and also while every error in the
+ * response is retriable, such as `NOT_ENOUGH_REPLICAS` or `COORDINATOR_LOAD_IN_PROGRESS`.
+ *
+ * It resends the whole request, so use it only for requests that are safe to repeat. Produce is
+ * safe to repeat if its batches have a producer ID and sequence numbers.
+ *
+ * @param options `timeoutMs` covers all attempts and defaults to 60 seconds. Tests can pass the
+ *   client's virtual `clock`.
+ * @throws {ClientError} As {@linkcode throwOnError} does, if an error is not retriable or the time
+ *   is up. It also throws everything that `client.call` does.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { callWithRetries, connectCluster } from "kafka-wire/client";
+ * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
+ * import { FakeCluster, memoryDial } from "kafka-wire/testing";
+ *
+ * const { brokers, bootstrapServers } = new FakeCluster({ brokers: 3 });
+ * const client = await connectCluster(memoryDial(brokers), { bootstrapServers });
+ * const request = { includeClusterAuthorizedOperations: false };
+ * assert.equal((await callWithRetries(client, DescribeCluster, request)).brokers.length, 3);
+ * await client.close();
+ * ```
+ */
+export async function callWithRetries<Req, Res extends object>(
+  client: Pick<Client, "call">,
+  api: Api<Req, Res>,
+  request: Req,
+  options: Omit<CallOptions, "idempotent" | "retries"> & { readonly clock?: Clock } = {},
+): Promise<Res> {
+  const { idempotent: _, retries: __, ...checks } = CALL_OPTIONS;
+  validateOptions(options, { ...checks, clock: aClock });
+  const { clock = systemClock, timeoutMs = DEFAULT_API_TIMEOUT_MS, ...callOptions } = options;
+  const deadlineMs = clock.nowMs() + timeoutMs;
+  for (let attempts = 0, remainingMs = timeoutMs;; attempts++) {
+    const attempt = { ...callOptions, idempotent: true, timeoutMs: remainingMs };
+    const response = await client.call(api, request, attempt);
+    const errors = findFailures(response);
+    if (errors.length === 0) return response;
+    if (errors.some(({ retriable }) => !retriable)) {
+      throw createError(`${api.name} failed with`, errors);
+    }
+    const random = { draw: Math.random };
+    const delayMs = exponentialBackoff(attempts, RETRY_BACKOFF_MS, RETRY_BACKOFF_MAX_MS, random);
+    // An attempt without time for its response would replace these errors with a bare timeout.
+    if (clock.nowMs() + delayMs + RETRY_BACKOFF_MS > deadlineMs) {
+      throw createError(
+        `${api.name} did not succeed within ${timeoutMs} ms. It failed with`,
+        errors,
+      );
+    }
+    await sleep(clock, delayMs, options.signal);
+    remainingMs = Math.max(Math.round(deadlineMs - clock.nowMs()), 1);
+  }
+}
+
+/** Resolves early if the signal is aborted. The next call then reports that. */
+function sleep(clock: Clock, delayMs: number, signal: AbortSignal | undefined): Promise<void> {
+  return new Promise((resolve) => {
+    const wake = () => {
+      cancel();
+      signal?.removeEventListener("abort", wake);
+      resolve();
+    };
+    const cancel = clock.schedule(delayMs, wake);
+    signal?.addEventListener("abort", wake);
+  });
+}
+
+function findFailures(response: object): ResponseError[] {
+  return findErrors(response).filter(({ path }) => path.at(-1) !== "topicConfigErrorCode");
+}
+
+function createError(prefix: string, errors: readonly ResponseError[]): ClientError {
+  const sorted = [...errors].sort((a, b) => Number(a.retriable) - Number(b.retriable));
+  const listed = sorted.slice(0, MAX_LISTED_ERRORS).map(describeError);
+  if (errors.length > listed.length) listed.push(`and ${errors.length - listed.length} more`);
+  return new ClientError(`${prefix} ${listed.join("; ")}.`, {
+    reason: "ERROR_RESPONSE",
+    sent: "maybe",
+    errorCode: sorted[0]!.code,
+    errors,
+  });
+}
+
+function describeError(error: ResponseError): string {
+  const { name, message, group, topic = error.topicId, partition, resource } = error;
+  const subject = [
+    resource !== undefined && quote(resource),
+    group !== undefined && `group ${quote(group)}`,
+    topic !== undefined && `topic ${quote(topic)}`,
+    partition !== undefined && `partition ${partition}`,
+  ].filter(Boolean).join(", ");
+  return name + (subject && ` for ${subject}`) + (message === null ? "" : ` (${quote(message)})`);
+}
+
+/** Quotes text from the broker so that it cannot forge or flood a log. */
+function quote(text: string): string {
+  const shortened = text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
+  return escapeControls(JSON.stringify(shortened));
+}

@@ -1,0 +1,124 @@
+// Reads a partition of a Fetch response by the rules of the Java consumer's `CompletedFetch`.
+
+import { DecodeError, formatByteCount } from "../wire/mod.ts";
+import type { Batch, LogRecord } from "./batch.ts";
+import { ABORT_TYPE, readControlType } from "./control_record.ts";
+import { decompressAndRead } from "./open_batch.ts";
+import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
+import { BatchReader } from "./read_batches.ts";
+
+/** The fields of a partition in a Fetch response that `readFetchedRecords` uses. */
+export interface FetchedPartition {
+  /** The record batches. */
+  readonly records: Uint8Array | null;
+  /** The aborted transactions, which a broker lists only for a `READ_COMMITTED` request. */
+  readonly abortedTransactions?:
+    | readonly {
+      /** The producer of the transaction. */
+      readonly producerId: bigint;
+      /** The offset at which the transaction starts. */
+      readonly firstOffset: bigint;
+    }[]
+    | null;
+}
+
+/** The application's records in a fetched partition. */
+export interface FetchedRecords extends AsyncIterable<LogRecord> {
+  /**
+   * The offset to fetch and to commit next. It advances during the iteration, so it is also correct
+   * after a `break` or an error. A new iteration continues from it.
+   */
+  readonly nextOffset: bigint;
+}
+
+/**
+ * Returns the records that a consumer should receive from one partition of a Fetch response. It
+ * skips records before `fetchOffset`, transaction markers and, if the request had the isolation
+ * level `READ_COMMITTED`, aborted transactions. Batches are decompressed one at a time.
+ *
+ * Continue at `nextOffset`, not after the last record: a response may end with, or consist of,
+ * offsets that were skipped or that compaction removed. An incomplete last batch is left for the
+ * next fetch. Check the partition's `errorCode` first, because a failed partition has no records.
+ *
+ * @param fetchOffset The `fetchOffset` of this partition in the request.
+ * @throws {DecodeError} During iteration, as `readBatches` and `openBatch` do, or `truncated` if
+ *   even the first batch is incomplete.
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {TypeError} If `fetchOffset` is not a bigint.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { encodePlainBatch, readFetchedRecords } from "kafka-wire/records";
+ *
+ * const records = encodePlainBatch({ records: [{ timestamp: 0n }, { timestamp: 0n }] });
+ * const fetched = readFetchedRecords({ records }, 1n);
+ * for await (const { offset } of fetched) assert.equal(offset, 1n);
+ * assert.equal(fetched.nextOffset, 2n);
+ * ```
+ */
+export function readFetchedRecords(
+  partition: FetchedPartition,
+  fetchOffset: bigint,
+  options?: OpenBatchOptions,
+): FetchedRecords {
+  if (typeof fetchOffset !== "bigint") {
+    throw new TypeError(`Invalid fetchOffset: expected a bigint, found ${typeof fetchOffset}`);
+  }
+  const checked = checkBatchOptions(options);
+  const fetched = {
+    nextOffset: fetchOffset,
+    async *[Symbol.asyncIterator]() {
+      const batches = new BatchReader(partition.records ?? new Uint8Array(0), checked.crc);
+      const aborted = new AbortedTransactions(partition.abortedTransactions);
+      for (const batch of batches) {
+        const isAborted = aborted.includes(batch);
+        if (batch.isControl) {
+          // Compaction can leave a control batch empty.
+          const [marker] = isAborted ? await decompressAndRead(batch, checked) : [];
+          if (marker && readControlType(marker) === ABORT_TYPE) aborted.end(batch.producerId);
+        } else if (!isAborted && batch.lastOffset >= fetched.nextOffset) {
+          for (const record of await decompressAndRead(batch, checked)) {
+            if (record.offset < fetched.nextOffset) continue;
+            fetched.nextOffset = record.offset + 1n;
+            yield record;
+          }
+        }
+        if (batch.lastOffset >= fetched.nextOffset) fetched.nextOffset = batch.lastOffset + 1n;
+      }
+      if (batches.partial > 0 && batches.partial === partition.records?.length) {
+        throw noProgressError(batches.partial);
+      }
+    },
+  };
+  return fetched;
+}
+
+/** Tracks which producers are inside an aborted transaction as the batches pass in order. */
+class AbortedTransactions {
+  /** The transactions that have not started yet, with the earliest last. */
+  readonly #upcoming: { readonly producerId: bigint; readonly firstOffset: bigint }[];
+  readonly #producerIds = new Set<bigint>();
+
+  constructor(transactions: FetchedPartition["abortedTransactions"]) {
+    this.#upcoming = [...transactions ?? []].sort((a, b) => Number(b.firstOffset - a.firstOffset));
+  }
+
+  /** Advances to `batch`, and returns whether it belongs to an aborted transaction. */
+  includes(batch: Batch): boolean {
+    while (this.#upcoming.length > 0 && this.#upcoming.at(-1)!.firstOffset <= batch.lastOffset) {
+      this.#producerIds.add(this.#upcoming.pop()!.producerId);
+    }
+    return batch.isTransactional && this.#producerIds.has(batch.producerId);
+  }
+
+  end(producerId: bigint): void {
+    this.#producerIds.delete(producerId);
+  }
+}
+
+/** Fetching the same offset again would return the same bytes forever. */
+function noProgressError(size: number): DecodeError {
+  const problem = `the first batch is truncated after ${formatByteCount(size)}. ` +
+    "Increase partitionMaxBytes, or use Fetch version 3 or later.";
+  return new DecodeError({ reason: "truncated", subject: "Batch", path: [], offset: 0, problem });
+}

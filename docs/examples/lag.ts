@@ -1,0 +1,26 @@
+// Prints how far a consumer group is behind, for each partition in which it has committed an offset.
+//
+//   deno run --allow-net --allow-sys docs/examples/lag.ts localhost:9092 billing
+
+import process from "node:process";
+import { callWithRetries } from "kafka-wire/client";
+import { OffsetFetch, OffsetSpec } from "kafka-wire/messages";
+import { connectCluster } from "kafka-wire/node";
+import { listOffset } from "./consuming.ts";
+
+const [bootstrapServers, groupId] = process.argv.slice(2);
+if (!bootstrapServers || !groupId) throw new Error("Usage: lag.ts HOST:PORT,… GROUP");
+const client = await connectCluster({ bootstrapServers });
+const request = { groups: [{ groupId, topics: null }] }; // All topics
+const route = { coordinator: "group", key: groupId } as const;
+const { groups } = await callWithRetries(client, OffsetFetch, request, { route });
+
+console.log("TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG");
+for (const { name, partitions } of groups[0]!.topics) {
+  for (const { partitionIndex, committedOffset } of partitions) {
+    if (committedOffset < 0n) continue;
+    const end = await listOffset(client, name, partitionIndex, OffsetSpec.LATEST);
+    console.log(`${name} ${partitionIndex} ${committedOffset} ${end} ${end - committedOffset}`);
+  }
+}
+await client.close();

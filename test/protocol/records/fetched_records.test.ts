@@ -1,0 +1,125 @@
+import { describe, expect, it } from "vitest";
+import {
+  type BatchInit,
+  encodeBatch,
+  encodePlainBatch,
+  type FetchedPartition,
+  readFetchedRecords,
+} from "../../../codec/protocol/records/mod.ts";
+
+function toRecords(offsets: readonly number[]) {
+  return offsets.map((offset) => ({ offset: BigInt(offset), timestamp: 0n }));
+}
+
+function batch(offsets: readonly number[], init: Partial<BatchInit> = {}): Uint8Array {
+  const baseOffset = BigInt(offsets[0] ?? 0);
+  return encodePlainBatch({ baseOffset, records: toRecords(offsets), ...init });
+}
+
+function transactional(producerId: bigint, offsets: number[], init: Partial<BatchInit> = {}) {
+  const producer = { producerId, producerEpoch: 0, baseSequence: 0, isTransactional: true };
+  return batch(offsets, { ...producer, ...init });
+}
+
+function marker(producerId: bigint, offset: number, type: "abort" | "commit"): Uint8Array {
+  const key = Uint8Array.of(0, 0, 0, type === "abort" ? 0 : 1);
+  const records = [{ timestamp: 0n, key, value: new Uint8Array(6) }];
+  return transactional(producerId, [offset], { isControl: true, records });
+}
+
+function concat(...batches: Uint8Array[]): Uint8Array {
+  return Uint8Array.from(batches.flatMap((bytes) => [...bytes]));
+}
+
+async function read(partition: FetchedPartition, fetchOffset: number) {
+  const fetched = readFetchedRecords(partition, BigInt(fetchOffset));
+  const offsets: number[] = [];
+  for await (const { offset } of fetched) offsets.push(Number(offset));
+  return { offsets, next: Number(fetched.nextOffset) };
+}
+
+describe("readFetchedRecords", () => {
+  for (const magic of [1, 2] as const) {
+    it(`skips the start of a compressed batch of magic ${magic}`, async () => {
+      const init = { magic, codec: "lz4", baseOffset: 5n, records: toRecords([5, 6, 7]) } as const;
+      expect(await read({ records: await encodeBatch(init) }, 6))
+        .toEqual({ offsets: [6, 7], next: 8 });
+    });
+  }
+
+  it("stays at the fetch offset if there is nothing after it", async () => {
+    for (const records of [null, new Uint8Array(0), batch([1, 2])]) {
+      expect(await read({ records }, 9)).toEqual({ offsets: [], next: 9 });
+    }
+  });
+
+  it("advances past the offsets that compaction removed, and past empty batches", async () => {
+    const compacted = batch([0, 2], { lastOffset: 4n });
+    expect(await read({ records: compacted }, 3)).toEqual({ offsets: [], next: 5 });
+    const empty = transactional(1n, [7], { records: [], lastOffset: 9n });
+    expect(await read({ records: concat(compacted, empty) }, 0))
+      .toEqual({ offsets: [0, 2], next: 10 });
+  });
+
+  it("leaves an incomplete last batch for the next fetch, but rejects it as the first", async () => {
+    const partial = batch([2, 3]).subarray(0, 65);
+    expect(await read({ records: concat(batch([0, 1]), partial) }, 0))
+      .toEqual({ offsets: [0, 1], next: 2 });
+    await expect(read({ records: partial }, 2)).rejects.toThrow("Increase partitionMaxBytes");
+  });
+
+  const log = concat(
+    transactional(1n, [0, 1]),
+    transactional(2n, [2]),
+    batch([3]),
+    marker(1n, 4, "abort"),
+    transactional(1n, [5]),
+    marker(2n, 6, "commit"),
+    marker(1n, 7, "commit"),
+    transactional(2n, [8]),
+    transactional(1n, [9]),
+    marker(2n, 10, "abort"),
+    marker(1n, 11, "abort"),
+  );
+  const abortedTransactions = [
+    { producerId: 2n, firstOffset: 8n },
+    { producerId: 1n, firstOffset: 0n },
+    { producerId: 1n, firstOffset: 9n },
+  ];
+
+  it("skips only the markers under read_uncommitted", async () => {
+    expect(await read({ records: log, abortedTransactions: null }, 0))
+      .toEqual({ offsets: [0, 1, 2, 3, 5, 8, 9], next: 12 });
+  });
+
+  it("skips aborted transactions from every fetch offset under read_committed", async () => {
+    for (let start = 0; start <= 12; start++) {
+      expect(await read({ records: log, abortedTransactions }, start))
+        .toEqual({ offsets: [2, 3, 5].filter((offset) => offset >= start), next: 12 });
+    }
+  });
+
+  it("does not end an aborted transaction at an empty control batch", async () => {
+    const empty = transactional(1n, [1], { isControl: true, records: [], lastOffset: 1n });
+    const records = concat(transactional(1n, [0]), empty, transactional(1n, [2]));
+    expect(await read({ records, abortedTransactions }, 0)).toEqual({ offsets: [], next: 3 });
+  });
+
+  it("continues after a break, and stops in front of a corrupt batch", async () => {
+    const corrupt = batch([3]);
+    corrupt[corrupt.length - 1]! ^= 1;
+    const fetched = readFetchedRecords({ records: concat(batch([0, 1, 2]), corrupt) }, 0n);
+    for await (const _ of fetched) break;
+    expect(fetched.nextOffset).toBe(1n);
+    const offsets: bigint[] = [];
+    const readRest = async () => {
+      for await (const { offset } of fetched) offsets.push(offset);
+    };
+    await expect(readRest()).rejects.toMatchObject({ reason: "corrupt" });
+    expect([offsets, fetched.nextOffset]).toEqual([[1n, 2n], 3n]);
+  });
+
+  it("rejects a fetch offset that is not a bigint", () => {
+    expect(() => readFetchedRecords({ records: null }, 0 as never)).toThrow("expected a bigint");
+  });
+});
