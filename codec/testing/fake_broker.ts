@@ -16,7 +16,7 @@ import {
   type FakeTopicInit,
   StaticClusterState,
 } from "./cluster_state.ts";
-import { type FakeConfigs } from "./config_store.ts";
+import type { FakeConfigs } from "./config_store.ts";
 import {
   BrokerSession,
   type FakeSession,

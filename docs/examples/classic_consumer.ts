@@ -4,6 +4,7 @@
 //   deno run --allow-net --allow-sys docs/examples/classic_consumer.ts localhost:9092 orders billing
 
 import process from "node:process";
+import { ErrorCode } from "kafka-wire";
 import {
   assignRange,
   callWithRetries,
@@ -14,22 +15,17 @@ import {
   type GroupMember,
   throwOnError,
 } from "kafka-wire/client";
-import {
-  ErrorCode,
-  Heartbeat,
-  JoinGroup,
-  LeaveGroup,
-  OffsetCommit,
-  SyncGroup,
-} from "kafka-wire/messages";
+import { Heartbeat, JoinGroup, LeaveGroup, OffsetCommit, SyncGroup } from "kafka-wire/messages";
 import { ClientError, connectCluster } from "kafka-wire/node";
 import { fetchCommitted, poll, print } from "./consuming.ts";
 
 const HEARTBEAT_INTERVAL_MS = 3000;
 const REBALANCE_TIMEOUT_MS = 300_000; // The group uses the largest, and this is Java's default.
-const { ILLEGAL_GENERATION, MEMBER_ID_REQUIRED, REBALANCE_IN_PROGRESS, UNKNOWN_MEMBER_ID } =
-  ErrorCode;
-const REJOIN: unknown[] = [ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS, UNKNOWN_MEMBER_ID];
+const REJOIN: unknown[] = [
+  ErrorCode.ILLEGAL_GENERATION,
+  ErrorCode.REBALANCE_IN_PROGRESS,
+  ErrorCode.UNKNOWN_MEMBER_ID,
+];
 
 const [bootstrapServers, topic, groupId] = process.argv.slice(2);
 if (!bootstrapServers || !topic || !groupId) {
@@ -47,7 +43,7 @@ try {
   while (isRunning) {
     await runGeneration().catch((error) => {
       if (!(error instanceof ClientError && REJOIN.includes(error.errorCode))) throw error;
-      if (error.errorCode === UNKNOWN_MEMBER_ID) memberId = "";
+      if (error.errorCode === ErrorCode.UNKNOWN_MEMBER_ID) memberId = "";
     });
   }
 } finally {
@@ -66,9 +62,9 @@ async function runGeneration(): Promise<void> {
     protocolType: protocol.protocolType,
     protocols: [{ name: protocol.protocolName, metadata: encodeSubscription({ topics: [topic] }) }],
   }, { ...rebalancing, idempotent: true });
-  if (joined.errorCode !== MEMBER_ID_REQUIRED) throwOnError(joined);
+  if (joined.errorCode !== ErrorCode.MEMBER_ID_REQUIRED) throwOnError(joined);
   memberId = joined.memberId;
-  if (joined.errorCode === MEMBER_ID_REQUIRED) return; // Join again with this ID (KIP-394).
+  if (joined.errorCode === ErrorCode.MEMBER_ID_REQUIRED) return; // Join again with this ID (KIP-394).
 
   // Only the leader receives the members. It needs the metadata of all their topics.
   const members = joined.members.map((it) => ({ ...it, ...decodeSubscription(it.metadata) }));

@@ -1,6 +1,7 @@
 // Fetches records and offsets of one topic. The consumer examples share this module.
 
 import { setTimeout as sleep } from "node:timers/promises";
+import { ErrorCode, IsolationLevel, OffsetSpec } from "kafka-wire";
 import {
   callWithRetries,
   type ClusterClient,
@@ -8,17 +9,9 @@ import {
   groupByLeader,
   throwOnError,
 } from "kafka-wire/client";
-import {
-  ErrorCode,
-  Fetch,
-  IsolationLevel,
-  ListOffsets,
-  OffsetFetch,
-  OffsetSpec,
-} from "kafka-wire/messages";
+import { Fetch, ListOffsets, OffsetFetch } from "kafka-wire/messages";
 import { type LogRecord, readFetchedRecords } from "kafka-wire/records";
 
-const isolationLevel = IsolationLevel.READ_COMMITTED;
 const maxWaitMs = 500;
 
 /** The next offset to fetch from each partition, or -1 to start at the beginning. */
@@ -34,9 +27,8 @@ export async function fetchCommitted(
   if (partitionIndexes.length === 0) return new Map();
   const groups = [{ groupId, topics: [{ name: topic, partitionIndexes }] }];
   const route = { coordinator: "group", key: groupId } as const;
-  const response = await callWithRetries(client, OffsetFetch, { groups, requireStable: true }, {
-    route,
-  });
+  const request = { groups, requireStable: true };
+  const response = await callWithRetries(client, OffsetFetch, request, { route });
   const { partitions } = response.groups[0]!.topics[0]!;
   return new Map(partitions.map((it) => [it.partitionIndex, it.committedOffset]));
 }
@@ -47,22 +39,17 @@ export async function poll(client: ClusterClient, topic: string, positions: Posi
   const wanted = [...positions].map(([partition, fetchOffset]) => (
     { topic, partition, fetchOffset, partitionMaxBytes: 1 << 20 }
   ));
-  const responses = await Promise.all(
-    groupByLeader(client.view(), wanted).map(({ route, topics }) =>
-      client.call(Fetch, { maxWaitMs, minBytes: 1, isolationLevel, topics }, {
-        route,
-        idempotent: true,
-      })
-    ),
+  const request = { maxWaitMs, minBytes: 1, isolationLevel: IsolationLevel.READ_COMMITTED };
+  const calls = groupByLeader(client.view(), wanted).map(({ route, topics }) =>
+    client.call(Fetch, { ...request, topics }, { route, idempotent: true })
   );
+  const responses = await Promise.all(calls);
   const moved = [];
   for (const data of responses.flatMap((it) => it.responses[0]?.partitions ?? [])) {
     const { partitionIndex, errorCode } = data;
     if (errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) { // Like auto.offset.reset=earliest
-      positions.set(
-        partitionIndex,
-        await listOffset(client, topic, partitionIndex, OffsetSpec.EARLIEST),
-      );
+      const start = await listOffset(client, topic, partitionIndex, OffsetSpec.EARLIEST);
+      positions.set(partitionIndex, start);
     } else if (findErrors(data)[0]?.retriable) {
       await sleep(100); // The client is refreshing its metadata, and the next poll regroups.
     } else {

@@ -3,8 +3,9 @@
 //   deno run --allow-net --allow-sys docs/examples/lag.ts localhost:9092 billing
 
 import process from "node:process";
+import { OffsetSpec } from "kafka-wire";
 import { callWithRetries } from "kafka-wire/client";
-import { OffsetFetch, OffsetSpec } from "kafka-wire/messages";
+import { OffsetFetch } from "kafka-wire/messages";
 import { connectCluster } from "kafka-wire/node";
 import { listOffset } from "./consuming.ts";
 

@@ -1,7 +1,7 @@
 // Runs the producer and consumer examples against a real broker, next to Kafka's own clients.
 
 import { existsSync } from "node:fs";
-import { afterEach, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { callWithRetries, decodeAssignment, type Route } from "../../codec/client/mod.ts";
 import { connectCluster } from "../../codec/node.ts";
 import {
@@ -33,8 +33,6 @@ const broker = await Broker.start({
 const address = `127.0.0.1:${broker.port}`;
 const bootstrap = ["--bootstrap-server", address];
 const client = await connectCluster({ bootstrapServers: address });
-
-afterEach(() => Program.killAll());
 
 function start(file: string, ...args: readonly string[]): Program {
   return Program.startExample(file, address, ...args);
@@ -140,7 +138,7 @@ it("producer.ts sends 10,000 keys to the same partitions as the Java producer", 
 
 it("classic_consumer.ts shares a group with the console consumer as leader and as follower", async () => {
   const groupId = "classic";
-  await createTopics(5, "shared", "shared-java");
+  await createTopics(4, "shared", "shared-java");
   /** Waits for a stable group whose members have this many partitions, and returns them. */
   const waitForMembers = (...counts: readonly number[]) =>
     eventually(async () => {
@@ -155,7 +153,7 @@ it("classic_consumer.ts shares a group with the console consumer as leader and a
 
   // The first member is the leader until it leaves.
   const leader = start("classic_consumer.ts", "shared", groupId);
-  await waitForMembers(5);
+  await waitForMembers(4);
   const java = broker.startTool(
     "console-consumer",
     ...bootstrap,
@@ -163,22 +161,22 @@ it("classic_consumer.ts shares a group with the console consumer as leader and a
     ...["--command-property", "group.protocol=classic"],
     ...["--command-property", "heartbeat.interval.ms=500"],
   );
-  await waitForMembers(2, 8); // Only the console consumer subscribes to the second topic.
+  await waitForMembers(2, 6); // Only the console consumer subscribes to the second topic.
   await expectToShare("shared", "led", leader, java);
   await leader.interrupt();
-  await waitForMembers(10);
+  await waitForMembers(8);
 
   const follower = start("classic_consumer.ts", "shared", groupId);
-  const members = await waitForMembers(2, 8);
+  const members = await waitForMembers(2, 6);
   const { memberId } = members.find(({ clientId }) => clientId !== "console-consumer")!;
   await callWithRetries(client, LeaveGroup, { groupId, members: [{ memberId }] }, toGroup(groupId));
-  await waitForMembers(2, 8); // A member that was removed joins again.
+  await waitForMembers(2, 6); // A member that was removed joins again.
   await expectToShare("shared", "followed", follower, java);
   await follower.interrupt();
   await java.kill("SIGTERM");
 
   expect([...leader.lines, ...follower.lines, ...java.lines]).toHaveLength(80);
-  await waitUntilCommitted(groupId, 10);
+  await waitUntilCommitted(groupId, 8);
 });
 
 it("consumer.ts consumes, rebalances, commits and leaves its group (KIP-848)", async () => {
@@ -315,6 +313,7 @@ it("lag.ts prints what kafka-consumer-groups prints, and a consumer skips delete
 });
 
 it("the test broker shuts down and its directory is removed", async () => {
+  await Program.killAll();
   await client.close();
   await broker.stop();
   expect(existsSync(broker.directory)).toBe(false);

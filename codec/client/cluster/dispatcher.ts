@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { CoordinatorType } from "../../protocol/enums.ts";
 import {
   FindCoordinator,
   type FindCoordinatorResponse,
@@ -38,8 +39,6 @@ export interface ClusterParts {
 /** How often metadata is refreshed while calls wait for a connection to a leader or coordinator. */
 const BACKLOG_CHECK_INTERVAL_MS = 1_000;
 const MAX_REQUEST_TIMEOUT_MS = 2_147_483_647;
-/** The index is FindCoordinator's key type. */
-const COORDINATOR_TYPES = ["group", "transaction", "share"];
 /** The first version of FindCoordinator that takes a list of keys (KIP-699). */
 const BATCHED_LOOKUP_VERSION = 4;
 
@@ -520,7 +519,7 @@ export class Dispatcher {
 }
 
 function createLookupRequest({ coordinator, key }: CoordinatorRoute, version: number): unknown {
-  const keyType = COORDINATOR_TYPES.indexOf(coordinator);
+  const keyType = CoordinatorType[coordinator.toUpperCase() as Uppercase<typeof coordinator>];
   return version >= BATCHED_LOOKUP_VERSION ? { keyType, coordinatorKeys: [key] } : { keyType, key };
 }
 
