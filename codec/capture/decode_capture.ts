@@ -3,12 +3,12 @@ import { type ByteSource, readSegment } from "../protocol/records/mod.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics, MessageEvent } from "./event.ts";
 import { type EventBatches, EventIterator } from "./event_iterator.ts";
-import { PacketReader } from "./files/packet_reader.ts";
+import { readPackets } from "./files/read_packets.ts";
 import { KafkaTracker } from "./kafka/kafka_tracker.ts";
 import { fromSegmentEvent, openBatches } from "./kafka/record_sets.ts";
 import { captureLimits, type CaptureOptions } from "./options.ts";
 import { PacketTracker } from "./packet_tracker.ts";
-import { detectSourceKind, peekBytes, SNIFF_BYTES } from "./source.ts";
+import { detectSourceKind, isKindEvident, peekBytes, SNIFF_BYTES } from "./source.ts";
 import { StreamInterleaver } from "./stream_pair.ts";
 import { readText } from "./text/read_text.ts";
 
@@ -26,7 +26,7 @@ export interface CaptureReading extends AsyncIterable<CaptureEvent> {
 
 /**
  * Decodes the Kafka traffic in a packet capture, a raw byte stream, a log segment or a hex dump.
- * The format is detected from the first 4 KiB.
+ * The format is detected from at most the first 4 KiB.
  *
  * Corrupt data affects only the frames that it touches, and is reported in events instead of being
  * thrown. Binary sources are streamed, with memory bounded by `options.limits`. Text is read whole.
@@ -46,7 +46,9 @@ export interface CaptureReading extends AsyncIterable<CaptureEvent> {
  *
  * @param source A pcap or pcapng file (optionally gzipped), one direction of a connection, a log
  * segment or snapshot, or text in hex, base64 or the format of `xxd`, tshark or tcpdump. A string is
- * always the text itself, never a path.
+ * always the text itself, never a path. An array of pcap or pcapng files, such as those that
+ * `tcpdump -C` rotates, is read as one capture in time order. Packets are then numbered across all
+ * files, and a file offset refers to the file that contains the packet.
  * @param registry The codecs to use: `registry` from `kafka-wire/messages`, or a smaller one from
  * `createRegistry`. Frames of other APIs are still found and paired.
  * @throws {OptionsError} If `registry` or an option is invalid.
@@ -54,13 +56,17 @@ export interface CaptureReading extends AsyncIterable<CaptureEvent> {
  * Errors thrown by the source are passed on unchanged.
  */
 export function decodeCapture(
-  source: ByteSource | string,
+  source: ByteSource | string | readonly ByteSource[],
   registry: Registry,
   options: CaptureOptions = {},
 ): CaptureReading {
   const decoder = new SourceDecoder(registry, options);
+  if (typeof source === "string") return decoder.createReading(decoder.decodeText(source));
+  const files = [source].flat();
   return decoder.createReading(
-    typeof source === "string" ? decoder.decodeText(source) : decoder.decodeBytes(source),
+    files.length === 1
+      ? decoder.decodeBytes(files[0]!)
+      : decoder.decodePackets(files.map(readChunks)),
   );
 }
 
@@ -90,6 +96,12 @@ const LARGE_EVENT_BYTES = 32_768;
 function isLarge(event: CaptureEvent | undefined): boolean {
   if (event?.kind === "batch") return event.codec !== "none" || event.size > LARGE_EVENT_BYTES;
   return event !== undefined && "range" in event && (event.range?.length ?? 0) > LARGE_EVENT_BYTES;
+}
+
+function* splitIntoBatches(events: Iterable<CaptureEvent>): Generator<CaptureEvent[]> {
+  const batch: CaptureEvent[] = [];
+  for (const event of events) if (batch.push(event) >= EVENTS_PER_BATCH) yield batch.splice(0);
+  yield batch;
 }
 
 /** Feeds one source to a tracker, with one method for each kind of source. */
@@ -148,7 +160,7 @@ class SourceDecoder {
   }
 
   async *decodeBytes(source: ByteSource): EventBatches {
-    const { first, all: chunks } = await peekBytes(readChunks(source), SNIFF_BYTES);
+    const { first, all: chunks } = await peekBytes(readChunks(source), SNIFF_BYTES, isKindEvident);
     try {
       yield* this.#decodeChunks(first, chunks);
     } finally {
@@ -159,7 +171,7 @@ class SourceDecoder {
   async *#decodeChunks(first: Uint8Array, chunks: AsyncIterable<Uint8Array>): EventBatches {
     switch (detectSourceKind(first)) {
       case "packets":
-        return yield* this.#decodePackets(chunks);
+        return yield* this.decodePackets([chunks]);
       case "log":
         return yield* this.#decodeLog(chunks);
       case "text": {
@@ -175,24 +187,17 @@ class SourceDecoder {
     }
   }
 
-  async *#decodePackets(chunks: AsyncIterable<Uint8Array>): EventBatches {
-    const reader = new PacketReader(this.#options);
+  async *decodePackets(files: readonly AsyncIterable<Uint8Array>[]): EventBatches {
     const packets = new PacketTracker(this.#tracker, this.#options);
-    function* drain() {
+    for await (const items of readPackets(files, this.#options)) {
       const events: CaptureEvent[] = [];
-      for (let item; (item = reader.next()) !== undefined;) {
+      for (const item of items) {
         for (const event of packets.push(item)) events.push(event);
         if (events.length >= EVENTS_PER_BATCH || isLarge(events.at(-1))) yield events.splice(0);
       }
       yield events;
     }
-    for await (const chunk of chunks) {
-      reader.push(chunk);
-      yield* drain();
-    }
-    reader.end();
-    yield* drain();
-    yield packets.end();
+    yield* splitIntoBatches(packets.end());
   }
 
   async *#decodeLog(chunks: AsyncIterable<Uint8Array>): EventBatches {
@@ -223,6 +228,6 @@ class SourceDecoder {
       const origin = { number: i + 1, iface: 0, fileOffset: 0 };
       yield packets.push({ kind: "packet", linkType, data, origLen: data.length, ...origin });
     }
-    yield packets.end();
+    yield [...packets.end()];
   }
 }

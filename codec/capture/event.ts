@@ -217,10 +217,16 @@ export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
    *
    * - `unknown-api`: the registry has no codec for the API.
    * - `unsupported-version`: the codec does not support the version.
-   * - `malformed`: the body is invalid or truncated. See `failedAt`.
+   * - `malformed`: the body is invalid. See `failedAt`.
    * - `orphan`: the frame is a response whose request is not in the capture.
    * - `short-header`: the frame ends within its header.
    * - `invalid-header`: the frame does not start with a request header. It may be a raw SASL token.
+   *
+   * These reasons imply nothing about the sender, because part of the frame is missing:
+   *
+   * - `snaplen`: the capture tool truncated a packet.
+   * - `lost-segment`: a TCP segment is missing from the capture.
+   * - `discarded`: the decoder dropped data to stay within `limits.totalPendingBytes`.
    */
   readonly reason:
     | "unsupported-version"
@@ -228,8 +234,11 @@ export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
     | "malformed"
     | "orphan"
     | "short-header"
-    | "invalid-header";
-  /** For a malformed body, the fields before the error. See also `masked`. */
+    | "invalid-header"
+    | "snaplen"
+    | "lost-segment"
+    | "discarded";
+  /** For a malformed or incomplete body, the fields before the error. See also `masked`. */
   readonly partial?: object;
   /** For a malformed body, the location and cause of the error. */
   readonly failedAt?: DecodeFailure;
@@ -410,7 +419,8 @@ export interface GapEvent extends ConnectionEventBase {
    * - `snaplen`: the capture tool truncated a packet.
    * - `bad-length`: a size prefix is negative or exceeds `limits.frameBytes`.
    * - `capture-start`: the capture starts in the middle of a frame.
-   * - `stream-end`: the connection or the capture ends in the middle of a frame.
+   * - `capture-end`: the capture ends in the middle of a frame.
+   * - `stream-end`: the connection or the byte stream ends in the middle of a frame.
    * - `encrypted`: TLS records could not be decrypted. Their bytes count as not captured.
    */
   readonly cause:
@@ -418,6 +428,7 @@ export interface GapEvent extends ConnectionEventBase {
     | "snaplen"
     | "bad-length"
     | "capture-start"
+    | "capture-end"
     | "stream-end"
     | "encrypted";
   /** The number of contiguous bytes scanned before the next frame, or null if none was found. */
@@ -451,6 +462,15 @@ export interface WarningEvent {
    * listener responded to a plaintext Kafka client.
    */
   readonly alert?: TlsAlert;
+  /** For `responses-missing`, the requests whose responses may be in a gap, by API and version. */
+  readonly requests?: readonly {
+    /** The API key. */
+    readonly apiKey: number;
+    /** The version of the requests. */
+    readonly version: number;
+    /** The number of requests. */
+    readonly count: number;
+  }[];
   /** For `link-type`, the unsupported link type. `count` is then the number of packets. */
   readonly linkType?: number;
 }

@@ -89,16 +89,14 @@ export interface CaptureOptions {
    */
   readonly records?: "batches" | "records" | "metadata";
   /**
-   * The topic of a log segment, which is needed to decode internal topics such as
-   * `__consumer_offsets`. The metadata log is recognised without it.
+   * The topic of a log segment, which selects the format of its records. By default, Kafka's
+   * internal topics, such as `__consumer_offsets`, are recognised by their content.
    */
   readonly topic?: string;
   /** Decompressors by codec. gzip, snappy and lz4 are built in; zstd has to be supplied. */
   readonly decompressors?: Partial<
     Readonly<Record<"gzip" | "snappy" | "lz4" | "zstd", Decompress>>
   >;
-  /** The tunnel protocols to decapsulate. Defaults to none. */
-  readonly decap?: readonly ("vxlan" | "geneve" | "gre" | "ip-in-ip")[];
   /** The user-defined link types (147 to 162) whose packets are Kafka frames. */
   readonly userLinkTypes?: readonly number[];
   /** Whether to mask credentials and record data. Defaults to `true`. */
@@ -162,7 +160,6 @@ const CHECKS: Checks<CaptureOptions> = {
   records: oneOf("batches", "records", "metadata"),
   topic: aString,
   decompressors: anObject({ gzip: aFunction, snappy: aFunction, lz4: aFunction, zstd: aFunction }),
-  decap: anArrayOf(oneOf("vxlan", "geneve", "gre", "ip-in-ip")),
   userLinkTypes: anArrayOf(anInteger(0, 65_535)),
   redact: aBoolean,
   showRecords: aBoolean,

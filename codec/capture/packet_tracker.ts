@@ -56,13 +56,11 @@ export class PacketTracker {
     return parts.flatMap((part) => this.#dispatch(part, item.t));
   }
 
-  /** Ends the capture, and returns the remaining events. */
-  end(): readonly CaptureEvent[] {
-    return [
-      ...this.#segments.end().flatMap((problem) => this.#dispatch(problem)),
-      ...this.#tcp.end(this.#statistics.end).flatMap((chunk) => this.#kafka.pushTcp(chunk)),
-      ...this.#kafka.end(),
-    ];
+  /** Ends the capture, and yields the remaining events as each connection is closed. */
+  *end(): Generator<CaptureEvent> {
+    for (const problem of this.#segments.end()) yield* this.#dispatch(problem);
+    for (const chunk of this.#tcp.end(this.#statistics.end)) yield* this.#kafka.pushTcp(chunk);
+    yield* this.#kafka.end();
   }
 
   #dispatch(
@@ -77,6 +75,7 @@ export class PacketTracker {
     const chunks = part.kind === "segment"
       ? this.#tcp.push(part)
       : this.#tcp.pushUnreachable(part, t);
+    if (chunks.length === 0) return this.#kafka.advance(t);
     if (chunks.length === 1) return this.#kafka.pushTcp(chunks[0]!);
     return chunks.flatMap((chunk) => this.#kafka.pushTcp(chunk));
   }

@@ -29,6 +29,12 @@ export function detectSourceKind(first: Uint8Array): "packets" | "log" | "text" 
   throw unknownFormatError(first, "a packet capture, Kafka frames, a log segment or text");
 }
 
+/** Returns whether fewer than {@linkcode SNIFF_BYTES} suffice, so that a live pipe need not wait. */
+export function isKindEvident(first: Uint8Array): boolean {
+  return detectCaptureFormat(first).format !== undefined ||
+    classifyRequest(first, MAX_FRAME_BYTES) === "known";
+}
+
 /** Checks for a non-negative base offset, a possible batch length and a magic of 0 to 2. */
 function startsWithBatch(first: Uint8Array): boolean {
   return first.length > MAGIC_OFFSET && first[MAGIC_OFFSET]! <= 2 && readInt32(first, 0) >= 0 &&
@@ -48,17 +54,19 @@ function startsWithResponse(first: Uint8Array): boolean {
 /**
  * Reads ahead in a stream without consuming it.
  *
+ * @param isEnough Ends the reading early if it returns `true` for the bytes so far.
  * @returns `first`, a copy of up to `length` leading bytes, and `all`, the whole stream.
  */
 export async function peekBytes(
   source: AsyncIterable<Uint8Array>,
   length: number,
+  isEnough: (first: Uint8Array) => boolean = () => false,
 ): Promise<{ readonly first: Uint8Array; readonly all: AsyncIterableIterator<Uint8Array> }> {
   const iterator = source[Symbol.asyncIterator]();
   const buffered: Uint8Array[] = [];
   const first = new Uint8Array(length);
   let size = 0;
-  while (size < length) {
+  while (size < length && !isEnough(first.subarray(0, size))) {
     const { done, value } = await iterator.next();
     if (done) break;
     if (value.length > 0) buffered.push(value);

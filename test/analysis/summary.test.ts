@@ -86,6 +86,7 @@ describe("Summary", () => {
       packets: 0,
       bytes: 0,
       lostPackets: 0,
+      skipped: createStatistics().skipped,
       skippedLinkTypes: [],
       connections: { total: 0, kafka: 0, refused: 0, unanswered: 0, notKafka: [] },
       apis: [],
@@ -380,7 +381,7 @@ describe("Summary unanswered requests", () => {
     for (let i = 0; i < 20; i++) {
       recorder.add(request({}, { connection: i, time: timeAt(1_700_000_000 + i) }));
     }
-    recorder.add(gap({ time: timeAt(1_700_000_020) }));
+    recorder.add(gap({ direction: "request", time: timeAt(1_700_000_020) }));
     const { requests, longest } = recorder.summary.read().unanswered;
     expect(requests).toBe(20);
     expect(longest.map(({ connection, waitedMs }) => [connection, waitedMs]).slice(0, 3)).toEqual([

@@ -111,10 +111,9 @@ describe("decodeCapture with imperfect packet captures", () => {
     expect(damaged).toMatchObject({
       direction: "response",
       pairedWith: 2,
-      reason: "malformed",
+      reason: "lost-segment",
       flags: ["truncated"],
       range: { missing: 64 },
-      failedAt: { reason: "truncated" },
     });
     expect(damaged.partial).toMatchObject({
       brokers: [{ host: "broker-1" }, { host: "broker-2" }],
@@ -137,12 +136,12 @@ describe("decodeCapture with imperfect packet captures", () => {
       `5 0 < gap lost-segment ${responseBytes} (${responseBytes} missing), found after 0`,
       "6 0 < Metadata 12 #2, inferred",
       "7 0 < Metadata 12 #3 of 4",
-      "8 warning unanswered 1",
+      "8 warning responses-missing 1",
       "9 0 closed fin by client",
     ]);
     const { gaps, unanswered } = summary.read();
     expect(gaps.missing).toBe(requestBytes + responseBytes);
-    expect(unanswered.requests).toBe(1);
+    expect(unanswered.requests).toBe(0);
   });
 
   it("keeps the frame boundaries when the snapshot length truncates packets", async () => {
@@ -360,12 +359,12 @@ describe("The iterator of decodeCapture", () => {
 
   it("returns without waiting for a source that is idle", async () => {
     const live = new ManualSource();
-    live.controller.enqueue(heartbeatRequest(1));
+    live.controller.enqueue(heartbeatRequest(1).subarray(0, 4));
     const events = decodeCapture(live.stream, registry)[Symbol.asyncIterator]();
     const pending = events.next();
     await new Promise((done) => setTimeout(done));
     expect(await events.return!()).toEqual({ value: undefined, done: true });
-    live.controller.close();
+    live.controller.enqueue(heartbeatRequest(1).subarray(4));
     await pending;
   });
 

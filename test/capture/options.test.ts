@@ -44,7 +44,7 @@ describe("Capture options", () => {
   });
 
   it("may all be undefined", () => {
-    const names = "ports servers decode orphans records topic decompressors decap userLinkTypes";
+    const names = "ports servers decode orphans records topic decompressors userLinkTypes";
     const options = `${names} redact limits keepRaw`.split(" ").map((name) => [name, undefined]);
     expect(() => decodeCapture("", registry, Object.fromEntries(options))).not.toThrow();
   });
@@ -68,7 +68,6 @@ describe("decodeCapture validates its arguments", () => {
     [{ servers: "b1:9092" }, "servers"],
     [{ topic: 5 }, "topic"],
     [{ decompressors: { zstd: 1 } }, "decompressors.zstd"],
-    [{ decap: ["vlan"] }, "decap"],
     [{ userLinkTypes: "147" }, "userLinkTypes"],
     [{ redact: 0 }, "redact"],
   ];

@@ -151,21 +151,19 @@ if (samples !== undefined) {
   describe("decodeCapture on samples of other protocols", () => {
     for (const name of readdirSync(join(samples, "reader-negative"))) {
       it(`finds no Kafka in ${name}`, async () => {
-        for (const decap of [[], ["vxlan", "geneve", "gre", "ip-in-ip"]] as const) {
-          const reading = decodeCapture(sample("reader-negative", name), registry, { decap });
-          const summary = new Summary(reading);
-          const kinds: string[] = [];
-          const encrypted = new Set<number>();
-          for await (const event of reading) {
-            if (event.kind === "connection" && event.tls) encrypted.add(event.connection);
-            else if (event.kind === "connection" && encrypted.has(event.connection)) continue;
-            kinds.push(event.kind === "connection" ? event.state : event.kind);
-          }
-          expect(
-            kinds.filter((kind) => !["warning", "refused", "not-kafka", "tls"].includes(kind)),
-          ).toEqual([]);
-          expect(summary.read().connections.kafka).toBe(0);
+        const reading = decodeCapture(sample("reader-negative", name), registry);
+        const summary = new Summary(reading);
+        const kinds: string[] = [];
+        const encrypted = new Set<number>();
+        for await (const event of reading) {
+          if (event.kind === "connection" && event.tls) encrypted.add(event.connection);
+          else if (event.kind === "connection" && encrypted.has(event.connection)) continue;
+          kinds.push(event.kind === "connection" ? event.state : event.kind);
         }
+        expect(
+          kinds.filter((kind) => !["warning", "refused", "not-kafka", "tls"].includes(kind)),
+        ).toEqual([]);
+        expect(summary.read().connections.kafka).toBe(0);
       });
     }
   });

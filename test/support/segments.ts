@@ -74,7 +74,7 @@ export class Tracked {
   }
 
   end(): string[] {
-    return this.#texts(this.tracker.end());
+    return this.#texts([...this.tracker.end()]);
   }
 
   #texts(chunks: readonly TcpChunk[]): string[] {

@@ -93,7 +93,9 @@ const REASONS = listMembers<UndecodableEvent["reason"] | GapEvent["cause"]>({
   snaplen: true,
   "bad-length": true,
   "capture-start": true,
+  "capture-end": true,
   "stream-end": true,
+  discarded: true,
 });
 
 /**

@@ -49,6 +49,11 @@ export class ApiStatistics {
     this.#pairs++;
   }
 
+  /** Stops counting requests as unanswered, because the capture lacks their responses. */
+  addMissingResponses(count: number): void {
+    this.#expectedResponses -= count;
+  }
+
   /** Returns the statistics so far. */
   read(): ApiSummary {
     return {

@@ -107,6 +107,13 @@ export class ConnectionStatistics {
     });
   }
 
+  /** Stops tracking the requests of a connection whose responses may not have been captured. */
+  forgetPending(id: number): void {
+    const pending = this.#open.get(id)?.pending;
+    this.#pendingCount -= pending?.size ?? 0;
+    pending?.clear();
+  }
+
   /**
    * Returns the counts. `captured` is the decoder's total, which includes connections without
    * events.

@@ -5,6 +5,7 @@ import { describeGroupHistory } from "../groups/format_groups.ts";
 import { formatErrorCode } from "../text/frames.ts";
 import { escapeControls, formatCount, formatFirst, formatString } from "../text/strings.ts";
 import { formatTable } from "../text/table.ts";
+import { formatSkipped } from "./skipped.ts";
 import type {
   ApiSummary,
   CaptureSummary,
@@ -75,9 +76,7 @@ export function formatTotals(summary: CaptureSummary): string[] {
   if (lostPackets > 0) {
     lines.push([`${formatCount(lostPackets, "packet")} dropped by the capture tool`]);
   }
-  for (const { linkType, packets } of summary.skippedLinkTypes) {
-    lines.push([`${formatCount(packets, "packet")} skipped: unsupported link type ${linkType}`]);
-  }
+  lines.push(...formatSkipped(summary).map((line) => [line]));
   if (connections.total > 0) {
     lines.push([
       `${formatCount(connections.total, "connection")}: ${formatNumber(connections.kafka)} Kafka`,

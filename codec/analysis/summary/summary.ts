@@ -2,6 +2,7 @@ import type { CaptureReading } from "../../capture/decode_capture.ts";
 import type { CaptureEvent, CaptureStatistics, GapEvent } from "../../capture/event.ts";
 import { formatEndpoint } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
+import { createSkipCounters } from "../../capture/statistics.ts";
 import { elapsedMs } from "../../capture/time.ts";
 import { aString, validateOptions } from "../../protocol/options/validate.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
@@ -101,6 +102,9 @@ export class Summary {
     if (event.kind === "batch" || event.kind === "record") return;
     if (event.kind === "warning") {
       increment(this.#warnings, event.code, event.count);
+      for (const { apiKey, version, count } of "requests" in event && event.requests || []) {
+        this.#apis.get(apiKey * 65_536 + version)?.addMissingResponses(count);
+      }
       if ("linkType" in event) increment(this.#skippedLinkTypes, event.linkType!, event.count);
       return;
     }
@@ -128,6 +132,7 @@ export class Summary {
       packets,
       bytes,
       lostPackets,
+      skipped: { ...this.#statistics?.skipped ?? createSkipCounters() },
       skippedLinkTypes: sortByCount(this.#skippedLinkTypes)
         .map(([linkType, packets]) => ({ linkType, packets })),
       ...(from && { from }),
@@ -229,6 +234,7 @@ export class Summary {
   }
 
   #addGap({ id, connection, direction, bytes, cause, time, range }: GapEvent): void {
+    if (direction === "response" && range.missing > 0) this.#connections.forgetPending(connection);
     const gaps = this.#gaps;
     const gap = { id, connection, direction, bytes, cause, ...(time && { time }) };
     this.#gaps = {

@@ -1,4 +1,4 @@
-import type { GapEvent } from "../../capture/event.ts";
+import type { GapEvent, SkippedCounts } from "../../capture/event.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import type { GroupSummary } from "../groups/types.ts";
 
@@ -15,6 +15,8 @@ export interface CaptureSummary {
   readonly bytes: number;
   /** The number of packets that the capture tool reports as dropped. */
   readonly lostPackets: number;
+  /** The packets, connections and bytes that were not decoded, by reason. */
+  readonly skipped: SkippedCounts;
   /** Packets that were skipped because their link type is not supported, most frequent first. */
   readonly skippedLinkTypes: readonly { readonly linkType: number; readonly packets: number }[];
   /** The time of the first packet, or without packets, of the earliest event. */
@@ -118,7 +120,7 @@ export interface ApiSummary extends TrafficSummary {
   readonly version: number;
   /** The number of requests and responses that could not be decoded. */
   readonly undecodable: number;
-  /** The number of requests without a response, not counting Produce with `acks=0`. */
+  /** The number of requests without a response, except for `acks=0` and gaps in the capture. */
   readonly unanswered: number;
   /** Whether Kafka 4.0 removed this version (KIP-896). */
   readonly removed: boolean;

@@ -53,10 +53,11 @@ const TIME_COLUMN_WIDTH = 11;
 
 const GAP_CAUSES: Readonly<Record<GapEvent["cause"], string>> = {
   "lost-segment": "a TCP segment is missing from the capture",
-  "snaplen": "packets were truncated by the snapshot length",
-  "bad-length": "invalid frame length",
+  "snaplen": "packets were truncated by the snap length",
+  "bad-length": "the frame length is negative or exceeds limits.frameBytes",
   "capture-start": "the capture starts in the middle of a frame",
   "encrypted": "TLS records could not be decrypted",
+  "capture-end": "the capture ends in the middle of a frame",
   "stream-end": "the stream ends in the middle of a frame",
 };
 

@@ -129,6 +129,12 @@ export function describeReason(
       return "incomplete header";
     case "invalid-header":
       return "not a request header";
+    case "snaplen":
+      return "truncated by the snap length";
+    case "lost-segment":
+      return "a TCP segment is missing from the capture";
+    case "discarded":
+      return "discarded to save memory (limits.totalPendingBytes)";
   }
 }
 

@@ -15,6 +15,8 @@ export interface StreamSlice {
   readonly bytes: Uint8Array;
   /** The total length of the holes. */
   readonly missing: number;
+  /** The cause of the first hole. */
+  readonly holeCause?: Chunk["cause"];
   /** The time of the last chunk. */
   readonly t?: CaptureTime;
   readonly packets: readonly number[];
@@ -76,9 +78,9 @@ export class ByteQueue {
     return this.#headOffset === 0 ? chunk.bytes : chunk.bytes.subarray(this.#headOffset);
   }
 
-  /** The cause of the hole that the queue starts with, if it starts with one. */
+  /** The cause of the first hole in the queue. */
   get holeCause(): Chunk["cause"] {
-    return this.#chunks[this.#head]?.cause;
+    return this.#chunks.find((chunk, i) => i >= this.#head && chunk.cause)?.cause;
   }
 
   /** Copies chunks that are views of much larger buffers, so that those can be garbage collected. */
@@ -247,6 +249,7 @@ class SliceBuilder {
   readonly #packets: number[] = [];
   readonly #file: [offset: number, length: number][] = [];
   #missing = 0;
+  #holeCause: Chunk["cause"];
   #t: CaptureTime | undefined;
   #retransmitted = false;
 
@@ -265,6 +268,7 @@ class SliceBuilder {
     if (t) this.#t = t;
     if (bytes === undefined) {
       this.#missing += count;
+      this.#holeCause ??= chunk.cause;
       return;
     }
     if (chunk.packets) chunk.packets.forEach((each) => this.#addPacket(each));
@@ -286,6 +290,7 @@ class SliceBuilder {
       length,
       bytes: concatBytes(this.#parts),
       missing: this.#missing,
+      ...(this.#holeCause && { holeCause: this.#holeCause }),
       ...(this.#t && { t: this.#t }),
       packets: this.#packets.sort((a, b) => a - b),
       file: this.#file,

@@ -15,10 +15,13 @@ export interface Chunk {
   readonly fileOffset?: number;
   readonly retransmitted?: boolean;
   /** Present only for a hole. */
-  readonly cause?: "lost-segment" | "snaplen" | "encrypted" | "stream-end";
+  readonly cause?: HoleCause;
   /** The hole stands for TLS records, whose plaintext is shorter by an unknown amount. */
   readonly isEstimate?: boolean;
 }
+
+/** Why bytes of a stream are missing. */
+type HoleCause = "lost-segment" | "snaplen" | "discarded" | "encrypted" | "stream-end";
 
 /** Returns a chunk without its first `count` bytes. */
 export function skipBytes(chunk: Chunk, count: number): Chunk {

@@ -47,6 +47,8 @@ interface EarlyResponse {
 
 /** The largest difference between the correlation IDs of consecutive frames that is plausible. */
 const MAX_CORRELATION_ID_STEP = 9_999;
+/** Kafka 4.4 has 368 combinations of API and version. */
+const MAX_MISSING_VERSIONS = 500;
 
 export class Conversation {
   readonly endpoints: ConversationStart["endpoints"];
@@ -67,6 +69,13 @@ export class Conversation {
   #lastCompleted = 0;
   /** The ordinal of the last request before lost bytes, which may have repeated its ID. */
   #lastBeforeLoss = 0;
+  /** The request count when response bytes were last missing from the capture. */
+  #requestsAtHole = 0;
+  /** The responses to the requests up to this ordinal may have been in a gap. */
+  #requestsAtGap = 0;
+  /** The requests whose responses were probably not captured, by API and version. */
+  #missingResponses: Map<number, { apiKey: number; version: number; count: number }> | undefined;
+  #isEndOfCapture = false;
   #clientId: string | null | undefined;
 
   constructor(context: CaptureContext, connection: number, start: ConversationStart) {
@@ -101,6 +110,7 @@ export class Conversation {
 
   push(direction: Direction, chunk: Chunk, seq: number): void {
     if (direction === "response" && !this.#hasResponseBytes) this.#checkForTlsListener(chunk, seq);
+    if (direction === "response" && !chunk.bytes) this.#requestsAtHole = this.#requestCount;
     this.#splitters[direction].push(chunk, seq);
   }
 
@@ -114,6 +124,7 @@ export class Conversation {
     const { events } = this.#context;
     const connection = this.#connection;
     const { request, response } = this.#splitters;
+    this.#isEndOfCapture = reason === undefined && this.endpoints.server !== undefined;
     request.end(seq);
     response.end(seq);
     for (const early of this.#earlyResponses.splice(0)) this.#resolveOrphan(early);
@@ -128,7 +139,12 @@ export class Conversation {
       events.add({ seq, event });
     }
 
-    const pending = reason === undefined ? [] : this.#inFlight.pending();
+    const pending: InFlightRequest[] = [];
+    for (const request of this.#inFlight.pending()) {
+      if (request.ordinal <= this.#requestsAtGap) this.#countMissingResponse(request);
+      else if (reason !== undefined) pending.push(request);
+    }
+    this.#reportMissingResponses(t, seq);
     const [oldest] = pending;
     if (!oldest) return;
     const { apiKey, apiVersion, correlationId } = oldest.header;
@@ -173,13 +189,40 @@ export class Conversation {
     });
   }
 
+  #countMissingResponse({ header: { apiKey, apiVersion: version } }: InFlightRequest): void {
+    const counts = this.#missingResponses ??= new Map();
+    const key = apiKey * 65_536 + version;
+    if (!counts.has(key) && counts.size >= MAX_MISSING_VERSIONS) return;
+    counts.set(key, { apiKey, version, count: (counts.get(key)?.count ?? 0) + 1 });
+  }
+
+  #reportMissingResponses(t: CaptureTime | undefined, seq: number): void {
+    if (!this.#missingResponses) return;
+    const requests = [...this.#missingResponses.values()];
+    this.#context.events.add({
+      seq,
+      event: {
+        kind: "warning",
+        ...(t && { time: t }),
+        connection: this.#connection,
+        code: "responses-missing",
+        text: "The response to a request is missing from the capture. The broker may have sent it",
+        count: requests.reduce((sum, { count }) => sum + count, 0),
+        requests,
+      },
+    });
+  }
+
   #handlePart(direction: Direction, part: StreamPart, seq: number): void {
     const connection = this.#connection;
     const { start, length, missing, file, bytes, t, packets, retransmitted } = part.slice;
     const range: ByteRange = { stream: start, length, missing, file };
     if (part.kind === "gap") {
       if (direction === "request") this.#lastBeforeLoss = this.#requestCount;
-      const { kind, cause, resyncedAfter } = part;
+      const { kind, resyncedAfter } = part;
+      const isCaptureEnd = part.cause === "stream-end" && this.#isEndOfCapture;
+      const cause = isCaptureEnd ? "capture-end" : part.cause;
+      if (direction === "response") this.#requestsAtGap = this.#requestsAtHole;
       const time = t && { time: t };
       this.#context.events.add({
         seq,
@@ -187,7 +230,11 @@ export class Conversation {
       });
       return;
     }
-    const frame: Frame = { bytes, connection, t, range, packets, retransmitted };
+    const cause = part.slice.holeCause;
+    const holeCause = cause === "snaplen" || cause === "discarded"
+      ? cause
+      : cause && "lost-segment";
+    const frame: Frame = { bytes, connection, t, range, packets, retransmitted, holeCause };
     this.#frameCount++;
     if (direction === "request") this.#handleRequest(frame, seq);
     else this.#handleResponse(frame, seq);
@@ -221,7 +268,8 @@ export class Conversation {
       request.enclosed = this.#emitEnclosedRequest(toEnclosedFrame(requestData, frame), slot);
     }
     if (early) this.#completeRequest(request, early.frame, early.slot);
-    else this.#inFlight.add(request);
+    const dropped = early ? undefined : this.#inFlight.add(request);
+    if (dropped?.expectsResponse) this.#countMissingResponse(dropped);
   }
 
   #handleResponse(frame: Frame, seq: number): void {
@@ -237,6 +285,7 @@ export class Conversation {
     const { events, limits, earlyResponses } = this.#context;
     const slot = events.add({ seq, t: frame.t, event: undefined, bytes: frame.bytes.length });
     const early = { slot, frame, expiresAtFrame: this.#frameCount + limits.unpairedFrames };
+    if (!hasHeader && frame.holeCause) this.#requestsAtGap = this.#requestsAtHole;
     if (!hasHeader) return this.#resolveOrphan(early);
     this.#earlyResponses.push(early);
     earlyResponses.push({ slot, conversation: this });

@@ -125,7 +125,31 @@ export class ProtocolDetector {
     const detection = opener === undefined
       ? this.#detectMidstream(hints, mustDecide)
       : this.#detectFromStart(opener, hints, mustDecide);
-    return detection ?? (mustDecide ? { kind: "other", detail: "unknown" } : undefined);
+    if (detection) return detection;
+    const incomplete = this.#detectIncomplete(hints, mustDecide);
+    if (incomplete || !mustDecide) return incomplete;
+    const hasHoles = this.#prefixes.some(({ hasHole }) => hasHole);
+    return { kind: "other", detail: hasHoles ? "unknown, incompletely captured" : "unknown" };
+  }
+
+  /**
+   * If a lost segment or the snap length has removed part of the first request, the rest cannot be
+   * verified. A known API is then enough if it gets a response, or is sent to a likely broker.
+   */
+  #detectIncomplete(hints: DetectionHints, mustDecide: boolean): Detection | undefined {
+    const { opener, broker } = hints;
+    for (const client of opener === undefined ? [0, 1] as const : [opener]) {
+      const { bytes, hasHole } = this.#prefixes[client];
+      if (!hasHole) continue;
+      const isHeader = bytes.length >= REQUEST_HEADER_END && this.#classify(bytes) !== "invalid" &&
+        readApiVersion(bytes) <= (findApi(readApiKey(bytes))?.maxVersion ?? -1);
+      const isLikely = isHeader
+        ? broker[opposite(client)] > broker[client] ||
+          this.#prefixes[opposite(client)].hasResponseTo([bytes])
+        : opener !== undefined && this.#scoreAsClient(client, hints, mustDecide) >= Score.REQUEST;
+      if (isLikely) return { kind: "kafka", client };
+    }
+    return undefined;
   }
 
   #detectTls({ opener, broker }: DetectionHints): TlsDetection | undefined {
@@ -281,13 +305,15 @@ export class ProtocolDetector {
 
   /**
    * Recognises a capture of only the responses: three or more frames with increasing correlation
-   * IDs, or any number from an address that looks like a broker.
+   * IDs (two if the requests are known to be missing), or any number from an address that looks like a broker.
    */
   #detectResponses({ broker, isWholeInput }: DetectionHints, client?: Side): Detection | undefined {
     for (const side of [0, 1] as const) {
       if (side === client) continue;
       const ids = this.#prefixes[side].readResponseIds(this.#maxFrameBytes);
-      const isIncreasing = ids.length >= 3 && ids.every((id, i) => i === 0 || id > ids[i - 1]!);
+      const minFrames = this.#prefixes[opposite(side)].hasHole ? 2 : 3;
+      const isIncreasing = ids.length >= minFrames &&
+        ids.every((id, i) => i === 0 || id > ids[i - 1]!);
       const isExpected = ids.length > 0 && (isWholeInput || broker[side] > broker[opposite(side)]);
       if (isIncreasing || isExpected) return { kind: "kafka", client: opposite(side) };
     }
@@ -302,11 +328,14 @@ export class ProtocolDetector {
 /** The first contiguous bytes that one side sent. */
 class StreamPrefix {
   readonly segmentStarts: number[] = [];
+  /** Whether any bytes are missing from the capture. */
+  hasHole = false;
   #parts: Uint8Array[] = [];
   #length = 0;
   #reachedHole = false;
 
   push({ bytes }: Chunk): void {
+    if (bytes === undefined) this.hasHole = true;
     if (bytes === undefined && this.#length > 0) this.#reachedHole = true;
     if (bytes === undefined || this.#reachedHole || this.#length >= MAX_PREFIX_BYTES) return;
     if (this.segmentStarts.length < MAX_SEGMENT_STARTS) this.segmentStarts.push(this.#length);

@@ -23,7 +23,9 @@ export class ErrorThrottle {
 
   /** Counts an event, and returns whether it should be suppressed. */
   suppress(event: Draft<MessageEvent | UndecodableEvent>): boolean {
+    // A frame that is incomplete in the capture is not an error, and still has a time and a latency.
     if (event.kind !== "undecodable") return false;
+    if (event.reason === "snaplen" || event.reason === "lost-segment") return false;
     const { direction, reason, apiName, apiKey, version, failedAt, range, time } = event;
     const api = apiName ?? (apiKey === undefined ? "" : `API key ${apiKey}`);
     const field = failedAt?.path.filter((key) => typeof key === "string").join(".");

@@ -40,6 +40,8 @@ export interface Frame {
   readonly range: ByteRange;
   readonly packets: readonly number[];
   readonly retransmitted: boolean;
+  /** Why the frame is incomplete, if it is. */
+  readonly holeCause?: "snaplen" | "lost-segment" | "discarded" | undefined;
 }
 
 export type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
@@ -90,6 +92,8 @@ export class FrameDecoder {
     if (!isRequestHeader(header)) {
       return { event: this.#describeUnknown(frame, "request", "invalid-header") };
     }
+    // The header of an incomplete frame may be incomplete too, which does not make it doubtful.
+    if (frame.holeCause && findApi(header.apiKey)) delete (header as Mutable<ApiHeader>).guessed;
     const { event, body } = this.#decodeFrame(frame, {
       direction: "request",
       header,
@@ -219,10 +223,11 @@ export class FrameDecoder {
     const { partial, error } = traceMessage(codec, bytes, info.version, options);
     const fit = missing > 0 && error?.reason === "truncated" ? "incomplete" : "mismatch";
     const isAmbiguous = this.#checkAmbiguity(frame, info, fit === "incomplete");
-    const event = this.#createUndecodable(frame, info, "malformed");
+    const event = this.#createUndecodable(frame, info, frame.holeCause ?? "malformed");
     if (partial) event.partial = partial;
     const hasOwnWording = problem !== `expected ${expected}, found ${found}`;
-    event.failedAt = { reason, path, offset, expected, found, ...(hasOwnWording && { problem }) };
+    const failedAt = { reason, path, offset, expected, found, ...(hasOwnWording && { problem }) };
+    if (!frame.holeCause) event.failedAt = failedAt;
     if (!this.#redact) return event;
     redactEvent(event, codec, isAmbiguous ? "body" : chooseMasking(codec.name, partial ?? {}, fit));
     return event;
@@ -277,7 +282,7 @@ export class FrameDecoder {
       direction,
       header: isOrphan ? { correlationId: readResponseCorrelationId(bytes), headerVersion: 0 } : {},
       bodyStart: isOrphan ? RESPONSE_HEADER_END : Math.min(SIZE_BYTES, bytes.length),
-      reason,
+      reason: reason === "short-header" ? frame.holeCause ?? reason : reason,
       range,
       packets,
       flags: addTransportFlags(frame, []),

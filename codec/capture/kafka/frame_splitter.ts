@@ -59,7 +59,7 @@ export class FrameSplitter implements Buffering {
     if (chunk.isEstimate) {
       // Without the exact length of the hole, the end of the current frame is unknown.
       this.#bytesToSkip = 0;
-      if (!this.#search) this.#startSearch(chunk.cause!);
+      if (!this.#search) this.#startSearch(toGapCause(chunk.cause));
     }
     const skipped = Math.min(this.#bytesToSkip, chunk.length);
     this.#bytesToSkip -= skipped;
@@ -88,7 +88,7 @@ export class FrameSplitter implements Buffering {
     if (this.#search) part = this.#continueSearch(this.#search, false, true);
     else {
       this.#bytesToSkip = SIZE_BYTES + this.#peekSize()! - this.#queue.length;
-      this.#queue.push({ length: this.#bytesToSkip, cause: "lost-segment", ...(t && { t }) });
+      this.#queue.push({ length: this.#bytesToSkip, cause: "discarded", ...(t && { t }) });
       part = this.#nextPart(false);
     }
     if (part) this.#options.onPart(part, seq);
@@ -127,7 +127,7 @@ export class FrameSplitter implements Buffering {
       ? queue.hasHoleWithin(SIZE_BYTES)
       : size < 0 || size > matcher.maxFrameBytes;
     if (hasLostSync) {
-      this.#startSearch(size === undefined ? queue.holeCause ?? "lost-segment" : "bad-length");
+      this.#startSearch(size === undefined ? toGapCause(queue.holeCause) : "bad-length");
       return this.#nextPart(atEnd);
     }
     if (size !== undefined && queue.length >= SIZE_BYTES + size) {
@@ -160,8 +160,16 @@ export class FrameSplitter implements Buffering {
     const length = start === undefined ? queue.length : start - queue.position;
     const slice = search.prependDropped(queue.take(length));
     const resyncedAfter = start === undefined ? null : start - search.regionStart;
-    return { kind: "gap", slice, cause: search.cause, resyncedAfter };
+    // If none of the bytes were captured, the capture did not start in the middle of them.
+    const cause = slice.missing === slice.length && search.cause === "capture-start"
+      ? toGapCause(slice.holeCause)
+      : search.cause;
+    return { kind: "gap", slice, cause, resyncedAfter };
   }
+}
+
+function toGapCause(holeCause: Chunk["cause"] = "lost-segment"): Gap["cause"] {
+  return holeCause === "discarded" ? "lost-segment" : holeCause;
 }
 
 /** A search for the next frame. It scans one region without holes at a time. */

@@ -31,7 +31,8 @@ export class InFlightRequests {
     return this.#byCorrelationId.has(correlationId);
   }
 
-  add(request: InFlightRequest): void {
+  /** Adds a request. Returns the oldest one if it had to be dropped. */
+  add(request: InFlightRequest): InFlightRequest | undefined {
     const { correlationId } = request.header;
     const queue = this.#byCorrelationId.get(correlationId);
     if (queue && (queue[0]!.hasRival || queue[0]!.header.apiKey !== request.header.apiKey)) {
@@ -40,7 +41,8 @@ export class InFlightRequests {
     }
     if (queue) queue.push(request);
     else this.#byCorrelationId.set(correlationId, [request]);
-    if (++this.#size > MAX_IN_FLIGHT) this.take(this.#byCorrelationId.keys().next().value!);
+    if (++this.#size <= MAX_IN_FLIGHT) return undefined;
+    return this.take(this.#byCorrelationId.keys().next().value!);
   }
 
   /** Removes and returns the oldest request with this correlation ID. */

@@ -60,7 +60,6 @@ interface Connection {
   /** Present once the connection is known to carry Kafka and has data. */
   conversation?: Conversation;
   isOtherProtocol?: boolean;
-  /** For another protocol, whether the server has sent anything. */
   isWholeInput?: boolean;
   openedAt?: CaptureTime | undefined;
   lastActivity?: CaptureTime;
@@ -297,6 +296,15 @@ export class KafkaTracker {
     if (fileOffset !== undefined) chunk.fileOffset = fileOffset;
     if (retransmitted) chunk.retransmitted = true;
     return this.#pushChunk(number, input.side, chunk);
+  }
+
+  /**
+   * Advances the clock for a packet without data, which may end the wait of delayed events.
+   *
+   * @internal
+   */
+  advance(t: CaptureTime | undefined): readonly CaptureEvent[] {
+    return this.#flush(t);
   }
 
   /**
@@ -577,6 +585,7 @@ export class KafkaTracker {
     if (state.detector && tls) this.#detect(state, state.detector, true);
     const { conversation, isOtherProtocol } = state;
     const isEmpty = !conversation && !isOtherProtocol && !tls;
+    if (tls && !conversation) this.#statistics.skipped.otherProtocolBytes += tls.encryptedBytes;
     if (isEmpty) state.clientSide = this.#guessClientSide(state);
 
     const { detail, reason } = CLOSE_TEXTS[how];

@@ -7,6 +7,8 @@ const NULL = 0;
 const ETHERNET = 1;
 const LOOP = 108;
 const LINUX_SLL = 113;
+const NFLOG = 239;
+const PKTAP = 258;
 const LINUX_SLL2 = 276;
 const RAW: readonly number[] = [101, 12, 14, 228, 229]; // Older files use 12 and 14.
 
@@ -26,6 +28,8 @@ const PPP_IPV6 = 0x0057;
 const IP_FAMILIES: readonly number[] = [2, 10, 24, 28, 30];
 const SNAP = 0xaaaa03; // DSAP, SSAP and control field.
 
+const NFLOG_PAYLOAD = 9;
+
 const TRUNCATED = packetFault("the link-layer header is truncated");
 const TOO_MANY_TAGS = packetFault(`it has more than ${MAX_VLAN_TAGS} VLAN tags`);
 
@@ -41,6 +45,10 @@ export function enterLink(cursor: PacketCursor, linkType: number): Fault | undef
       return enterCooked(cursor, 16, 14);
     case LINUX_SLL2:
       return enterCooked(cursor, 20, 0);
+    case NFLOG:
+      return enterNflog(cursor);
+    case PKTAP:
+      return enterPktap(cursor);
     case NULL:
     case LOOP:
       return enterLoopback(cursor, linkType);
@@ -64,6 +72,33 @@ function enterCooked(cursor: PacketCursor, size: number, typeAt: number): Fault 
   const etherType = readUint16(cursor.data, cursor.at + typeAt);
   cursor.at += size;
   return enterEtherType(cursor, etherType);
+}
+
+/** Skips the attributes of a Linux NFLOG record, up to the one that contains the packet. */
+function enterNflog(cursor: PacketCursor): Fault | undefined {
+  if (!cursor.has(8)) return TRUNCATED;
+  const { data } = cursor;
+  const isIp = IP_FAMILIES.includes(data[cursor.at]!);
+  cursor.at += 4;
+  // Attributes use the byte order of the capturing host. Their types are below 256.
+  const isBigEndian = data[cursor.at + 2] === 0;
+  const read = (at: number) => isBigEndian ? readUint16(data, at) : data[at]! | data[at + 1]! << 8;
+  for (; cursor.has(4); cursor.at += Math.max(4, read(cursor.at) + 3 & ~3)) {
+    if (read(cursor.at + 2) !== NFLOG_PAYLOAD) continue;
+    cursor.at += 4;
+    cursor.isIp = isIp;
+    return undefined;
+  }
+  return undefined;
+}
+
+/** Reads a macOS PKTAP header. It is little-endian, and has its own size and the next link type. */
+function enterPktap(cursor: PacketCursor): Fault | undefined {
+  if (!cursor.has(12)) return TRUNCATED;
+  const header = new DataView(cursor.data.buffer, cursor.data.byteOffset + cursor.at, 12);
+  const linkType = header.getUint32(8, true);
+  cursor.at += header.getUint32(0, true);
+  return linkType === PKTAP ? UNSUPPORTED_LINK : enterLink(cursor, linkType);
 }
 
 /** Continues with the header that `etherType` identifies. */
@@ -149,10 +184,8 @@ const NAMES: readonly (readonly [linkType: number, name: string])[] = [
   [201, "Bluetooth HCI"],
   [220, "Linux USB"],
   [230, "IEEE 802.15.4"],
-  [239, "NFLOG"],
   [249, "USBPcap"],
   [253, "netlink"],
-  [258, "PKTAP"],
 ];
 
 const FIRST_USER = 147;

@@ -11,7 +11,7 @@ import { enterIp, isExtension, skipExtensions } from "./ip.ts";
 import { enterLink, formatLinkType, UNSUPPORTED_LINK } from "./link_layer.ts";
 import { PacketCursor, packetFault, readUint32 } from "./packet_cursor.ts";
 import { EXPORTED_PDU, readExportedPdu, toPdu } from "./pdu.ts";
-import { Tunnels } from "./tunnels.ts";
+import { enterTunnel, findUdpTunnel, mayCarryTunnel, UDP } from "./tunnels.ts";
 
 const TCP = 6;
 const TCP_HEADER = 20;
@@ -31,7 +31,7 @@ const NO_BYTES = /* @__PURE__ */ new Uint8Array(0);
 type SegmentItem = Segment | Unreachable | Pdu | CaptureProblem;
 
 /** The capture options that apply to this layer. */
-export type SegmentOptions = Pick<CaptureOptions, "decap" | "userLinkTypes" | "limits">;
+export type SegmentOptions = Pick<CaptureOptions, "userLinkTypes" | "limits">;
 
 /**
  * Parses link-layer, IP and TCP headers and reassembles IP fragments. It counts packets without
@@ -39,7 +39,6 @@ export type SegmentOptions = Pick<CaptureOptions, "decap" | "userLinkTypes" | "l
  */
 export class SegmentReader {
   readonly #userLinkTypes: readonly number[];
-  readonly #tunnels: Tunnels;
   readonly #fragments: FragmentReassembler;
   readonly #faults: ProblemLimiter;
   readonly #flows: FlowTable = new FlowTable(4);
@@ -47,13 +46,14 @@ export class SegmentReader {
   readonly #skipped: SkipCounters;
   readonly #unsupportedLinks = new Map<number, number>(); // Packet counts by unsupported link type.
   readonly #cursor: PacketCursor = new PacketCursor();
+  /** Other UDP traffic is not reassembled, so that it cannot displace the fragments of TCP. */
+  #hasFragmentedUdpTunnel = false;
   #problems: CaptureProblem[] = []; // The problems that have not been returned to the caller yet.
 
   constructor(options: SegmentOptions = {}, skipped: SkipCounters = createSkipCounters()) {
     this.#skipped = skipped;
     const limits = captureLimits(options.limits);
     this.#userLinkTypes = options.userLinkTypes ?? [];
-    this.#tunnels = new Tunnels(options.decap);
     this.#fragments = new FragmentReassembler(limits);
     this.#faults = new ProblemLimiter(limits.eventsPerError);
   }
@@ -74,7 +74,7 @@ export class SegmentReader {
     return enterLink(this.#cursor, linkType) ?? this.#readIp(packet);
   }
 
-  /** Finds the TCP segment in an IP packet, entering the tunnels that are enabled. */
+  /** Finds the TCP segment in an IP packet, entering any tunnels. */
   #readIp(packet: Packet): Segment | Unreachable | Fault | undefined {
     const cursor = this.#cursor;
     if (!cursor.isIp) return void this.#skipped.nonIpPackets++;
@@ -84,8 +84,8 @@ export class SegmentReader {
       while (fault === undefined && cursor.isFragment) fault = this.#reassemble(packet);
       if (fault !== undefined) return fault === NEEDS_FRAGMENTS ? undefined : fault;
       if (cursor.protocol === TCP) return this.#readTcp(packet);
-      if (!this.#tunnels.mayCarryTunnel(cursor.protocol)) return this.#readIcmp();
-      fault = this.#tunnels.enter(cursor);
+      if (!mayCarryTunnel(cursor.protocol)) return this.#readIcmp();
+      fault = enterTunnel(cursor);
       if (fault !== undefined) return fault;
     }
     return void this.#skipped.nonTcpPackets++;
@@ -103,8 +103,13 @@ export class SegmentReader {
   #reassemble(packet: Packet): Fault | undefined {
     const cursor = this.#cursor;
     const { protocol, addressSize } = cursor;
-    const isWanted = protocol === TCP || this.#tunnels.mayCarryTunnel(protocol) ||
-      addressSize === 16 && isExtension(protocol);
+    if (protocol === UDP && cursor.offset === 0 && findUdpTunnel(cursor)) {
+      this.#hasFragmentedUdpTunnel = true;
+    }
+    const isWanted = protocol === UDP
+      ? this.#hasFragmentedUdpTunnel
+      : protocol === TCP || mayCarryTunnel(protocol) ||
+        addressSize === 16 && isExtension(protocol);
     if (!isWanted) {
       this.#skipped.nonTcpPackets++;
       return NEEDS_FRAGMENTS;

@@ -1,17 +1,19 @@
 // Decapsulates IP-in-IP, VXLAN (RFC 7348), Geneve (RFC 8926), GRE (RFC 2784) and ERSPAN.
 
 import type { Fault } from "../files/problem_limiter.ts";
-import type { CaptureOptions } from "../options.ts";
 import { enterEthernet, enterEtherType } from "./link_layer.ts";
-import { type PacketCursor, packetFault, readUint16 } from "./packet_cursor.ts";
+import { type PacketCursor, packetFault, readUint16, readUint32 } from "./packet_cursor.ts";
 
 const IPV4_IN_IP = 4;
-const UDP = 17;
+export const UDP = 17;
 const IPV6_IN_IP = 41;
 const GRE = 47;
 
 const UDP_HEADER = 8;
-const VXLAN_PORT = 4_789;
+/** The standard port, and the default of Linux, which Flannel and Cilium use. */
+const VXLAN_PORTS: readonly number[] = [4_789, 8_472];
+const VXLAN_FLAGS = 0x0800_0000;
+const IP_ETHER_TYPES: readonly number[] = [0x0800, 0x86dd];
 const VXLAN_HEADER = 8;
 const GENEVE_PORT = 6_081;
 const GENEVE_HEADER = 8;
@@ -27,44 +29,35 @@ const ERSPAN_3 = 0x22eb;
 
 const TRUNCATED = packetFault("the tunnel header is truncated");
 
-/** Enters the kinds of tunnel that the `decap` option enables. */
-export class Tunnels {
-  readonly #kinds: ReadonlySet<string>;
+/** Returns whether an IP protocol can carry a tunnel. */
+export function mayCarryTunnel(protocol: number): boolean {
+  return protocol === UDP || protocol === GRE || protocol === IPV4_IN_IP || protocol === IPV6_IN_IP;
+}
 
-  constructor(kinds: CaptureOptions["decap"] = []) {
-    this.#kinds = new Set(kinds);
-  }
+/** Advances past the tunnel headers, and sets `cursor.isIp` if an IP packet follows. */
+export function enterTunnel(cursor: PacketCursor): Fault | undefined {
+  cursor.isIp = cursor.protocol === IPV4_IN_IP || cursor.protocol === IPV6_IN_IP;
+  if (cursor.protocol === GRE) return enterGre(cursor);
+  if (cursor.protocol !== UDP) return undefined;
+  if (!cursor.has(UDP_HEADER)) return TRUNCATED;
+  const enter = findUdpTunnel(cursor);
+  cursor.at += UDP_HEADER;
+  return enter?.(cursor);
+}
 
-  /** Returns whether this IP protocol can carry an enabled tunnel. */
-  mayCarryTunnel(protocol: number): boolean {
-    switch (protocol) {
-      case IPV4_IN_IP:
-      case IPV6_IN_IP:
-        return this.#kinds.has("ip-in-ip");
-      case UDP:
-        return this.#kinds.has("vxlan") || this.#kinds.has("geneve");
-      case GRE:
-        return this.#kinds.has("gre");
-      default:
-        return false;
-    }
-  }
-
-  /** Advances past the tunnel headers, and sets `cursor.isIp` if an IP packet follows. */
-  enter(cursor: PacketCursor): Fault | undefined {
-    cursor.isIp = cursor.protocol === IPV4_IN_IP || cursor.protocol === IPV6_IN_IP;
-    if (cursor.protocol === UDP) return this.#enterUdp(cursor);
-    return cursor.protocol === GRE ? enterGre(cursor) : undefined;
-  }
-
-  #enterUdp(cursor: PacketCursor): Fault | undefined {
-    if (!cursor.has(UDP_HEADER)) return TRUNCATED;
-    const port = readUint16(cursor.data, cursor.at + 2);
-    cursor.at += UDP_HEADER;
-    if (port === VXLAN_PORT && this.#kinds.has("vxlan")) return enterVxlan(cursor);
-    if (port === GENEVE_PORT && this.#kinds.has("geneve")) return enterGeneve(cursor);
-    return undefined;
-  }
+/** Returns the parser for the UDP datagram at the cursor, if it belongs to a tunnel. */
+export function findUdpTunnel(cursor: PacketCursor): typeof enterVxlan | undefined {
+  if (!cursor.has(UDP_HEADER)) return undefined;
+  const { data, at } = cursor;
+  const port = readUint16(data, at + 2);
+  if (port === GENEVE_PORT) return enterGeneve;
+  if (VXLAN_PORTS.includes(port)) return enterVxlan;
+  // The port is configurable, so also accept a plain VXLAN header before an Ethernet frame with IP.
+  const vxlan = at + UDP_HEADER;
+  const isVxlan = cursor.has(UDP_HEADER + VXLAN_HEADER + 14) &&
+    readUint32(data, vxlan) === VXLAN_FLAGS && data[vxlan + 7] === 0 &&
+    IP_ETHER_TYPES.includes(readUint16(data, vxlan + VXLAN_HEADER + 12));
+  return isVxlan ? enterVxlan : undefined;
 }
 
 function enterVxlan(cursor: PacketCursor): Fault | undefined {

@@ -108,6 +108,7 @@ export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwne
   close(cause: CloseReason, rejection?: FailedAttempt): void {
     for (const stream of this.streams) stream.skipAllGaps();
     if (this.isClosed) return; // Flushing may have reached both FINs.
+    for (const stream of this.streams) stream.skipAcknowledgedTail();
     this.isClosed = true;
     this.#onClose(this);
     const { now, chunks, isOneWay } = this.#context;

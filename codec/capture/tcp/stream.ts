@@ -28,6 +28,7 @@ const MAX_IN_FLIGHT = 2 ** 16;
 export interface StreamOwner {
   readonly info: TcpConnection;
   readonly packets: number;
+  readonly last: CaptureTime | undefined;
   readonly isClosed: boolean;
   readonly isWaiting: boolean;
   onStreamEnd(): void;
@@ -61,6 +62,7 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
   #earlyFin: Span | undefined;
   /** The last sequence number that the receiver acknowledged. */
   #acknowledged: number | undefined;
+  #firstAcknowledged: number | undefined;
   #pending: ReorderBuffer | undefined;
 
   constructor(context: ReassemblyContext, owner: Owner, side: Side, key: string) {
@@ -121,6 +123,7 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
 
   /** Records that the receiver has acknowledged everything before `seq`. */
   acknowledge(seq: number): void {
+    this.#firstAcknowledged ??= seq;
     this.#acknowledged = seq;
     if (this.#pending) this.#pending.acknowledge(this.#toAckPosition(seq), this.#now());
   }
@@ -143,6 +146,22 @@ export class TcpStream<Owner extends StreamOwner = StreamOwner> {
 
   skipAllGaps(): void {
     while (this.#pending) this.skipGap();
+  }
+
+  /**
+   * Emits a hole for the data at the end of the stream that the receiver acknowledged but the
+   * capture lacks. In a capture of one direction, that is all the data.
+   */
+  skipAcknowledgedTail(): void {
+    if (this.#acknowledged === undefined || this.#end !== undefined) return;
+    this.#initPosition(this.#firstAcknowledged!);
+    const bytes = this.#toAckPosition(this.#acknowledged) - this.#next;
+    if (bytes <= 1) return; // A FIN also takes one sequence number.
+    const { chunks, now } = this.#context;
+    chunks.push(
+      createHoleChunk(this.owner.info, this.side, bytes, "lost-segment", this.owner.last ?? now),
+    );
+    this.#next += bytes;
   }
 
   /** Skips gaps older than `limits.pendingMs`. Returns `false` if there can be none. */

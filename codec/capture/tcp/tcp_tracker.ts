@@ -85,11 +85,13 @@ export class TcpTracker {
   }
 
   /** Flushes the buffered data and closes all connections at the end of the capture. */
-  end(t?: CaptureTime): readonly TcpChunk[] {
+  *end(t?: CaptureTime): Generator<TcpChunk> {
     if (t) this.#context.now = t;
-    for (let next; (next = this.#open.oldest);) this.#closeAndForget(next, "end");
+    for (let next; (next = this.#open.oldest);) {
+      this.#closeAndForget(next, "end");
+      yield* this.#takeChunks();
+    }
     for (let next; (next = this.#closed.oldest);) this.#forget(next);
-    return this.#takeChunks();
   }
 
   /** Expires old gaps, abandoned attempts and idle connections. */

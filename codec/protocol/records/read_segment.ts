@@ -12,6 +12,7 @@ import type { Batch, LogRecord } from "./batch.ts";
 import { checksumError } from "./batch_error.ts";
 import { type ByteSource, ByteWindow } from "./byte_source.ts";
 import { FIRST_KRAFT_TYPE, readControlType } from "./control_record.ts";
+import { decodeCoordinatorRecord } from "./coordinator_record.ts";
 import { decodeMetadataRecord } from "./metadata_record.ts";
 import { decompressAndRead } from "./open_batch.ts";
 import { codecFunctions, LIMIT_CHECKS, type OpenBatchOptions } from "./options.ts";
@@ -36,8 +37,8 @@ export interface ReadSegmentOptions
   /** Enables decoding of control records and of the records of Kafka's internal topics. */
   readonly registry?: Registry;
   /**
-   * The topic that the segment belongs to, which selects the format of keys and values. The
-   * metadata log is detected from its first records if this is omitted.
+   * The topic that the segment belongs to, which selects the format of keys and values. If it is
+   * omitted, Kafka's internal topics are detected from the first records.
    */
   readonly topic?: string;
   /**
@@ -162,7 +163,9 @@ class EventBuilder {
     let decoded: DecodedContent = {};
     if (registry) {
       this.#content ??= detectContent(record, batch.isControl, registry);
-      const content = this.#content ?? "plain";
+      // A compacted __consumer_offsets often starts with tombstones, whose keys are distinctive.
+      const content = this.#content ??
+        (!batch.isControl && findCoordinator(record, registry) === "group" ? "group" : "plain");
       decoded = readRecordContent(record, batch.isControl, content, registry, issues);
     }
     if (!this.#emitsRecords) return undefined;
@@ -200,20 +203,39 @@ class EventBuilder {
   }
 }
 
-/** Detects whether a record is from a metadata log. Transaction markers are inconclusive. */
+/** Detects the type of a log from a record. Transaction markers and tombstones are inconclusive. */
 function detectContent(
   record: LogRecord,
   isControl: boolean,
   registry: Registry,
 ): RecordContent | undefined {
   const { key, value, headers } = record;
+  if (isControl) {
+    return succeeds(() => readControlType(record) >= FIRST_KRAFT_TYPE) ? "metadata" : undefined;
+  }
+  if (headers.length > 0) return "plain";
+  if (key === null) {
+    return value && succeeds(() => decodeMetadataRecord(value, registry)) ? "metadata" : "plain";
+  }
+  const coordinator = findCoordinator(record, registry);
+  return coordinator && value === null ? undefined : coordinator ?? "plain";
+}
+
+/** Returns the coordinator whose schemas decode a record exactly. */
+function findCoordinator(record: LogRecord, registry: Registry) {
+  // An int32 key of 0 would decode as an empty transactional ID.
+  if ((record.key?.length ?? 0) <= 4) return undefined;
+  return (["group", "transaction", "share"] as const).find((coordinator) =>
+    succeeds(() => decodeCoordinatorRecord(coordinator, record, registry))
+  );
+}
+
+/** Returns whether `decode` returns something other than `false` and throws no `DecodeError`. */
+function succeeds(decode: () => unknown): boolean {
   try {
-    if (isControl) return readControlType(record) >= FIRST_KRAFT_TYPE ? "metadata" : undefined;
-    if (key !== null || value === null || headers.length > 0) return "plain";
-    decodeMetadataRecord(value, registry);
-    return "metadata";
+    return decode() !== false;
   } catch (error) {
-    if (!(error instanceof DecodeError)) throw error;
-    return isControl ? undefined : "plain";
+    if (error instanceof DecodeError) return false;
+    throw error;
   }
 }

@@ -1,16 +1,17 @@
 // Everything that a command needs to read captures: its options, its help text and the decoder.
 
-import { decodeCapture, decodeStreams } from "../../capture/decode_capture.ts";
-import type { CaptureReading } from "../../capture/decode_capture.ts";
+import { explainEmptyCapture } from "../../analysis/summary/skipped.ts";
+import { Summary } from "../../analysis/summary/summary.ts";
+import { type CaptureReading, decodeCapture, decodeStreams } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
-import { detectCaptureFormat, MAGIC_BYTES } from "../../capture/files/capture_format.ts";
+import { detectCaptureFormat } from "../../capture/files/capture_format.ts";
 import type { CaptureOptions } from "../../capture/options.ts";
-import { peekBytes } from "../../capture/source.ts";
+import { isKindEvident, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { tlsCrypto } from "../../node.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import type { Arguments, Option } from "./arguments.ts";
 import { BROKER_HINT_OPTIONS, parseBrokerHints } from "./command.ts";
-import { decompressors, Input, readError } from "./input.ts";
+import { decompressors, Input, isLogFile, readError } from "./input.ts";
 import type { CliIo } from "./io.ts";
 import { KeyLogFile } from "./key_log_file.ts";
 import type { Output } from "./output.ts";
@@ -27,7 +28,7 @@ export const CAPTURE_OPTIONS: readonly Option[] = [
 ];
 
 /** The `maxFiles` of a command that reads captures. */
-export const MAX_CAPTURE_FILES = 2;
+export const MAX_CAPTURE_FILES = Infinity;
 
 /** Returns the decoder's options for {@linkcode CAPTURE_OPTIONS}. */
 export function parseCaptureOptions(args: Arguments): CaptureOptions {
@@ -38,14 +39,23 @@ export function parseCaptureOptions(args: Arguments): CaptureOptions {
 export class CaptureInput {
   /** The name of the input, for messages. */
   readonly name: string;
-  /** Pass this to `Summary` or another observer before calling `print`. Do not iterate it. */
+  /** Pass this to an observer before calling `print`. Do not iterate it. */
   readonly reading: CaptureReading;
   readonly #input: Input;
+  readonly #output: Output;
+  /** Explains an empty result. It is dropped at the first Kafka message, to save its cost. */
+  #summary: Summary | undefined;
 
-  private constructor(input: Input, reading: CaptureReading) {
+  private constructor(input: Input, output: Output, reading: CaptureReading) {
     this.name = input.name;
     this.reading = reading;
+    this.#summary = new Summary({ statistics: reading.statistics, observe() {} });
+    reading.observe((event) => {
+      if ("header" in event || event.kind === "batch") this.#summary = undefined;
+      this.#summary?.add(event);
+    });
     this.#input = input;
+    this.#output = output;
   }
 
   /**
@@ -68,36 +78,49 @@ export class CaptureInput {
       ...overrides,
     };
     const input = await Input.open(args.files, io, output);
+    input.stopOnInterrupt(io);
     const files = [];
     for (const [index, name] of input.names.entries()) {
       const chunks = input.readChunks(index);
       const source = keys && input.isLive ? keys.follow(chunks) : chunks;
-      files.push({ name, ...await peekBytes(source, MAGIC_BYTES) });
+      const { first, all } = await peekBytes(source, SNIFF_BYTES, isKindEvident);
+      files.push({ name, first, all, isCapture: detectCaptureFormat(first).format !== undefined });
     }
     if (files.every(({ first }) => first.length === 0)) {
-      const problem = files.length === 1 ? "it is empty" : "both are empty";
-      throw readError(input.names.join(" and "), problem);
+      throw readError(input.name, files.length === 1 ? "it is empty" : "they are empty");
     }
-    const [requests, responses] = files.map(({ all }) => all);
-    if (!responses) return new CaptureInput(input, decodeCapture(requests!, registry, options));
-    for (const { name, first } of files) {
-      const { format } = detectCaptureFormat(first);
-      if (format === undefined) continue;
-      const problem = `it is a ${format} file. Pass one capture at a time; two files must be the ` +
-        "raw requests and responses of one connection.";
-      throw readError(name, problem);
+    const sources = files.map(({ all }) => all);
+    const other = files.find(({ first, isCapture }) => !isCapture && first.length > 0);
+    if (files.length === 1 || !other) {
+      return new CaptureInput(input, output, decodeCapture(sources, registry, options));
     }
-    const streams = { requests: requests!, responses };
-    return new CaptureInput(input, decodeStreams(streams, registry, options));
+    if (files.length > 2 || files.some((file) => file.isCapture) || isLogFile(files[0]!.first)) {
+      const problem = "it is not a pcap or pcapng file. Several files must all be captures, or " +
+        "be the raw requests and responses of one connection.";
+      throw readError(other.name, problem);
+    }
+    const streams = { requests: sources[0]!, responses: sources[1]! };
+    return new CaptureInput(input, output, decodeStreams(streams, registry, options));
   }
 
   /**
-   * Decodes the capture, and prints the lines that `format` returns for each event.
+   * Decodes the capture, and prints the lines that `format` returns for each event. If the capture
+   * has no Kafka messages, it explains why on standard error. Ctrl-C ends the input early.
    *
    * @throws {CliError} If a file cannot be read or has an unknown format.
    */
-  print(format: (event: CaptureEvent) => readonly string[]): Promise<void> {
-    return this.#input.print(this.reading, format);
+  async print(format: (event: CaptureEvent) => readonly string[]): Promise<void> {
+    await this.#input.print(this.reading, format);
+    if (!this.#summary) return;
+    await this.#output.flush();
+    for (
+      const line of explainEmptyCapture(this.#summary.read(), {
+        ports: "--port",
+        keyLog: "--keylog",
+      })
+    ) {
+      this.#output.printError(line);
+    }
   }
 
   /** Prints a warning to standard error, unless there have been many with its code. */

@@ -17,6 +17,8 @@ export const decompressors = { zstd: createZstdDecompressor((ondata) => new Deco
 
 const MAX_WARNINGS_PER_CODE = 10;
 const EVENTS_PER_PROGRESS_CHECK = 1_024;
+/** Ctrl-C also reaches the program that writes to the pipe, which then writes its last packets. */
+const PIPE_DRAIN_MS = 250;
 
 /** Descriptions of system errors, by Node's `code` or Deno's `name`. */
 const SYSTEM_ERRORS: Readonly<Record<string, string>> = {
@@ -35,7 +37,7 @@ type Warning = Extract<CaptureEvent, { kind: "warning" }>;
 
 /** The files of a command, with their progress, warnings and read errors. */
 export class Input {
-  /** The name of the first file, for messages. */
+  /** The name of the input, for messages. */
   readonly name: string;
   /** The names of all files, for messages. */
   readonly names: readonly string[];
@@ -44,10 +46,14 @@ export class Input {
   readonly #warnings = new Map<string, { printed: number; suppressed: number }>();
   #bytesRead = 0;
   #eventCount = 0;
+  #isStopped = false;
+  #abortRead: (() => void) | undefined;
 
   private constructor(names: readonly string[], files: readonly InputFile[], output: Output) {
     this.names = names.map(describeFile);
-    this.name = this.names[0]!;
+    const [first, second] = this.names;
+    const others = names.length === 2 ? second : formatCount(names.length - 1, "more file");
+    this.name = names.length === 1 ? first! : `${first} and ${others}`;
     this.#files = files;
     this.#output = output;
   }
@@ -150,15 +156,37 @@ export class Input {
     return this.#files.some(({ size }) => size === undefined);
   }
 
+  /** Makes Ctrl-C end the input instead of the process, so that the results so far are printed. */
+  stopOnInterrupt(io: CliIo): void {
+    io.onInterrupt?.(() => {
+      if (!this.isLive) this.#output.printError("Interrupted. The rest of the input is not read.");
+      setTimeout(() => {
+        this.#isStopped = true;
+        this.#abortRead?.();
+      }, this.isLive ? PIPE_DRAIN_MS : 0);
+    });
+  }
+
   /** Yields the contents of a file, and shows the progress. */
   async *readChunks(index: number): AsyncGenerator<Uint8Array> {
     const { source, size } = this.#files[index]!;
-    for await (const chunk of withSystemErrors(readChunks(source), this.names[index]!)) {
-      this.#bytesRead += chunk.length;
-      this.#showProgress();
-      yield chunk;
-      // A live capture may be silent for a long time, so print what it has produced before waiting.
-      if (size === undefined) await this.#output.flush();
+    const chunks = withSystemErrors(readChunks(source), this.names[index]!);
+    try {
+      while (!this.#isStopped) {
+        const next = await new Promise<IteratorResult<Uint8Array> | void>((resolve, reject) => {
+          this.#abortRead = resolve;
+          chunks.next().then(resolve, reject);
+        });
+        if (!next || next.done) return;
+        this.#bytesRead += next.value.length;
+        this.#showProgress();
+        yield next.value;
+        // A live capture may be silent for a long time, so print what it has produced before waiting.
+        if (size === undefined) await this.#output.flush();
+      }
+    } finally {
+      // After an interrupt, this would wait for a read that may never finish.
+      if (!this.#isStopped) await chunks.return(undefined);
     }
   }
 
@@ -171,7 +199,9 @@ export class Input {
   #explain(error: unknown): unknown {
     if (!(error instanceof DecodeError)) return error;
     if (error.reason !== "unknown-format") return readError(this.name, error.message);
-    if (error.found === UNRECOGNIZED) return readError(this.name, UNRECOGNIZED_FORMAT);
+    if (error.found === UNRECOGNIZED && this.names.length === 1) {
+      return readError(this.name, UNRECOGNIZED_FORMAT);
+    }
     return readError(this.name, error.problem ?? error.message);
   }
 }

@@ -1,9 +1,12 @@
 import { fstatSync } from "node:fs";
 import { open, stat } from "node:fs/promises";
 import process from "node:process";
+import { ExitStatus } from "./errors.ts";
 import type { CliIo } from "./io.ts";
 
 const CHUNK_BYTES = 262_144;
+/** Merging reads the start of every file at once, so that read is small and keeps no file open. */
+const FIRST_CHUNK_BYTES = 4_096;
 
 /** Returns the files and standard streams of the current process. It works on Node and Deno. */
 export function createProcessIo(): CliIo {
@@ -18,7 +21,11 @@ export function createProcessIo(): CliIo {
       // Files in /proc report a size of 0.
       const size = stats.isFile() && stats.size > 0 ? stats.size : undefined;
       const readFrom = (offset: number) => readFile(name, offset);
-      return { source: readFile(name), size, ...(stats.isFile() && { readFrom }) };
+      return {
+        source: size === undefined ? readFile(name) : readRegularFile(name),
+        size,
+        ...(stats.isFile() && { readFrom }),
+      };
     },
     writeOutput: (text) =>
       new Promise((resolve, reject) => {
@@ -27,8 +34,22 @@ export function createProcessIo(): CliIo {
     writeError: (text) => void stderr.write(text),
     isTerminal: { output: stdout.isTTY === true, error: stderr.isTTY === true },
     columns: stdout.isTTY && stdout.columns > 0 ? stdout.columns : undefined,
+    onInterrupt(listener) {
+      process.once("SIGINT", () => {
+        process.exitCode = ExitStatus.INTERRUPTED;
+        listener();
+      });
+    },
     nowMs: () => performance.now(),
   };
+}
+
+async function* readRegularFile(name: string): AsyncGenerator<Uint8Array> {
+  const file = await open(name);
+  const buffer = new Uint8Array(FIRST_CHUNK_BYTES);
+  const { bytesRead } = await file.read(buffer, 0, buffer.length, 0).finally(() => file.close());
+  yield buffer.subarray(0, bytesRead);
+  yield* readFile(name, bytesRead);
 }
 
 async function* readFile(name: string, offset?: number): AsyncGenerator<Uint8Array> {

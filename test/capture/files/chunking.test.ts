@@ -191,8 +191,6 @@ function mutated(file: Uint8Array, random: Random): Uint8Array {
   }
 }
 
-const ALL_TUNNELS = ["vxlan", "geneve", "gre", "ip-in-ip"] as const;
-
 describe("PacketReader and SegmentReader never throw on mutated files", () => {
   for (const [name, file] of seeds) {
     it(name, () => {
@@ -200,7 +198,7 @@ describe("PacketReader and SegmentReader never throw on mutated files", () => {
       const counts = { items: 0, rejected: 0 };
       for (let i = 0; i < 300; i++) {
         try {
-          counts.items += readSegmentItems(mutated(file, random), { decap: ALL_TUNNELS }).length;
+          counts.items += readSegmentItems(mutated(file, random)).length;
         } catch (error) {
           if (!(error instanceof DecodeError) || error.reason !== "unknown-format") throw error;
           counts.rejected++;

@@ -194,7 +194,7 @@ describe("limits.totalPendingBytes with incomplete frames", () => {
   for (const delta of [-1, 0, 1]) {
     it(`exempts the largest frame, with the others at the limit + ${delta}`, () => {
       const { lines } = pushPartialResponses({ totalPendingBytes: 70 }, 40, 71, 30 + delta);
-      expect(lines).toEqual(delta > 0 ? ["7 0 < Metadata 12 #1 of 2, truncated malformed"] : []);
+      expect(lines).toEqual(delta > 0 ? ["7 0 < Metadata 12 #1 of 2, truncated discarded"] : []);
     });
 
     it(`defaults to 64 MiB, with the other frames at the limit + ${delta}`, () => {
@@ -222,12 +222,12 @@ describe("limits.totalPendingBytes with incomplete frames", () => {
   it("evicts the oldest frames until the rest fit", () => {
     const limits = { totalPendingBytes: 70 };
     expect(pushPartialResponses(limits, 20, 30, 20, 71, 60).lines).toEqual([
-      "11 0 < Metadata 12 #1 of 2, truncated malformed",
-      "12 1 < Metadata 12 #1 of 4, truncated malformed",
-      "13 2 < Metadata 12 #1 of 6, truncated malformed",
+      "11 0 < Metadata 12 #1 of 2, truncated discarded",
+      "12 1 < Metadata 12 #1 of 4, truncated discarded",
+      "13 2 < Metadata 12 #1 of 6, truncated discarded",
     ]);
     expect(pushPartialResponses(limits, 71, 71).lines).toEqual([
-      "5 0 < Metadata 12 #1 of 2, truncated malformed",
+      "5 0 < Metadata 12 #1 of 2, truncated discarded",
     ]);
     const { tracker } = pushPartialResponses(limits, 20, 30);
     const next = concat(frame.subarray(20), frame.subarray(0, 20)); // Connection 0 is now the newer one.
@@ -239,7 +239,7 @@ describe("limits.totalPendingBytes with incomplete frames", () => {
     expect(tracker.push(3, "response", timeAt(2_003), frame.subarray(0, 50)).map(describeEvent))
       .toEqual([
         "7 3 open",
-        "8 1 < Metadata 12 #1 of 4, truncated malformed",
+        "8 1 < Metadata 12 #1 of 4, truncated discarded",
       ]);
   });
 
@@ -254,7 +254,7 @@ describe("limits.totalPendingBytes with incomplete frames", () => {
       latencyMs: 9.001,
       range: { stream: 0, length: frame.length, missing: frame.length - 60 },
       flags: ["truncated"],
-      failedAt: { reason: "length-out-of-range" },
+      reason: "discarded",
     });
     tracker.push(0, "request", timeAt(9_100), metadataRequest(2));
     const rest = concat(frame.subarray(60), metadataResponse(2));
@@ -296,7 +296,7 @@ describe("limits.totalPendingBytes with incomplete frames", () => {
     tracker.hole(0, "response", timeAt(2_000), 50, "snaplen");
     expect(tracker.push(2, "response", timeAt(2_001), frame.subarray(0, 30)).length).toBe(1);
     expect(tracker.push(2, "response", timeAt(2_002), frame.subarray(30, 31)).map(describeEvent))
-      .toEqual(["6 0 < Metadata 12 #1 of 2, truncated malformed"]);
+      .toEqual(["6 0 < Metadata 12 #1 of 2, truncated snaplen"]);
     tracker.hole(0, "response", timeAt(2_003), frame.length - 90 - 7, "snaplen");
     tracker.push(0, "response", timeAt(2_004), frame.subarray(-7));
     tracker.push(0, "request", timeAt(2_005), metadataRequest(2));
@@ -312,7 +312,7 @@ describe("limits.totalPendingBytes with incomplete frames", () => {
     expect(tracker.push(2, "request", timeAt(3_000), noise.subarray(0, 30)).map(describeEvent))
       .toEqual(["5 2 open"]);
     expect(tracker.push(2, "request", timeAt(3_001), noise.subarray(0, 40)).map(describeEvent))
-      .toEqual(["6 0 < Metadata 12 #1 of 2, truncated malformed"]);
+      .toEqual(["6 0 < Metadata 12 #1 of 2, truncated discarded"]);
     const next = tracker.push(3, "response", timeAt(3_002), frame.subarray(0, 30));
     expect(next.map(describeEvent)).toEqual(["7 3 open"]);
     const gap = tracker.push(2, "request", timeAt(3_003), metadataRequest(9)).slice(0, 1);

@@ -216,7 +216,7 @@ describe("SegmentReader with IP fragments", () => {
     const inner = ethernet(ipv4("1.1.1.1", "2.2.2.2", segment));
     const outer = udp(9, 4789, concat(counting(8), inner));
     const packets = ipv4Fragments(A, B, outer, 40, { protocol: 17 }).map((data) => ({ data }));
-    const items = segmentItems(packets, { linkType: LINK.raw, decap: ["vxlan"] });
+    const items = segmentItems(packets, { linkType: LINK.raw });
     expect(reported(items)).toEqual([`1.1.1.1:1 > 2.2.2.2:2 9 16 ${toHex(payload)}`]);
   });
 

@@ -60,7 +60,10 @@ function texts(client: string, server: string): string[] {
   ];
 }
 
-function read(packets: readonly Captured[], options: Parameters<typeof segmentItems>[1]): string[] {
+function read(
+  packets: readonly Captured[],
+  options: Parameters<typeof segmentItems>[1] = {},
+): string[] {
   return selectSegments(segmentItems(packets, options)).map(formatSegment);
 }
 
@@ -347,43 +350,31 @@ describe("SegmentReader with tunnels", () => {
   const gre = (flags: number, type: number, ...rest: Uint8Array[]) =>
     pack([[2, flags], [2, type], ...rest]);
   const word = counting(4);
-  type Kind = "vxlan" | "geneve" | "gre" | "ip-in-ip";
-  const tunnels: readonly [kind: Kind, name: string, protocol: number, payload: Uint8Array][] = [
-    ["vxlan", "VXLAN", 17, udp(9, 4789, vxlan)],
-    [
-      "geneve",
-      "GENEVE with Ethernet and options",
-      17,
-      udp(9, 6081, geneve(0x6558, ethernet(inner))),
-    ],
-    ["geneve", "GENEVE with IP", 17, udp(9, 6081, geneve(0x0800, inner))],
-    ["gre", "GRE", 47, gre(0, 0x0800, inner)],
-    ["gre", "GRE with checksum, key and number", 47, gre(0xb000, 0x0800, word, word, word, inner)],
-    ["gre", "GRE with Ethernet", 47, gre(0x2000, 0x6558, word, ethernet(inner))],
-    ["gre", "ERSPAN I", 47, gre(0, 0x88be, ethernet(inner))],
-    ["gre", "ERSPAN II", 47, gre(0x1000, 0x88be, word, counting(8), ethernet(inner))],
-    ["gre", "ERSPAN III", 47, gre(0x1000, 0x22eb, word, new Uint8Array(12), ethernet(inner))],
-    ["gre", "ERSPAN III, longer", 47, gre(0x1000, 0x22eb, word, counting(20, 2), ethernet(inner))],
-    ["ip-in-ip", "IPv4 in IP", 4, inner],
+  const tunnels: readonly [name: string, protocol: number, payload: Uint8Array][] = [
+    ["VXLAN", 17, udp(9, 4789, vxlan)],
+    ["VXLAN on Linux's port", 17, udp(9, 8472, vxlan)],
+    ["GENEVE with Ethernet and options", 17, udp(9, 6081, geneve(0x6558, ethernet(inner)))],
+    ["GENEVE with IP", 17, udp(9, 6081, geneve(0x0800, inner))],
+    ["GRE", 47, gre(0, 0x0800, inner)],
+    ["GRE with checksum, key and number", 47, gre(0xb000, 0x0800, word, word, word, inner)],
+    ["GRE with Ethernet", 47, gre(0x2000, 0x6558, word, ethernet(inner))],
+    ["ERSPAN I", 47, gre(0, 0x88be, ethernet(inner))],
+    ["ERSPAN II", 47, gre(0x1000, 0x88be, word, counting(8), ethernet(inner))],
+    ["ERSPAN III", 47, gre(0x1000, 0x22eb, word, new Uint8Array(12), ethernet(inner))],
+    ["ERSPAN III, longer", 47, gre(0x1000, 0x22eb, word, counting(20, 2), ethernet(inner))],
+    ["IPv4 in IP", 4, inner],
   ];
   const TEXT = `10.0.0.1:1 > 10.0.0.2:2 0 16 ${toHex(counting(4))}`;
 
-  for (const [kind, name, protocol, payload] of tunnels) {
-    it(`decapsulates ${name} only if it is enabled`, () => {
+  for (const [name, protocol, payload] of tunnels) {
+    it(`decapsulates ${name}`, () => {
       const packets = outer(protocol, payload).map((data) => ({ data }));
-      const others = ["vxlan", "geneve", "gre", "ip-in-ip"].filter((other) =>
-        other !== kind
-      ) as Kind[];
-      expect(read(packets, { decap: [kind] })).toEqual([TEXT, TEXT]);
-      expect(segmentItems(packets, { decap: others })).toEqual([]);
-      expect(segmentItems(packets)).toEqual([]);
+      expect(read(packets)).toEqual([TEXT, TEXT]);
     });
     it(`reports a truncated ${name} header`, () => {
       const [data] = outer(protocol, payload);
       for (let n = 35; n < data!.length - 5; n++) {
-        const items = segmentItems([{ data: data!.subarray(0, n), origLen: data!.length }], {
-          decap: [kind],
-        });
+        const items = segmentItems([{ data: data!.subarray(0, n), origLen: data!.length }]);
         expect(items.map((item) => item.kind === "problem" ? item.code : item.kind)).toEqual([
           "bad-packet",
         ]);
@@ -391,34 +382,35 @@ describe("SegmentReader with tunnels", () => {
     });
   }
   it("decapsulates IPv6 in IP and nested tunnels, up to 8 IP headers", () => {
-    const decap = ["ip-in-ip", "gre"] as const;
     const [data] = outer(41, inner6);
-    expect(read([{ data: data! }], { decap }).length).toBe(1);
+    expect(read([{ data: data! }]).length).toBe(1);
     let packet: Uint8Array = inner;
     const counts: number[] = [];
     for (let depth = 1; depth <= 9; depth++) {
-      counts.push(read([{ data: packet }], { decap, linkType: LINK.raw }).length);
+      counts.push(read([{ data: packet }], { linkType: LINK.raw }).length);
       packet = ipv4("1.1.1.1", "2.2.2.2", packet, { protocol: 4 });
     }
     expect(counts).toEqual([1, 1, 1, 1, 1, 1, 1, 1, 0]);
-    expect(formatProblems(segmentItems([{ data: packet }], { decap, linkType: LINK.raw }))).toEqual(
+    expect(formatProblems(segmentItems([{ data: packet }], { linkType: LINK.raw }))).toEqual(
       [
         "bad-packet@40 ×1: Cannot read packet 1: it has more than 8 nested IP headers",
       ],
     );
   });
+  it("recognises VXLAN on any port by its header", () => {
+    expect(read(outer(17, udp(9, 14_789, vxlan)).map((data) => ({ data })))).toEqual([TEXT, TEXT]);
+  });
   it("ignores other UDP ports and GRE protocols", () => {
     const others = [
-      ...outer(17, udp(4789, 9, vxlan)),
+      ...outer(17, udp(4789, 9, counting(40))),
       ...outer(47, gre(1, 0x880b, inner)),
       ...outer(47, gre(0, 0x0806, inner)),
     ];
-    const decap = ["vxlan", "geneve", "gre", "ip-in-ip"] as const;
-    expect(segmentItems(others.map((data) => ({ data })), { decap })).toEqual([]);
+    expect(segmentItems(others.map((data) => ({ data })))).toEqual([]);
   });
   it("reports uncaptured bytes of the inner packet as a hole", () => {
     const [data] = outer(17, udp(9, 4789, vxlan));
     const cut = { data: data!.subarray(0, -3), origLen: data!.length };
-    expect(read([cut], { decap: ["vxlan"] })).toEqual([`10.0.0.1:1 > 10.0.0.2:2 0 16 00+3`]);
+    expect(read([cut])).toEqual([`10.0.0.1:1 > 10.0.0.2:2 0 16 00+3`]);
   });
 });

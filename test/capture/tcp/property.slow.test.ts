@@ -176,7 +176,7 @@ class TwoSided {
   }
 
   end(): void {
-    this.#take(this.#tracker.end());
+    this.#take([...this.#tracker.end()]);
   }
 
   /** Returns the captured bytes that are not emitted yet: the larger side's, and the total. */

@@ -42,7 +42,6 @@ describe("CLI usage errors", () => {
     ["", "Missing command."],
     ["deocde a", "Unknown command deocde. Did you mean decode?"],
     ["decode", "Missing input file."],
-    ["decode a b c", "Too many files: expected at most 2, found 3."],
     ["decode - -", "Standard input (-) can be used only once."],
     ["decode a --json", "Unknown option --json. Did you mean --ndjson?"],
     ["decode a -v", "Unknown option -v."],

@@ -51,14 +51,14 @@ describe("CLI with an unreadable file", () => {
   it("rejects two empty byte streams", async () => {
     const files = { a: new Uint8Array(), b: new Uint8Array() };
     expect(await expectFailure(["decode", "a", "b"], files)).toBe(
-      "Cannot read a and b: both are empty",
+      "Cannot read a and b: they are empty",
     );
   });
 
   it("rejects a capture that is passed as one of two byte streams", async () => {
-    const files = { a: new Uint8Array(), b: await readExample() };
+    const files = { a: utf8("not a capture"), b: await readExample() };
     expect(await expectFailure(["decode", "a", "b"], files))
-      .toMatch(/^Cannot read b: it is a pcap file\. Pass one capture at a time/);
+      .toMatch(/^Cannot read a: it is not a pcap or pcapng file\. Several files must/);
   });
 
   it("rejects a capture where a metadata log is required", async () => {

@@ -59,10 +59,12 @@ describe("CLI standard output", () => {
 
   it("exits with status 1 when a write fails for another reason", async () => {
     const writeOutput = () => Promise.reject(systemError("ENOSPC", "no space left on device"));
-    expect(await runCli(NDJSON, { a: await readExample() }, { writeOutput })).toMatchObject({
-      status: 1,
-      err: "Cannot write to standard output: ENOSPC: no space left on device\n",
-    });
+    for (const args of [NDJSON, ["--help"], ["--version"], ["decode", "--help"]]) {
+      expect(await runCli(args, { a: await readExample() }, { writeOutput })).toMatchObject({
+        status: 1,
+        err: "Cannot write to standard output: ENOSPC: no space left on device\n",
+      });
+    }
   });
 });
 

@@ -81,12 +81,31 @@ describe("CLI bundle on Node", () => {
   it("prints the events of a live capture before the pipe closes", async () => {
     const child = spawn(process.execPath, [bundle, "decode", "-"]);
     const bytes = readFileSync(EXAMPLE);
-    child.stdin.write(bytes.subarray(0, 20_000));
+    child.stdin.write(bytes.subarray(0, 2_000));
     const chunk = await new Promise((resolve) => child.stdout.once("data", resolve));
     expect(`${chunk}`).toContain("BrokerRegistration v4");
     child.stdin.end();
     expect(await new Promise((resolve) => child.on("close", resolve))).toBe(0);
   });
+});
+
+describe("CLI with Ctrl-C", () => {
+  // The launcher in node_modules/.bin would not pass the signal on.
+  const deno = shell("node_modules/.bin/deno eval 'console.log(Deno.execPath())'").stdout.trim();
+  const runtimes = {
+    Node: [process.execPath, bundle],
+    Deno: [deno, "run", "--allow-read", "codec/tools/cli/main.ts"],
+  };
+  for (const [runtime, [program, ...args]] of Object.entries(runtimes)) {
+    it(`ends a live capture on ${runtime}, and prints the remaining events`, async () => {
+      const child = spawn(program!, [...args, "decode", "-"]);
+      let out = "";
+      child.stdout.on("data", (chunk) => out += chunk).once("data", () => child.kill("SIGINT"));
+      child.stdin.write(readFileSync(EXAMPLE).subarray(0, 2_000));
+      expect(await new Promise((resolve) => child.on("close", resolve))).toBe(130);
+      expect(out).toContain("end of capture");
+    });
+  }
 });
 
 describe("CLI sources on Deno", () => {

@@ -7,6 +7,7 @@ import {
   parseFilter,
   Summary,
 } from "../../../analysis/mod.ts";
+import { explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
 import type { CaptureReading } from "../../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import type { Arguments } from "../arguments.ts";
@@ -27,13 +28,13 @@ export const decodeCommand: Command = {
   name: "decode",
   operands: "FILE",
   summary: "Print the requests, responses or records in a capture or log file.",
-  description: `Usage: kafka-wire decode [OPTIONS] FILE
+  description: `Usage: kafka-wire decode [OPTIONS] FILE...
        kafka-wire decode [OPTIONS] REQUESTS RESPONSES
 
 Prints one line for each request, response, connection event or log record in FILE.
 
 The format of FILE is detected from its content. It can be:
-  - a pcap or pcapng capture, optionally compressed with gzip
+  - a pcap or pcapng capture, optionally compressed with gzip (several are merged in time order)
   - the raw bytes of one direction of a connection (pass two files for both directions)
   - hex, base64 or a hex dump, such as the output of tshark, tcpdump or xxd
   - a log segment (.log) or a metadata snapshot (.checkpoint)
@@ -74,6 +75,12 @@ Examples:
     {
       name: "no-redact",
       description: "Show everything that is masked as «n bytes», including passwords and tokens.",
+    },
+    {
+      name: "topic",
+      value: "NAME",
+      description: "The topic of a log segment, such as __consumer_offsets. By default, it is " +
+        "taken from the path or detected from the content.",
     },
     ...CAPTURE_OPTIONS,
   ],
@@ -118,7 +125,7 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
     throw args.invalidValue("details", details, "none, errors or all");
   }
   const matchesFilter = parseFilter(args.get("filter") ?? "");
-  const topic = args.files.length === 1 ? inferTopic(args.files[0]!) : undefined;
+  const topic = args.get("topic") ?? inferTopic(args.files[0]!);
   const options = {
     ...(topic !== undefined && { topic }),
     decode: args.has("headers") ? "headers" : "all",
@@ -132,12 +139,17 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   const sharesTerminal = isText && io.isTerminal.output && io.isTerminal.error;
   const input = await CaptureInput.open(args, io, output, options);
   const outputFormat = createOutputFormat(args, details, io.columns, input.reading);
+  let events = 0;
+  let matchingEvents = 0;
   await input.print((event) => {
     const matches = matchesFilter(event);
+    events++;
+    if (matches) matchingEvents++;
     if (event.kind === "warning" && !(sharesTerminal && matches)) input.warn(event);
     return outputFormat.format(event, matches);
   });
   await output.print(outputFormat.flush());
+  if (events > 0 && matchingEvents === 0) output.printError(explainEmptyFilter(events));
   return ExitStatus.SUCCESS;
 }
 

@@ -23,7 +23,7 @@ export const versionsCommand: Command = {
   name: "versions",
   operands: "FILE",
   summary: "List the API versions that each client uses, and those removed in Kafka 4.",
-  description: `Usage: kafka-wire versions [OPTIONS] FILE
+  description: `Usage: kafka-wire versions [OPTIONS] FILE...
 
 Lists each client in a capture with its software and the API versions it uses. Flags versions that
 Kafka 4 removed (KIP-896) or that the broker does not support.

@@ -45,6 +45,9 @@ const REASONS = [
   "orphan",
   "short-header",
   "invalid-header",
+  "snaplen",
+  "lost-segment",
+  "discarded",
 ] as const;
 
 /** Bits of the `flags` column. The low 16 bits are reserved for the frame flags. */

@@ -137,7 +137,8 @@ export class EventReader {
     const events = [...tracker.push(FRAME_CONNECTION, direction, undefined, bytes)];
     const missing = this.#index.columns.size.get(row) - bytes.length;
     if (missing > 0) {
-      events.push(...tracker.hole(FRAME_CONNECTION, direction, undefined, missing, "lost-segment"));
+      const cause = this.#index.getReason(row) === "snaplen" ? "snaplen" : "lost-segment";
+      events.push(...tracker.hole(FRAME_CONNECTION, direction, undefined, missing, cause));
     }
     return events;
   }

@@ -1,0 +1,83 @@
+// Explains what a capture contains apart from Kafka messages.
+
+import type { SkippedCounts } from "../../capture/event.ts";
+import { formatNumber } from "../../capture/format.ts";
+import { formatCount } from "../text/strings.ts";
+import type { CaptureSummary } from "./types.ts";
+
+type Reason = Exclude<keyof SkippedCounts, "unsupportedLinkPackets">;
+
+const DESCRIPTIONS: Readonly<Record<Reason, readonly [unit: string, reason: string]>> = {
+  unreadablePackets: ["packet", "invalid or incomplete headers"],
+  nonIpPackets: ["packet", "not IP"],
+  nonTcpPackets: ["packet", "not TCP"],
+  otherPortConnections: ["connection", "failed or empty, and not to a known broker port"],
+  idleConnections: ["connection", "no data during the capture"],
+  undecidedAttempts: ["connection attempt", "the outcome was not captured"],
+  otherProtocolBytes: ["byte", "encrypted or not Kafka"],
+  duplicateBytes: ["byte", "retransmitted or captured twice"],
+  outOfStreamBytes: ["byte", "before the start or after the end of their connection"],
+};
+
+/** Returns one line for each reason for skipping, such as `12 packets skipped: not TCP`. */
+export function formatSkipped({ skipped, skippedLinkTypes }: CaptureSummary): string[] {
+  const lines = skippedLinkTypes.map(({ linkType, packets }) =>
+    `${formatCount(packets, "packet")} skipped: unsupported link type ${linkType}`
+  );
+  for (const [name, [unit, reason]] of Object.entries(DESCRIPTIONS)) {
+    const count = skipped[name as Reason];
+    if (count > 0) lines.push(`${formatCount(count, unit)} skipped: ${reason}`);
+  }
+  return lines;
+}
+
+/**
+ * Returns sentences that explain why a capture has no Kafka messages and what to try, or nothing if
+ * it has some.
+ *
+ * @param settings What the user interface calls the options `ports` and `keyLog`.
+ */
+export function explainEmptyCapture(
+  summary: CaptureSummary,
+  settings: { readonly ports: string; readonly keyLog: string },
+): string[] {
+  const { packets, connections, skipped, apis, otherFrames, batches, gaps } = summary;
+  if (apis.length > 0 || otherFrames > 0 || batches > 0) return [];
+  const contents = packets > 0 ? ` in ${formatCount(packets, "packet")}` : "";
+  const lines = [`Found no Kafka messages${contents}.`];
+  const { refused, unanswered, notKafka, total } = connections;
+  if (refused + unanswered > 0) {
+    lines.push(`${formatCount(refused + unanswered, "connection attempt")} failed.`);
+  }
+  for (const { protocol, connections } of notKafka) {
+    lines.push(`${formatCount(connections, "connection")} with protocol ${protocol}.`);
+  }
+  if (gaps.count > 0) {
+    lines.push(`${formatNumber(gaps.bytes)} bytes are not part of a whole frame.`);
+  }
+  lines.push(...formatSkipped(summary).map((line) => `${line}.`));
+
+  if (notKafka.some(({ protocol }) => protocol === "tls")) {
+    lines.push(
+      `To decrypt TLS, capture the handshakes and provide their keys with ${settings.keyLog}.`,
+    );
+  } else if (notKafka.some(({ protocol }) => protocol === "unknown")) {
+    lines.push(
+      `If this is Kafka traffic, set ${settings.ports} to the broker's port, and capture whole ` +
+        "packets (tcpdump -s 0).",
+    );
+  } else if (packets > 0 && skipped.nonIpPackets === packets) {
+    lines.push(
+      "The file may declare the wrong link type, as those from pktmon do. For bare IP packets, " +
+        "correct it with editcap -T rawip.",
+    );
+  } else if (total === 0 && packets === skipped.nonIpPackets + skipped.nonTcpPackets) {
+    lines.push("The capture has no TCP traffic. Check its interface and its capture filter.");
+  }
+  return lines;
+}
+
+/** Returns the sentence for a filter that matched none of the events. */
+export function explainEmptyFilter(events: number): string {
+  return `The filter matched none of the ${formatCount(events, "event")}.`;
+}

@@ -1,0 +1,122 @@
+// Reads one capture file, or merges several in time order, as `mergecap` does.
+
+import { DecodeError } from "../../protocol/wire/errors.ts";
+import type { CaptureOptions } from "../options.ts";
+import type { CaptureTime } from "../packet.ts";
+import { elapsedMs } from "../time.ts";
+import { fileProblem, type PacketItem } from "./packet_parser.ts";
+import { PacketReader } from "./packet_reader.ts";
+
+/**
+ * Yields the packets of the files in time order, numbered consecutively.
+ *
+ * Each yielded sequence has the items that are available without further reading. It must be
+ * consumed completely before the next one is requested.
+ *
+ * @throws {DecodeError} If a file is not in a supported format.
+ */
+export async function* readPackets(
+  sources: readonly AsyncIterable<Uint8Array>[],
+  options: CaptureOptions,
+): AsyncGenerator<Iterable<PacketItem>, void, undefined> {
+  const files = sources.map((chunks, i) =>
+    new PacketFile(chunks, options, sources.length > 1 ? `File ${i + 1}` : undefined)
+  );
+  let count = 0;
+  function* takeUntil(file: PacketFile, limit: CaptureTime | undefined) {
+    for (let item; (item = file.peek()) !== undefined;) {
+      if (item.kind === "packet" && limit && item.t && elapsedMs(limit, item.t) > 0) return;
+      file.skip();
+      const isRenumbered = item.kind === "packet" && item.number !== ++count;
+      yield isRenumbered ? { ...item, number: count } : item;
+    }
+  }
+
+  try {
+    const queue: PacketFile[] = [];
+    for (const file of files) if (await file.fill()) queue.push(file);
+    queue.sort(compareFiles);
+    for (let file; (file = queue[0]) !== undefined;) {
+      yield takeUntil(file, queue[1]?.nextTime);
+      if (!await file.fill()) queue.shift();
+      // The sort is stable, so the current file continues if the next one starts at the same time.
+      else if (queue[1] && compareFiles(file, queue[1]) > 0) queue.sort(compareFiles);
+    }
+  } finally {
+    await Promise.all(files.map((file) => file.close()));
+  }
+}
+
+/** Orders files by their next item. One without a time comes first. */
+function compareFiles({ nextTime: a }: PacketFile, { nextTime: b }: PacketFile): number {
+  return a && b ? elapsedMs(b, a) : Number(a !== undefined) - Number(b !== undefined);
+}
+
+/** A capture file with one item of lookahead. */
+class PacketFile {
+  readonly #chunks: AsyncIterator<Uint8Array>;
+  /** Identifies the file in problems, if there are several. */
+  readonly #label: string | undefined;
+  /** Released at the end of the file, because it retains the last chunk. */
+  #reader: PacketReader | undefined;
+  #next: PacketItem | undefined;
+  #hasData = false;
+  #isEnded = false;
+
+  constructor(chunks: AsyncIterable<Uint8Array>, options: CaptureOptions, label?: string) {
+    this.#chunks = chunks[Symbol.asyncIterator]();
+    this.#reader = new PacketReader(options);
+    this.#label = label;
+  }
+
+  get nextTime(): CaptureTime | undefined {
+    return this.#next?.kind === "packet" ? this.#next.t : undefined;
+  }
+
+  /** Returns the next item, or `undefined` if more input is needed or the file is finished. */
+  peek(): PacketItem | undefined {
+    if (this.#label === undefined) return this.#next ??= this.#reader?.next();
+    try {
+      return this.#next ??= this.#addLabel(this.#reader?.next());
+    } catch (error) {
+      if (!(error instanceof DecodeError)) throw error;
+      throw new DecodeError({
+        ...error,
+        subject: "capture",
+        problem: `${this.#label}: ${error.problem}`,
+      });
+    }
+  }
+
+  skip(): void {
+    this.#next = undefined;
+  }
+
+  /** Reads until an item is available. Returns `false` if the file is finished. */
+  async fill(): Promise<boolean> {
+    while (this.peek() === undefined) {
+      if (this.#isEnded) {
+        this.#reader = undefined;
+        return false;
+      }
+      const { done = false, value } = await this.#chunks.next();
+      this.#isEnded = done;
+      if (!done) {
+        this.#hasData ||= value.length > 0;
+        this.#reader!.push(value);
+      } else if (this.#hasData) this.#reader!.end();
+      // tcpdump creates the next file before it has anything to write.
+      else this.#next = this.#addLabel(fileProblem("capture-truncated", "The file is empty", 0));
+    }
+    return true;
+  }
+
+  async close(): Promise<void> {
+    if (!this.#isEnded) await this.#chunks.return?.();
+  }
+
+  #addLabel(item: PacketItem | undefined): PacketItem | undefined {
+    if (item?.kind !== "problem" || this.#label === undefined) return item;
+    return { ...item, text: `${this.#label}: ${item.text}` };
+  }
+}
