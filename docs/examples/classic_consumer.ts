@@ -62,9 +62,11 @@ async function runGeneration(): Promise<void> {
     protocolType: protocol.protocolType,
     protocols: [{ name: protocol.protocolName, metadata: encodeSubscription({ topics: [topic] }) }],
   }, { ...rebalancing, idempotent: true });
-  if (joined.errorCode !== ErrorCode.MEMBER_ID_REQUIRED) throwOnError(joined);
-  memberId = joined.memberId;
-  if (joined.errorCode === ErrorCode.MEMBER_ID_REQUIRED) return; // Join again with this ID (KIP-394).
+  if (joined.errorCode === ErrorCode.MEMBER_ID_REQUIRED) { // Join again with this ID (KIP-394).
+    memberId = joined.memberId;
+    return;
+  }
+  memberId = throwOnError(joined).memberId;
 
   // Only the leader receives the members. It needs the metadata of all their topics.
   const members = joined.members.map((it) => ({ ...it, ...decodeSubscription(it.metadata) }));

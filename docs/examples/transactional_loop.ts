@@ -25,7 +25,7 @@ if (inputs.length === 0 || inputs.length !== client.view().partitionsOf(output).
   throw new Error("Both topics must exist and have the same number of partitions");
 }
 const groupCoordinator = { route: { coordinator: "group", key: id } } as const;
-const transactionCoordinator = { route: { coordinator: "transaction", key: id } } as const;
+const coordinator = { route: { coordinator: "transaction", key: id } } as const;
 let isRunning = true;
 process.once("SIGINT", () => isRunning = false);
 
@@ -35,7 +35,7 @@ let { producerId, producerEpoch } = await callWithRetries(
   client,
   InitProducerId,
   init,
-  transactionCoordinator,
+  coordinator,
 );
 const positions = await fetchCommitted(client, id, input, inputs);
 
@@ -49,12 +49,7 @@ while (isRunning) {
   await callWithRetries(client, TxnOffsetCommit, offsets, groupCoordinator);
   // Each transaction has a new epoch, in which sequence numbers start at 0.
   const end = { ...producer, committed: true };
-  ({ producerId, producerEpoch } = await callWithRetries(
-    client,
-    EndTxn,
-    end,
-    transactionCoordinator,
-  ));
+  ({ producerId, producerEpoch } = await callWithRetries(client, EndTxn, end, coordinator));
 }
 await client.close();
 

@@ -24,7 +24,8 @@ const RETRY_BACKOFF_MAX_MS = 1000;
  *
  * @throws {ClientError} With the reason `ERROR_RESPONSE`. `errors` lists every error, and
  *   `errorCode` is the first that is not retriable, or else the first. Other parts of the request
- *   may have succeeded.
+ *   may have succeeded. The message quotes the broker's explanation, which can repeat an invalid
+ *   value from the request.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
