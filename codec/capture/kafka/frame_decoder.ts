@@ -27,8 +27,9 @@ import {
   SIZE_BYTES,
 } from "./header.ts";
 import { readRecordSets } from "./record_sets.ts";
-import { chooseMasking, fitsSecretResponse, redactEvent } from "./redaction.ts";
+import { chooseMasking, redactEvent } from "./redaction.ts";
 import { RequestSubjects } from "./request_subjects.ts";
+import { SecretResponses } from "./secret_responses.ts";
 import { TopicNames } from "./topic_names.ts";
 
 /** A frame and its origin in the capture. */
@@ -74,6 +75,7 @@ export class FrameDecoder {
   readonly #topics: TopicNames;
   readonly #subjects = new RequestSubjects();
   readonly #codecCache = new Map<number, ReturnType<Registry["api"]>>();
+  #secretResponses: SecretResponses | undefined;
 
   constructor(registry: Registry, options: CaptureOptions) {
     this.#registry = registry;
@@ -241,7 +243,10 @@ export class FrameDecoder {
     if (info.direction === "request" || info.isPairingCertain && fitsSchema) return false;
     const isAmbiguous = range.missing > 0
       ? !info.isPairingCertain
-      : fitsSecretResponse(bytes, info.header.apiKey, this.#registry);
+      : (this.#secretResponses ??= new SecretResponses(this.#registry)).matches(
+        bytes,
+        info.header.apiKey,
+      );
     if (isAmbiguous) info.flags.push("ambiguous");
     return isAmbiguous;
   }

@@ -6,9 +6,8 @@
 
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import { type SecretField, secrets } from "../../protocol/catalog/secrets.ts";
-import { apis } from "../../protocol/frame/apis.ts";
 import { findFieldSpans, type Span, traceMessage } from "../../protocol/inspect/mod.ts";
-import { decodeMetadataRecord, readMetadataFrame } from "../../protocol/records/metadata_record.ts";
+import { decodeMetadataRecord } from "../../protocol/records/metadata_record.ts";
 import type { LogRecord } from "../../protocol/records/mod.ts";
 import type { DecodedContent } from "../../protocol/records/record_content.ts";
 import { type MessageCodec, type Registry, ZERO_UUID } from "../../protocol/wire/mod.ts";
@@ -20,12 +19,11 @@ import type {
   UndecodableEvent,
 } from "../event.ts";
 import type { Draft } from "./event_queue.ts";
-import { findFields, groupByMessage, type Struct } from "./fields.ts";
+import { groupByMessage, type Struct } from "./fields.ts";
 import {
   CLIENT_ID_START,
   findRequestBody,
   type Mutable,
-  readResponseHeader,
   REQUEST_HEADER_END,
   RESPONSE_HEADER_END,
   SIZE_BYTES,
@@ -40,7 +38,7 @@ type RecordData = Pick<LogRecord, "key" | "value" | "headers">;
 const CREDENTIAL_FIELDS = /* @__PURE__ */ groupByMessage(secrets);
 
 /** The fields to mask, by message name: the credentials and the `records` fields. */
-const SECRET_FIELDS = /* @__PURE__ */ groupByMessage<SecretField>([
+export const SECRET_FIELDS = /* @__PURE__ */ groupByMessage<SecretField>([
   ...secrets,
   ...recordFields.map((field) => ({ ...field, when: null })),
 ]);
@@ -96,28 +94,6 @@ function hasBinaryText(value: unknown): boolean {
   if (typeof value === "string") return BINARY_CHARACTER.test(value);
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
   return Object.values(value).some(hasBinaryText);
-}
-
-/** Returns whether a response is also valid as the response of another API, with a secret in it. */
-export function fitsSecretResponse(frame: Uint8Array, apiKey: number, registry: Registry): boolean {
-  return getSecretResponses(registry).some(({ codec, version }) => {
-    if (codec.apiKey === apiKey) return false;
-    const body = frame.subarray(readResponseHeader(frame, codec.apiKey!, version).bodyStart);
-    const message = tryDecode(() => codec.decode(body, version));
-    return message !== undefined &&
-      SECRET_FIELDS.get(codec.name)!.some(({ path }) =>
-        [...findFields(message, path)].some(({ value }) => (value as string | null)?.length)
-      );
-  });
-}
-
-function getSecretResponses(registry: Registry): { codec: MessageCodec; version: number }[] {
-  return apis.flatMap(({ key, name }) => {
-    const codec = SECRET_FIELDS.has(`${name}Response`) && registry.api(key)?.response;
-    if (!codec) return [];
-    const length = codec.maxVersion - codec.minVersion + 1;
-    return Array.from({ length }, (_, i) => ({ codec, version: codec.minVersion + i }));
-  });
 }
 
 /**
@@ -326,9 +302,9 @@ function hasCredentials(
 ): boolean {
   if (metadata) return !("name" in metadata) || CREDENTIAL_FIELDS.has(metadata.name);
   // The metadata log is not recognised if its topic is unknown or its first record is damaged.
-  if (value?.[0] !== 1) return false;
-  const frame = tryDecode(() => readMetadataFrame(value));
-  if (!frame || !CREDENTIAL_FIELDS.has(registry.record(frame.type)?.name ?? "")) return false;
+  // Its values start with frame version 1 and the record type, which is a varint of one byte.
+  if (value?.[0] !== 1 || value.length < 3) return false;
+  if (!CREDENTIAL_FIELDS.has(registry.record(value[1]!)?.name ?? "")) return false;
   return key === null || tryDecode(() => decodeMetadataRecord(value, registry)) !== undefined;
 }
 

@@ -1,0 +1,61 @@
+// Tests whether a response that may be paired with the wrong request could hold a secret.
+
+import { apis } from "../../protocol/frame/apis.ts";
+import { DecodeError, type MessageCodec, Reader, type Registry } from "../../protocol/wire/mod.ts";
+import { findFields } from "./fields.ts";
+import { readResponseHeader } from "./header.ts";
+import { SECRET_FIELDS } from "./redaction.ts";
+
+/** The responses that have secret fields. */
+export class SecretResponses {
+  readonly #codecs: readonly MessageCodec[];
+
+  constructor(registry: Registry) {
+    this.#codecs = apis.filter(({ name }) => SECRET_FIELDS.has(`${name}Response`))
+      .flatMap(({ key }) => registry.api(key)?.response ?? []);
+  }
+
+  /** Returns whether a frame is valid as a response with a secret, of an API other than `apiKey`. */
+  matches(frame: Uint8Array, apiKey: number): boolean {
+    for (const codec of this.#codecs) {
+      if (codec.apiKey === apiKey) continue;
+      for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
+        const { bodyStart } = readResponseHeader(frame, codec.apiKey!, version);
+        const message = probe(codec, frame.subarray(bodyStart), version);
+        if (message && hasSecret(codec.name, message)) return true;
+      }
+    }
+    return false;
+  }
+}
+
+function hasSecret(name: string, message: object): boolean {
+  return SECRET_FIELDS.get(name)!.some(({ path }) =>
+    [...findFields(message, path)].some(({ value }) => (value as string | null)?.length)
+  );
+}
+
+const MISMATCH = /* @__PURE__ */ Symbol("mismatch");
+
+/**
+ * Gives up without creating an error, which would be most of the cost of a failed decode. Nearly
+ * all probes fail, and a capture of one direction needs them for every response.
+ */
+class ProbingReader extends Reader {
+  override error(): never {
+    throw MISMATCH;
+  }
+}
+
+/** Returns the decoded message, or `undefined` if the bytes are not exactly one. */
+function probe(codec: MessageCodec, body: Uint8Array, version: number): object | undefined {
+  try {
+    // With a name, the reader reports truncated numbers through `error` too.
+    return codec.decode(body, version, {
+      reader: (bytes, options) => new ProbingReader(bytes, options, codec.name),
+    });
+  } catch (error) {
+    if (error === MISMATCH || error instanceof DecodeError) return undefined;
+    throw error;
+  }
+}
