@@ -8,6 +8,12 @@ import { escapeControls } from "./text/strings.ts";
 /** How many bytes of an unknown tagged field are checked for text. */
 const TEXT_PREVIEW_BYTES = 256;
 
+/**
+ * A string built with `+` keeps all its parts, and takes ten times the memory of its text. `join`
+ * copies them, so long arrays are joined in slices.
+ */
+const ELEMENTS_PER_JOIN = 64;
+
 /** Matches printable ASCII without quotes and backslashes, which needs no escaping. */
 const PLAIN_STRING = /^[ !#-[\]-~]*$/;
 
@@ -83,6 +89,13 @@ function formatValue(value: unknown): string {
 }
 
 function formatArray(array: readonly unknown[], format: (element: unknown) => string): string {
+  if (array.length > ELEMENTS_PER_JOIN) {
+    const parts: string[] = [];
+    for (let i = 0; i < array.length; i += ELEMENTS_PER_JOIN) {
+      parts.push(array.slice(i, i + ELEMENTS_PER_JOIN).map((item) => format(item)).join(","));
+    }
+    return `[${parts.join(",")}]`;
+  }
   let json = "";
   for (let i = 0; i < array.length; i++) {
     json += i === 0 ? format(array[i]) : `,${format(array[i])}`;

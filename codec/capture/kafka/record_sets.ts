@@ -108,7 +108,7 @@ function createLimitIssue(path: Path, problem: string): FieldIssue {
 }
 
 function describeBatch(batch: Batch, redact: boolean): RecordBatch {
-  const { offset, crcValid, isControl, bytes, block, ...header } = batch;
+  const { offset, crcValid, bytes, block } = batch;
   const issues: FieldIssue[] = [];
   if (!crcValid) {
     const path = ["crc"];
@@ -116,15 +116,31 @@ function describeBatch(batch: Batch, redact: boolean): RecordBatch {
     const error = new DecodeError({ reason: "corrupt", subject: "batch", path, offset, problem });
     issues.push({ path, offset, what: error.message, error });
   }
-  return {
-    ...header,
+  // The fields are listed because a rest pattern creates objects that take several times the memory.
+  const described = {
+    magic: batch.magic,
+    baseOffset: batch.baseOffset,
+    lastOffset: batch.lastOffset,
+    partitionLeaderEpoch: batch.partitionLeaderEpoch,
+    crc: batch.crc,
+    attributes: batch.attributes,
+    codec: batch.codec,
+    timestampType: batch.timestampType,
+    isTransactional: batch.isTransactional,
+    deleteHorizonMs: batch.deleteHorizonMs,
+    baseTimestamp: batch.baseTimestamp,
+    maxTimestamp: batch.maxTimestamp,
+    producerId: batch.producerId,
+    producerEpoch: batch.producerEpoch,
+    baseSequence: batch.baseSequence,
+    count: batch.count,
     size: bytes.length,
     fileOffset: offset,
     crcOk: crcValid === true,
-    control: isControl,
+    control: batch.isControl,
     issues,
-    ...(!redact && { bytes, block }),
   };
+  return redact ? described : Object.assign(described, { bytes, block });
 }
 
 /**
