@@ -4,18 +4,11 @@
  *
  * @module
  */
-import {
-  createDecipheriv,
-  createHmac,
-  createPrivateKey,
-  type KeyObject,
-  X509Certificate,
-} from "node:crypto";
+import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { lookup } from "node:dns/promises";
 import { closeSync, openSync, readSync } from "node:fs";
 import { connect as connectTcp, type Socket } from "node:net";
 import { checkServerIdentity, connect as connectTls } from "node:tls";
-import type { TlsCrypto } from "./capture/tls/crypto.ts";
 import { parseClusterSettings } from "./client/cluster/settings.ts";
 import { abortable } from "./client/dialers/abortable.ts";
 import type { Dialer, Duplex } from "./client/dialers/dialer.ts";
@@ -54,6 +47,7 @@ export type {
 export type { BrokerOptions, ClusterClientOptions } from "./client/promises/platform.ts";
 export { parseRedirector } from "./client/redirect/mod.ts";
 export type { SaslOptions } from "./client/sasl/options.ts";
+export { tlsCrypto } from "./node_tls_crypto.ts";
 export { OptionsError } from "./protocol/options/options_error.ts";
 export { DecodeError, EncodeError } from "./protocol/wire/mod.ts";
 
@@ -278,29 +272,3 @@ function isCertificateError(code: unknown): boolean {
   if (typeof code !== "string") return false;
   return code.startsWith("ERR_") ? code.startsWith("ERR_TLS_CERT") : /^[A-Z]+_/.test(code);
 }
-
-const TAG_BYTES = 16;
-
-/**
- * Implements the `tlsCrypto` option of `kafka-wire/capture` with `node:crypto`. It also works on
- * Deno.
- */
-export const tlsCrypto: TlsCrypto = {
-  hmac: (hash, key, data) => createHmac(hash, key).update(data).digest(),
-  decrypt(cipher, key, nonce, additionalData, ciphertext) {
-    // The three ciphers have the same methods, but each has its own overload.
-    const decipher = createDecipheriv(cipher as "aes-128-gcm", key, nonce, {
-      authTagLength: TAG_BYTES,
-    });
-    decipher.setAAD(additionalData);
-    decipher.setAuthTag(ciphertext.subarray(-TAG_BYTES));
-    const plaintext = decipher.update(ciphertext.subarray(0, -TAG_BYTES));
-    try {
-      decipher.final();
-    } catch {
-      return undefined;
-    }
-    // Decoded messages contain views of this array, and a Buffer's slice() does not copy.
-    return new Uint8Array(plaintext.buffer, plaintext.byteOffset, plaintext.length);
-  },
-};

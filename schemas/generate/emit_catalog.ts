@@ -72,6 +72,19 @@ export function findShape(name: string): Shape | undefined {
 }`);
 }
 
+/** Emits `catalog/client_apis.ts`. */
+export function emitClientApis(files: readonly MessageFile[]): string {
+  const apis = files.filter(({ messages }) => messages.length === 2);
+  return template(`
+${apis.map(({ name, file }) => `import { ${name} } from "../messages/${file}.ts";`).join("\n")}
+import type { Api } from "../wire/mod.ts";
+
+/** The client side of every API, sorted by name. */
+export const clientApis: readonly Api<object, object>[] = ${
+    formatArray(apis.map(({ name }) => name))
+  };`);
+}
+
 /** Emits `catalog/secrets.ts`. */
 export function emitSecrets(secrets: readonly SecretPath[]): string {
   const rows = secrets.map(({ message, path, when }) =>

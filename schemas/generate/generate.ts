@@ -1,6 +1,7 @@
 import { checkMessages } from "./check.ts";
 import {
   emitApis,
+  emitClientApis,
   emitConstants,
   emitEntry,
   emitErrorCodes,
@@ -33,6 +34,7 @@ export function generate(sources: Files): Files {
   return new Map([
     ...files.map((f) => [`codec/protocol/messages/${f.file}.ts`, emitMessageFile(f)] as const),
     ["codec/protocol/catalog/mod.ts", emitEntry(files)],
+    ["codec/protocol/catalog/client_apis.ts", emitClientApis(files)],
     ["codec/protocol/catalog/constants.ts", emitConstants(specs, errors)],
     ["codec/protocol/catalog/error_codes.ts", emitErrorCodes(errors)],
     ["codec/protocol/catalog/field_locations.ts", emitFieldLocations(specs)],

@@ -1,7 +1,9 @@
 // Tests BrokerClient against a real broker.
 
 import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
@@ -10,6 +12,7 @@ import {
   type BrokerClient,
   ClientError,
   connectBroker,
+  connectCluster,
   parseRedirector,
 } from "../../codec/node.ts";
 import { followConfig } from "../../codec/proposals/dynamic_config/mod.ts";
@@ -19,7 +22,12 @@ import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { readRegistrations } from "../../codec/protocol/records/mod.ts";
+import { OffsetCommit } from "../../codec/protocol/messages/offset-commit.ts";
+import { OffsetFetch } from "../../codec/protocol/messages/offset-fetch.ts";
+import { Produce } from "../../codec/protocol/messages/produce.ts";
+import { encodeBatch, readRegistrations } from "../../codec/protocol/records/mod.ts";
+import { findErrors } from "../../codec/protocol/response/find_errors.ts";
+import { buildCommand } from "../../codec/tools/build/cli.ts";
 import { runExample } from "../docs/run_example.ts";
 import { openBlackHole } from "./black_hole.ts";
 import { Broker, CLUSTER_ID } from "./broker.ts";
@@ -33,8 +41,10 @@ import {
   type ProbeResults,
   type ResponsesByVersion,
 } from "./broker_client/probe.ts";
+import { probeTunnel } from "./broker_client/tunnel_page.ts";
 import { eventually } from "./eventually.ts";
 import { parseConfigs, parseEndpoints, parseTopics } from "./tool_output.ts";
+import { createTopic, deleteTopic } from "./topics.ts";
 
 const TOPIC = "described";
 
@@ -432,6 +442,116 @@ describe("the example programs against a real broker", () => {
     const rule = `*.unreachable.invalid => ${address}`;
     expect(await runExample("port_forward.ts", "broker-1.unreachable.invalid:9092", rule))
       .toBe(`cluster ${CLUSTER_ID}\n`);
+  });
+});
+
+describe("topic names in versions that have topic IDs", () => {
+  for (const kind of ["broker", "cluster"] as const) {
+    it(`work on a ${kind} client, also after the topic is recreated`, async () => {
+      const name = `by-name-${kind}`;
+      const admin = await connect();
+      const cluster = await connectCluster({ bootstrapServers: address });
+      const client = kind === "broker" ? admin : cluster;
+      const leader = { leader: name, partition: 0 };
+      const group = { coordinator: "group", key: name } as const;
+      const records = await encodeBatch({ records: [{ timestamp: 1n, value: Uint8Array.of(1) }] });
+      const topicData = [{ name, partitionData: [{ index: 0, records }] }];
+      const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1000 }];
+      const fetch = { maxWaitMs: 10_000, minBytes: 1, topics: [{ topic: name, partitions }] };
+      const offsets = { groups: [{ groupId: name, topics: [{ name, partitionIndexes: [0] }] }] };
+      // This waits for the coordinator to load, which a broker client would not.
+      await cluster.call(OffsetFetch, offsets, { route: group });
+
+      for (const [round, isPinned] of [true, true, false].entries()) {
+        const pin = ({ maxVersion }: { maxVersion: number }) => isPinned && { version: maxVersion };
+        await createTopic(admin, name);
+        // The commit comes first, so that it is the request that meets the stale ID.
+        const committedOffset = BigInt(round);
+        const committed = await client.call(OffsetCommit, {
+          groupId: name,
+          topics: [{ name, partitions: [{ partitionIndex: 0, committedOffset }] }],
+        }, { route: group, ...pin(OffsetCommit) });
+        const read = await client.call(OffsetFetch, offsets, { route: group, ...pin(OffsetFetch) });
+        const request = { acks: -1, timeoutMs: 30_000, topicData };
+        const produced = await client.call(Produce, request, { route: leader, ...pin(Produce) });
+        await client.send(Produce, { ...request, acks: 0 }, { route: leader, ...pin(Produce) });
+        const fetched = await client.call(Fetch, fetch, { route: leader, ...pin(Fetch) });
+
+        expect([committed, read, produced, fetched].flatMap(findErrors)).toEqual([]);
+        expect(committed.topics[0]!.name).toBe(name);
+        expect(read.groups[0]!.topics).toMatchObject([{ name, partitions: [{ committedOffset }] }]);
+        expect(produced.responses).toMatchObject([
+          { name, partitionResponses: [{ baseOffset: 0n }] },
+        ]);
+        expect(fetched.responses).toMatchObject([
+          { topic: name, partitions: [{ highWatermark: 2n }] },
+        ]);
+        await deleteTopic(admin, name);
+      }
+      await Promise.all([admin.close(), cluster.close()]);
+    });
+  }
+});
+
+describe("the CLI's network commands", () => {
+  const bundle = "build/interop/kafka-wire.mjs";
+  const buildOnce = memoize(() => buildCommand(bundle));
+  const runtimes = {
+    Node: [process.execPath, bundle],
+    Deno: ["deno", "run", "--allow-net", "--allow-read", "codec/tools/cli/main.ts"],
+  };
+
+  for (const [runtime, [command, ...prefix]] of Object.entries(runtimes)) {
+    it(`call logs in over SASL_SSL with --command-config on ${runtime}`, async () => {
+      await buildOnce();
+      const config = join(broker.directory, "call.properties");
+      const call = (password: string, api: string, request: object) => {
+        const module = "org.apache.kafka.common.security.scram.ScramLoginModule";
+        const properties = [
+          "security.protocol=SASL_SSL",
+          "ssl.truststore.type=PEM",
+          `ssl.truststore.location=${join(broker.directory, "tls", "ca.pem")}`,
+          "sasl.mechanism=SCRAM-SHA-512",
+          `sasl.jaas.config=${module} required username="alice" password="${password}";`,
+        ];
+        writeFileSync(config, properties.join("\n"));
+        const server = `localhost:${broker.ports.saslSsl}`;
+        const options = ["--bootstrap-server", server, "--command-config", config];
+        const args = [...prefix, "call", ...options, api, JSON.stringify(request)];
+        return promisify(execFile)(command!, args).catch((error) => error);
+      };
+      const request = { topics: [{ name: `call-${runtime}` }] };
+      const created = await call("alice-secret", "CreateTopics", request);
+      expect([created.code, created.stderr]).toEqual([undefined, ""]);
+      expect(JSON.parse(created.stdout).topics).toMatchObject(request.topics);
+      expect(await call("alice-secret", "CreateTopics", request))
+        .toMatchObject({ code: 3, stderr: expect.stringContaining("TOPIC_ALREADY_EXISTS") });
+      const producer = await call("alice-secret", "InitProducerId", { transactionalId: runtime });
+      expect(JSON.parse(producer.stdout)).toMatchObject({ errorCode: 0, producerEpoch: 0 });
+
+      const { code, stdout, stderr } = await call("wrong-secret", "DescribeCluster", {});
+      expect([code, stdout]).toEqual([1, ""]);
+      expect(stderr).toContain("invalid credentials");
+      expect(stderr).not.toContain("wrong-secret");
+    });
+  }
+
+  it("tunnel lets a page in Chromium produce and fetch, and rejects everything else", async () => {
+    await buildOnce();
+    const admin = await connect();
+    await createTopic(admin, "browser").finally(() => admin.close());
+    const unlisted = `127.0.0.1:${broker.ports.controller}`;
+    const text = "from a browser ".repeat(30_000);
+    const input = { broker: address, unlisted, topic: "browser", text };
+    const { log, ...results } = await probeTunnel(bundle, input);
+    expect(results).toEqual({
+      values: [text],
+      unlisted: "UNREACHABLE",
+      otherOrigin: "UNREACHABLE",
+      status: 0,
+    });
+    expect(log).toContain(`"${unlisted}": it is not in --allow-broker`);
+    expect(log).toMatch(/"http:\/\/localhost:\d+" is not in --allow-origin/);
   });
 });
 

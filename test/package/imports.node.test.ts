@@ -12,7 +12,8 @@ const ALLOWED: Record<string, readonly string[]> = {
   analysis: ["protocol", "capture"],
   testing: ["protocol", "client", "proposals"],
   "mod.ts": ["protocol", "client"],
-  "node.ts": ["protocol", "client", "capture"],
+  "node.ts": ["protocol", "client", "node_tls_crypto.ts"],
+  "node_tls_crypto.ts": ["capture"],
   "deno.ts": ["protocol", "client", "node.ts"],
 };
 
@@ -36,7 +37,7 @@ describe("imports", () => {
 
   it("of the library name no package, and only the platform entries name Node modules", () => {
     const violations = libraryFiles.flatMap((file) => {
-      const isPlatformEntry = file === "codec/node.ts" || file === "codec/deno.ts";
+      const isPlatformEntry = /^codec\/(node|deno)\w*\.ts$/.test(file);
       return imports.get(file)!
         .filter((target) => !imports.has(target))
         .filter((target) => !(isPlatformEntry && target.startsWith("node:")))

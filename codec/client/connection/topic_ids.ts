@@ -4,11 +4,15 @@
 // version lacks and writes the default of the other. These functions make sure that it has the one
 // that it needs. They run before the encoder, and leave malformed messages for it to reject.
 
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { type Api, EncodeError, type TopicList, ZERO_UUID } from "../../protocol/wire/mod.ts";
 import type { VersionTable } from "./effects.ts";
 
 type TopicApi = Omit<Api<never, unknown>, "encodeRequest" | "decodeResponse">;
 type Struct = Record<string, unknown>;
+
+/** The last version of DeleteTopics that has `topicNames`. Later ones silently drop that field. */
+const LAST_VERSION_WITH_TOPIC_NAMES = 5;
 
 /** One entry of a list of topics. */
 interface Topic {
@@ -32,6 +36,13 @@ export function selectVersion(
   lowest: number,
   highest: number,
 ): number {
+  if (api.key === ApiKey.DeleteTopics && Object(message).topicNames?.length > 0) {
+    if (lowest <= LAST_VERSION_WITH_TOPIC_NAMES) {
+      return Math.min(highest, LAST_VERSION_WITH_TOPIC_NAMES);
+    }
+    const problem = `version ${highest} does not have this field. Use topics instead.`;
+    throw new EncodeError("DeleteTopicsRequest", ["topicNames"], problem);
+  }
   if (!api.topicIds) return highest;
   const { from, request } = api.topicIds;
   const { topics, selectsAll } = findTopics(message, request);

@@ -6,7 +6,7 @@ import type { InFlightRequests, InternalResponse } from "./in_flight_requests.ts
 import type { ResolvedOptions } from "./settings.ts";
 
 /** The client's name and version, which brokers show in their metrics (KIP-511). */
-const SOFTWARE = { clientSoftwareName: "kafka-wire", clientSoftwareVersion: "0.1.0" };
+export const SOFTWARE = { clientSoftwareName: "kafka-wire", clientSoftwareVersion: "0.1.0" };
 /** The first version of ApiVersions that carries the cluster and node IDs (KIP-1242). */
 const FIRST_VERSION_WITH_IDS = 5;
 

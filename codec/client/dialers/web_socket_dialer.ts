@@ -25,6 +25,9 @@ export interface WebSocketLike {
   close(): void;
 }
 
+/** Larger requests are split, so that a tunnel never has to buffer more than this. */
+export const MAX_MESSAGE_BYTES = 1_048_576;
+
 const OPEN = 1;
 /** Normal closure, going away, and no status received (RFC 6455, section 7.4.1). */
 const CLEAN_CLOSE_CODES = [1000, 1001, 1005];
@@ -32,7 +35,8 @@ const DRAIN_POLL_MS = 5;
 
 /**
  * Returns a dialer that reaches brokers through a WebSocket tunnel, for example from a browser. The
- * tunnel must relay the bytes of the broker's TCP connection as binary messages.
+ * tunnel must relay the bytes of the broker's TCP connection as binary messages, as
+ * `kafka-wire tunnel` does.
  *
  * With `tls: true` the URL must use `wss:`, and the tunnel's certificate is verified instead of the
  * broker's. WebSockets have no backpressure for reading, so received data is buffered without limit
@@ -105,7 +109,9 @@ function toDuplex(socket: WebSocketLike, closed: Promise<number>): Duplex {
     };
     return {
       write(bytes, done) {
-        socket.send(bytes as never);
+        for (let start = 0; start < bytes.length; start += MAX_MESSAGE_BYTES) {
+          socket.send(bytes.subarray(start, start + MAX_MESSAGE_BYTES) as never);
+        }
         whenDrained(done);
       },
       end(done) {

@@ -7,6 +7,8 @@ import { resolve } from "node:path";
 /** A minified program and the licence notices of the third-party packages that it contains. */
 export interface Bundle {
   readonly code: string;
+  /** All output files. There are several only with `splitting`. */
+  readonly files: readonly esbuild.OutputFile[];
   readonly notices: readonly string[];
 }
 
@@ -25,7 +27,8 @@ export async function bundle(entry: string, options: esbuild.BuildOptions): Prom
   });
   const packageFolders = Object.keys(metafile.inputs)
     .flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);
-  return { code: outputFiles[0]!.text, notices: [...new Set(packageFolders)].map(readNotice) };
+  const notices = [...new Set(packageFolders)].map(readNotice);
+  return { code: outputFiles[0]!.text, files: outputFiles, notices };
 }
 
 /** Resolves `kafka-wire/…` to the sources, because `dist` may be missing or out of date. */

@@ -52,7 +52,7 @@ export async function buildInspector(outfile: string): Promise<void> {
 }
 
 /** Bundles a script and escapes it for use inside a `<script>` element. */
-async function bundleScript(entry: string): Promise<Bundle> {
+async function bundleScript(entry: string): Promise<Omit<Bundle, "files">> {
   const { code, notices } = await bundle(`${SOURCES}/${entry}`, {
     format: "iife",
     platform: "browser",

@@ -7,7 +7,7 @@ import type { CaptureEvent } from "../../capture/event.ts";
 import { detectCaptureFormat } from "../../capture/files/capture_format.ts";
 import type { CaptureOptions } from "../../capture/options.ts";
 import { isKindEvident, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
-import { tlsCrypto } from "../../node.ts";
+import { tlsCrypto } from "../../node_tls_crypto.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import type { Arguments, Option } from "./arguments.ts";
 import { BROKER_HINT_OPTIONS, parseBrokerHints } from "./command.ts";

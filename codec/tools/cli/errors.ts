@@ -1,5 +1,14 @@
-/** The exit statuses of the CLI. Undecodable traffic in a readable file is still a success. */
-export const ExitStatus = { SUCCESS: 0, FAILURE: 1, USAGE: 2, INTERRUPTED: 130 } as const;
+/**
+ * The exit statuses of the CLI. Undecodable traffic in a readable file is still a success.
+ * `ERROR_RESPONSE` means that `call` received a response with error codes.
+ */
+export const ExitStatus = {
+  SUCCESS: 0,
+  FAILURE: 1,
+  USAGE: 2,
+  ERROR_RESPONSE: 3,
+  INTERRUPTED: 130,
+} as const;
 
 /** An expected failure. The CLI prints its message and exits with `status`. */
 export class CliError extends Error {

@@ -10,9 +10,9 @@ const HELP_WIDTH = 100;
 /** Returns the output of `kafka-wire --help`. */
 export function formatOverview(commands: readonly Command[]): string {
   const rows = commands.map(({ name, operands, summary }) => [`  ${name} ${operands}`, summary]);
-  return `Usage: kafka-wire COMMAND [OPTIONS] FILE...
+  return `Usage: kafka-wire COMMAND [OPTIONS] [ARGUMENTS]
 
-Decodes Kafka network traffic and log files. It never connects to the network.
+Decodes Kafka network traffic and log files. Only "call" and "tunnel" use the network.
 
 Commands:
 ${formatTable(rows, "ll").join("\n")}
@@ -20,7 +20,7 @@ ${formatTable(rows, "ll").join("\n")}
 Use - as FILE to read standard input.
 Run "kafka-wire COMMAND --help" for a command's options, or "kafka-wire --version" for the version.
 
-Exit status:
+Exit status of the commands that read files:
   0  The input was read, even if some of its traffic could not be decoded.
   1  The input could not be read, or its format is unknown.
   2  The arguments are invalid.`;

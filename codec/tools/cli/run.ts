@@ -1,10 +1,12 @@
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { Arguments, describeUnknown, HELP_OPTION, usageError } from "./arguments.ts";
 import type { Command } from "./command.ts";
+import { callCommand } from "./commands/call.ts";
 import { decodeCommand } from "./commands/decode.ts";
 import { diagnoseCommand } from "./commands/diagnose.ts";
 import { podsCommand } from "./commands/pods.ts";
 import { registrationsCommand } from "./commands/registrations.ts";
+import { tunnelCommand } from "./commands/tunnel.ts";
 import { versionsCommand } from "./commands/versions.ts";
 import { BrokenPipeError, CliError, ExitStatus } from "./errors.ts";
 import { formatCommandHelp, formatOverview, VERSION_TEXT } from "./help.ts";
@@ -18,6 +20,8 @@ export const COMMANDS: readonly Command[] = [
   versionsCommand,
   registrationsCommand,
   podsCommand,
+  callCommand,
+  tunnelCommand,
 ];
 
 /**
@@ -37,7 +41,9 @@ export async function run(argv: readonly string[], io: CliIo): Promise<number> {
       return error instanceof CliError ? error.status : ExitStatus.USAGE;
     }
     const message = error instanceof Error ? error.message : error;
-    output.printError(`Internal error (this is a bug in kafka-wire): ${message}`);
+    // Deno's error for a missing permission names the flag that grants it.
+    const isBug = Object(error).name !== "NotCapable";
+    output.printError(`${isBug ? "Internal error (this is a bug in kafka-wire): " : ""}${message}`);
     return ExitStatus.FAILURE;
   }
 }
@@ -56,6 +62,7 @@ async function dispatch(argv: readonly string[], io: CliIo, output: Output): Pro
 
   const args = new Arguments(name, [...command.options, HELP_OPTION], rest);
   if (args.has("help")) return print(formatCommandHelp(command));
+  if (command.maxFiles === undefined) return await command.run(args, io, output);
   const { files } = args;
   if (files.length === 0) throw args.usageError("Missing input file.");
   if (files.length > command.maxFiles) {

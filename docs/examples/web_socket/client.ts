@@ -1,6 +1,7 @@
-// Lists the brokers through a WebSocket tunnel such as tunnel.ts. Apart from `Deno.args`, the same
-// code runs in a browser.
+// Lists the brokers through a WebSocket tunnel. Apart from `Deno.args`, the same code runs in a
+// browser, where the tunnel must allow the page's origin instead of "none".
 //
+//   kafka-wire tunnel --allow-origin none --allow-broker localhost:9092
 //   deno run --allow-net docs/examples/web_socket/client.ts ws://127.0.0.1:8080 localhost:9092
 
 import { connectBroker, webSocketDialer } from "kafka-wire/client";
@@ -10,9 +11,7 @@ const [tunnel, address] = Deno.args;
 const { hostname: host, port } = new URL(`kafka://${address}`);
 const dialer = webSocketDialer(WebSocket, ({ host, port }) => `${tunnel}/${host}:${port}`);
 const client = await connectBroker(dialer, { host, port: Number(port) });
-const { clusterId, brokers } = await client.call(DescribeCluster, {
-  includeClusterAuthorizedOperations: false,
-});
+const { clusterId, brokers } = await client.call(DescribeCluster, {});
 console.log(`cluster ${clusterId}`);
 for (const { brokerId, host, port } of brokers) console.log(`${brokerId} at ${host}:${port}`);
 await client.close();

@@ -1,11 +1,20 @@
 import { describe, expect, it } from "vitest";
+import { startTunnel } from "../../../codec/tools/cli/tunnel/server.ts";
 import { startServers } from "./loopback.ts";
 import { failed, MB } from "./probe.ts";
 import { runDeno } from "./run.ts";
 
 const { ports, stop } = await startServers();
 const program = "test/client/dialers/web_socket_program.ts";
-const results = JSON.parse(await runDeno(program, JSON.stringify(ports)).finally(stop));
+const tunnel = await startTunnel({
+  listen: { host: "127.0.0.1", port: 0 },
+  origins: [undefined],
+  brokers: Object.values(ports).map((port) => ({ host: "127.0.0.1", port })),
+  log() {},
+});
+const results = JSON.parse(
+  await runDeno(program, JSON.stringify(ports), tunnel.url).finally(tunnel.close).finally(stop),
+);
 
 describe("webSocketDialer with Deno's WebSocket and a real tunnel", () => {
   it("transfers small and large amounts of data in both directions", () => {

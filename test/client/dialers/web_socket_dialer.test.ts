@@ -168,7 +168,7 @@ describe("webSocketDialer streams", () => {
     const writer = duplex.writable.getWriter();
     const bytes = new Uint8Array(BUFFER_BYTES);
     await writer.write(bytes);
-    expect(socket.sent[0]).toBe(bytes);
+    expect((socket.sent[0] as Uint8Array).buffer).toBe(bytes.buffer);
     let isWritten = false;
     const writing = writer.write(new Uint8Array(1)).then(() => isWritten = true);
     await sleep(30);

@@ -3,6 +3,7 @@ import { createSendCommand } from "../../../codec/client/connection/calls.ts";
 import { type Client, connectBroker } from "../../../codec/client/promises/mod.ts";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
+import { DeleteTopics } from "../../../codec/protocol/messages/delete-topics.ts";
 import { Fetch, FetchServer } from "../../../codec/protocol/messages/fetch.ts";
 import {
   OffsetCommit,
@@ -209,6 +210,15 @@ describe("createSendCommand", () => {
     const message = { groups: [{ groupId: "g", topics: null }] };
     const versions = { [OffsetFetch.key]: { min: 1, max: 10 } };
     expect(createSendCommand(OffsetFetch, { id: 1, message, versions }).apiVersion).toBe(9);
+  });
+
+  it("never drops the topicNames of DeleteTopics", () => {
+    const create = (min: number) => {
+      const versions = { [DeleteTopics.key]: { min, max: 6 } };
+      return createSendCommand(DeleteTopics, { id: 1, message: { topicNames: ["t"] }, versions });
+    };
+    expect(create(1).apiVersion).toBe(5);
+    expect(() => create(6)).toThrow("Use topics instead");
   });
 
   it("knows every API in which IDs replace topic names", () => {

@@ -19,7 +19,7 @@ describe("CLI with an unreadable file", () => {
   ];
   for (const [file, problem] of cases) {
     it(`reports "${problem}" from every command`, async () => {
-      for (const { name } of COMMANDS) {
+      for (const { name } of COMMANDS.filter(({ maxFiles }) => maxFiles !== undefined)) {
         expect(await expectFailure([name, "a"], { a: file })).toBe(`Cannot read a: ${problem}`);
       }
     });

@@ -1,10 +1,14 @@
 // Runs the CLI as a process: the bundle on Node, and the sources on Deno.
 
 import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { WebSocket } from "ws";
 import { buildCommand } from "../../../codec/tools/build/cli.ts";
+import { run, runDeno } from "../../client/dialers/run.ts";
+import { startCluster } from "./socket_cluster.ts";
 
 const EXAMPLE = "codec/tools/cli/example.pcap";
 const folder = "build/cli";
@@ -40,14 +44,22 @@ describe("CLI bundle on Node", () => {
     expect([...new Set(batches)].sort()).toEqual(["gzip", "lz4", "none", "snappy", "zstd"]);
     expect(stdout).not.toMatch(/decompressor/i);
   });
-  it("includes the fzstd licence and imports only Node built-ins", () => {
+  it("includes the licences of its packages and imports none of them", () => {
     const text = readFileSync(bundle, "utf8");
     const license = readFileSync("node_modules/fzstd/LICENSE", "utf8").trim();
     expect(text.startsWith("#!/usr/bin/env node\n")).toBe(true);
     expect(text).toContain(license);
+    expect(text).toContain(readFileSync("node_modules/ws/LICENSE", "utf8").trim());
     const imported = [...text.matchAll(/\bimport[\w${}, ]*from"([^"]+)"/g)].map(([, name]) => name);
     expect(imported.length).toBeGreaterThan(0);
-    expect(imported.filter((name) => !name!.startsWith("node:"))).toEqual([]);
+    expect(imported.filter((name) => !/^(node:|\.\/cli\/)/.test(name!))).toEqual([]);
+  });
+  it("loads no network module for decode", () => {
+    const report = 'process.on("exit", () => console.error(process.moduleLoadList.join()))';
+    const args = ["--import", `data:text/javascript,${report}`, bundle, "decode", EXAMPLE];
+    const { stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
+    expect(stderr).toContain("NativeModule fs,");
+    expect(stderr).not.toMatch(/NativeModule (tls|http|dns),/);
   });
   it("exits quietly when piped into head", () => {
     const { status, stdout, stderr } = shell(
@@ -125,3 +137,51 @@ describe("CLI sources on Deno", () => {
     ]);
   });
 });
+
+// The `deno` of npm is a wrapper, which would not pass on a signal.
+const denoPath = spawnSync("node_modules/.bin/deno", ["eval", "console.log(Deno.execPath())"], {
+  encoding: "utf8",
+}).stdout.trim();
+const denoArgs = ["run", "--no-prompt", "--allow-net", "--allow-env", "codec/tools/cli/main.ts"];
+
+for (
+  const [runtime, command, args] of [
+    ["Node", process.execPath, [bundle]],
+    ["Deno", denoPath, denoArgs],
+  ] as const
+) {
+  describe(`the network commands on ${runtime}`, () => {
+    it("call prints a response and exits", async () => {
+      const { cluster, address } = await startCluster(1);
+      const call = ["call", "--bootstrap-server", address, "DescribeCluster"];
+      expect(JSON.parse(await run(command, [...args, ...call])).clusterId).toBe(cluster.clusterId);
+    });
+
+    it("tunnel serves the WebSocket example, and closes its connections on SIGTERM", async () => {
+      const { cluster, address } = await startCluster(1);
+      const origins = ["--allow-origin", "none", "--allow-origin", "HTTPS://App.example:443/"];
+      const options = ["--listen", "0", "--allow-broker", address, ...origins];
+      const tunnel = spawn(command, [...args, "tunnel", ...options]);
+      try {
+        const [line] = await once(tunnel.stdout, "data");
+        const [, url] = /^Listening on (ws:\/\/127\.0\.0\.1:\d+)\n$/.exec(`${line}`)!;
+        const example = "docs/examples/web_socket/client.ts";
+        expect(await runDeno(example, url!, address)).toContain(`cluster ${cluster.clusterId}\n`);
+        await expect(runDeno(example, url!, "127.0.0.1:1")).rejects.toThrow("CLOSE_0");
+        const open = (origin: string) => new WebSocket(`${url}/${address}`, { origin });
+        await expect(once(open("https://other.example"), "open")).rejects.toThrow("403");
+
+        const client = open("https://app.example");
+        await once(client, "open");
+        tunnel.kill("SIGTERM");
+        const [[code], [status]] = await Promise.all([
+          once(client, "close"),
+          once(tunnel, "close"),
+        ]);
+        expect([code, status]).toEqual([1001, 0]);
+      } finally {
+        tunnel.kill("SIGKILL");
+      }
+    });
+  });
+}

@@ -1,0 +1,139 @@
+// Reads the JSON of a request that a person has typed.
+//
+// `parseJson` follows Kafka's converters, which ignore unknown fields and require all known ones.
+// Here a misspelt field must be an error, and every field that the encoder can do without is
+// optional. Errors never contain a value, because a request can contain passwords.
+
+import { INTEGER_RANGES, isDefault } from "../../../protocol/json/fields.ts";
+import { JsonReader } from "../../../protocol/json/reader.ts";
+import type { FieldShape, Shape, StructShape } from "../../../protocol/json/shape.ts";
+import { toKafkaUuid } from "../../../protocol/uuids.ts";
+import { parseBase64 } from "../../../protocol/wire/base64.ts";
+import { DecodeError, formatPath } from "../../../protocol/wire/errors.ts";
+import { describeUnknown } from "../arguments.ts";
+import { CliError, ExitStatus } from "../errors.ts";
+
+/**
+ * Returns the request, and the highest version that has all the fields that it sets.
+ *
+ * @throws {CliError} If the text is not valid JSON for the request.
+ */
+export function parseRequest(shape: Shape, text: string): { message: object; maxVersion: number } {
+  const reader = new JsonReader(shape.name, text);
+  const parser = new RequestParser(reader, shape.maxVersion);
+  try {
+    const message = parser.parseStruct(shape);
+    reader.expectEnd();
+    return { message, maxVersion: parser.maxVersion };
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error;
+    const location = `${formatPath([shape.name, ...error.path])} at character ${error.offset}`;
+    const command = `kafka-wire call --fields ${shape.name.replace(/Request$/, "")}`;
+    throw new CliError(
+      `Invalid ${location}: ${error.problem.replace(/(?<![.?])$/, ".")} ` +
+        `Run "${command}" for the fields.`,
+      ExitStatus.USAGE,
+    );
+  }
+}
+
+class RequestParser {
+  readonly #reader: JsonReader;
+  maxVersion: number;
+
+  constructor(reader: JsonReader, maxVersion: number) {
+    this.#reader = reader;
+    this.maxVersion = maxVersion;
+  }
+
+  parseStruct({ fields }: StructShape): object {
+    const r = this.#reader;
+    if (r.peek() !== "object") throw r.unexpected("object");
+    const start = r.position;
+    const struct: Record<string, unknown> = {};
+    r.readObject((key) => {
+      const field = fields.find(({ name }) => name === key);
+      if (!field || Object.hasOwn(struct, key)) {
+        const problem = field
+          ? `${key} appears twice`
+          : describeUnknown("field", key, fields.map(({ name }) => name));
+        throw r.error(r.position, { problem });
+      }
+      r.path.push(key);
+      struct[key] = this.#parseField(field);
+      r.path.pop();
+      if (!field.ignorable && !isDefault(field, struct[key])) {
+        this.maxVersion = Math.min(this.maxVersion, field.versions[1]);
+      }
+    });
+    const missing = fields.filter(({ name, required }) => required && !Object.hasOwn(struct, name));
+    if (missing.length === 0) return struct;
+    throw r.error(start, { problem: `missing ${missing.map(({ name }) => name).join(", ")}` });
+  }
+
+  #parseField(field: FieldShape): unknown {
+    const r = this.#reader;
+    if (field.nullable && r.peek() === "null") return r.readNull();
+    if (!field.array) return this.#parseValue(field);
+    if (r.peek() !== "array") throw r.unexpected("array");
+    const list: unknown[] = [];
+    r.readArray((i) => {
+      r.path.push(i);
+      list.push(this.#parseValue(field));
+      r.path.pop();
+    });
+    return list;
+  }
+
+  #parseValue({ type, struct }: FieldShape): unknown {
+    const r = this.#reader;
+    switch (type) {
+      case "struct":
+        return this.parseStruct(struct!);
+      case "bool":
+        if (r.peek() !== "boolean") throw r.unexpected("true or false");
+        return r.readBoolean();
+      case "string":
+        return this.#parseScalar("string", ["string"], (text) => text);
+      case "uuid":
+        return this.#parseScalar("a UUID", ["string"], (text) => {
+          try {
+            return toKafkaUuid(text);
+          } catch {
+            return undefined;
+          }
+        });
+      case "bytes":
+      case "records":
+        return this.#parseScalar("base64", ["string"], parseBase64);
+      case "float64":
+        return this.#parseScalar("number", ["number"], Number);
+      case "int64":
+        return this.#parseScalar(type, ["number", "string"], (text) => {
+          const value = /^-?\d{1,19}$/.test(text) ? BigInt(text) : undefined;
+          return value !== undefined && BigInt.asIntN(64, value) === value ? value : undefined;
+        });
+      default:
+        return this.#parseScalar(type, ["number"], (text) => {
+          const [min, max] = INTEGER_RANGES[type];
+          const value = Number(text);
+          return Number.isInteger(value) && value >= min && value <= max ? value : undefined;
+        });
+    }
+  }
+
+  /** `convert` returns `undefined` for invalid text. */
+  #parseScalar(
+    expected: string,
+    tokens: readonly string[],
+    convert: (text: string) => unknown,
+  ): unknown {
+    const r = this.#reader;
+    const token = r.peek();
+    if (!tokens.includes(token)) throw r.unexpected(expected);
+    const start = r.position;
+    const value = convert(token === "string" ? r.readString() : r.readNumber());
+    if (value === undefined) throw r.mismatch(start, expected, `another ${token}`);
+    return value;
+  }
+}

@@ -1,0 +1,72 @@
+import type { Command } from "../command.ts";
+
+/** `kafka-wire call` sends one request to a cluster and prints the response. */
+export const callCommand: Command = {
+  name: "call",
+  operands: "API [JSON]",
+  summary: "Send a request to a cluster and print the response as JSON.",
+  description: `Usage: kafka-wire call --bootstrap-server HOST:PORT [OPTIONS] API [JSON]
+       kafka-wire call --fields [API]
+
+Sends one request and prints the response as JSON. API is a name such as DescribeCluster.
+
+JSON is the request, or - to read it from standard input. It defaults to {}. Bytes are base64, and
+an int64 is a number or a string.
+
+The request goes to the leader, coordinator or controller that it implies. Any other request goes
+to a bootstrap server.`,
+  options: [
+    {
+      name: "bootstrap-server",
+      value: "HOST:PORT",
+      description: "The brokers to contact first, separated by commas.",
+    },
+    {
+      name: "bootstrap-controller",
+      value: "HOST:PORT",
+      description: "Call the active controller instead of a broker (KIP-919).",
+    },
+    {
+      name: "command-config",
+      value: "FILE",
+      description: "Read TLS, SASL and other settings from a Kafka client.properties file.",
+    },
+    {
+      name: "redirect",
+      value: "RULE",
+      isRepeatable: true,
+      description: 'Connect elsewhere than to an advertised address, as in "kafka:9092 => ' +
+        'localhost:19092". Repeatable.',
+    },
+    { name: "node", value: "ID", description: "Send the request to the node with this ID." },
+    {
+      name: "api-version",
+      value: "N",
+      description: "Use this version. Default: the highest that suits the broker and the request.",
+    },
+    {
+      name: "connect-timeout",
+      value: "MS",
+      description: "The time limit for opening a TCP connection. Default: 5000.",
+    },
+    {
+      name: "timeout",
+      value: "MS",
+      description: "The time limit for the call, including retries. Default: 30000.",
+    },
+    { name: "no-redact", description: "Show secrets in the response, such as delegation tokens." },
+    { name: "fields", description: "List the fields of the request, or without API, all APIs." },
+  ],
+  epilogue: `Examples:
+  kafka-wire call --bootstrap-server localhost:9092 DescribeCluster
+  kafka-wire call --bootstrap-server localhost:9092 DescribeGroups '{"groups": ["billing"]}'
+
+Exit status:
+  0  The response contains no error code.
+  1  No response arrived.
+  2  The arguments or the request are invalid.
+  3  The response contains error codes, which are also listed on standard error.`,
+
+  // Loaded on demand, so that the other commands start without the client.
+  run: async (args, io, output) => (await import("../call/run_call.ts")).runCall(args, io, output),
+};

@@ -1,0 +1,64 @@
+import process from "node:process";
+import { formatString } from "../../../analysis/text/strings.ts";
+import { parseBootstrapList } from "../../../client/cluster/bootstrap.ts";
+import type { Endpoint } from "../../../client/redirect/decision.ts";
+import { MAX_PORT, parseHost, splitHostPort } from "../../../client/redirect/host.ts";
+import { throwOnErrors } from "../../../protocol/options/validate.ts";
+import type { Arguments } from "../arguments.ts";
+import { CliError, ExitStatus } from "../errors.ts";
+import type { Output } from "../output.ts";
+import { startTunnel } from "./server.ts";
+
+const SIGNALS = ["SIGINT", "SIGTERM"] as const;
+
+/** Runs `kafka-wire tunnel` until the process is interrupted. */
+export async function runTunnel(args: Arguments, output: Output): Promise<number> {
+  const [operand] = args.files;
+  if (operand !== undefined) throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
+  for (const name of ["allow-origin", "allow-broker"]) {
+    if (!args.has(name)) throw args.usageError(`Missing --${name}.`);
+  }
+  const origins = args.getAll("allow-origin").map((text) => parseOrigin(args, text));
+  const { addresses, issues } = parseBootstrapList(args.getAll("allow-broker"), "--allow-broker");
+  throwOnErrors(issues);
+  const listen = parseListenAddress(args);
+
+  const log = (line: string) => output.printError(line);
+  const tunnel = await startTunnel({ listen, origins, brokers: addresses, log }).catch((error) => {
+    throw new CliError(`Cannot listen on ${listen.host}:${listen.port}: ${error.message}`);
+  });
+  let interrupt = () => {};
+  const interrupted = new Promise<void>((resolve) => interrupt = resolve);
+  for (const signal of SIGNALS) process.on(signal, interrupt);
+  try {
+    if (!/^ws:\/\/(?:127\.|\[::1\])/.test(tunnel.url)) {
+      log("Warning: anyone who can reach this address can use the tunnel to reach the brokers.");
+    }
+    await output.print([`Listening on ${tunnel.url}`]);
+    await interrupted;
+  } finally {
+    for (const signal of SIGNALS) process.off(signal, interrupt);
+    await tunnel.close();
+  }
+  return ExitStatus.SUCCESS;
+}
+
+/** Returns an origin as browsers write it (RFC 6454), or `undefined` for "none". */
+function parseOrigin(args: Arguments, text: string): string | undefined {
+  if (text === "none") return undefined;
+  // This also rejects "null" and file: URLs. Any site can produce that origin with a sandboxed frame.
+  const url = /^https?:\/\/[^*]+$/i.test(text) && URL.canParse(text) ? new URL(text) : undefined;
+  if (url && url.href === `${url.origin}/`) return url.origin;
+  const expected = 'an http or https origin without a path or wildcard, or "none"';
+  throw args.invalidValue("allow-origin", text, expected);
+}
+
+function parseListenAddress(args: Arguments): Endpoint {
+  const text = args.get("listen") ?? "8080";
+  const [hostText, port = ""] = /^\d+$/.test(text) ? ["127.0.0.1", text] : splitHostPort(text);
+  const host = parseHost(hostText);
+  if (typeof host === "string" || !/^\d+$/.test(port) || Number(port) > MAX_PORT) {
+    throw args.invalidValue("listen", text, "a port or HOST:PORT");
+  }
+  return { host: host.dial, port: Number(port) };
+}
