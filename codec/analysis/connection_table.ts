@@ -11,10 +11,10 @@ export interface KnownConnection {
 
 /** Returns whether a connection in this state has no further events. */
 export function isFinalState(state: TcpConnectionEvent["state"]): boolean {
-  return state !== "open" && state !== "midstream" && state !== "not-kafka";
+  return state !== "open" && state !== "midstream" && state !== "tls";
 }
 
-/** Matches the default of the capture decoder's `limits.connections`. */
+/** Above the default of the capture decoder's `limits.connections`, which can be raised. */
 const MAX_CONNECTIONS = 100_000;
 
 /**

@@ -203,9 +203,22 @@ class SourceDecoder {
   async *#decodeLog(chunks: AsyncIterable<Uint8Array>): EventBatches {
     const registry = this.#registry;
     const { decompressors = {}, topic } = this.#options;
-    const { messageRecords: elements, decompressedBytes } = captureLimits(this.#options.limits);
-    const limits = { elements, decompressedBytes };
-    const options = { registry, decompressors, limits, ...(topic !== undefined && { topic }) };
+    const { messageRecords: elements, decompressedBytes, batchBytes, budget } = captureLimits(
+      this.#options.limits,
+    );
+    const limits = {
+      elements,
+      decompressedBytes,
+      batchBytes,
+      ...(budget !== undefined && { budget }),
+    };
+    const options = {
+      registry,
+      decompressors,
+      limits,
+      replaceInvalidUtf8: true,
+      ...(topic !== undefined && { topic }),
+    };
     const events: CaptureEvent[] = [];
     for await (const segmentEvent of readSegment(chunks, options)) {
       const event = fromSegmentEvent(segmentEvent, registry, this.#options);

@@ -15,12 +15,16 @@ import {
   validateOptions,
 } from "../protocol/options/validate.ts";
 import type { Decompress } from "../protocol/records/mod.ts";
+import type { DecodeLimits } from "../protocol/wire/mod.ts";
 import type { FrameHeader } from "./event.ts";
 import type { TlsCrypto } from "./tls/crypto.ts";
 import { KeyLog } from "./tls/key_log.ts";
 
-/** Limits on memory and waiting. Durations are in capture time, as given by packet timestamps. */
-export interface CaptureLimits {
+/**
+ * Limits on memory and waiting. Durations are in capture time, as given by packet timestamps. The
+ * limits of `DecodeLimits` apply to each message.
+ */
+export interface CaptureLimits extends Partial<DecodeLimits> {
   /** The maximum size of a Kafka frame, excluding its size prefix. Defaults to 100 MiB. */
   readonly frameBytes: number;
   /**
@@ -38,7 +42,10 @@ export interface CaptureLimits {
    * exempt. Defaults to 64 MiB.
    */
   readonly totalPendingBytes: number;
-  /** The maximum number of connections tracked at once. Defaults to 100,000. */
+  /**
+   * The maximum number of connections tracked at once, at about 4 kB each. Beyond it, the one that
+   * has been idle longest is closed, and continues as a new connection. Defaults to 20,000.
+   */
   readonly connections: number;
   /** How long a connection may be idle before it is considered closed. Defaults to 600,000 ms. */
   readonly idleMs: number;
@@ -70,6 +77,8 @@ export interface CaptureLimits {
    * segment. Defaults to 64 MiB.
    */
   readonly decompressedBytes: number;
+  /** The size above which a batch in a log segment is treated as corrupt. Defaults to 100 MiB. */
+  readonly batchBytes: number;
 }
 
 /** Options for {@linkcode decodeCapture}, {@linkcode decodeStreams} and {@linkcode KafkaTracker}. */
@@ -133,7 +142,7 @@ const DEFAULT_LIMITS: CaptureLimits = {
   pendingSegments: 1_024,
   pendingMs: 2_000,
   totalPendingBytes: 67_108_864,
-  connections: 100_000,
+  connections: 20_000,
   idleMs: 600_000,
   fragmentBytes: 65_536,
   fragments: 64,
@@ -144,7 +153,21 @@ const DEFAULT_LIMITS: CaptureLimits = {
   eventsPerError: 10,
   messageRecords: 100_000,
   decompressedBytes: 67_108_864,
+  batchBytes: 104_857_600,
 };
+
+/** The names of all limits. Those of `DecodeLimits` get their defaults from the codecs. */
+export const LIMIT_NAMES: readonly string[] = [
+  ...Object.keys(DEFAULT_LIMITS),
+  ...[
+    "budget",
+    "elements",
+    "unknownTags",
+    "unknownTagsPerStruct",
+    "unknownTagSize",
+    "unknownTagBytes",
+  ] satisfies (keyof DecodeLimits)[],
+];
 
 /** Returns the limits with the defaults filled in. */
 export function captureLimits(overrides: Partial<CaptureLimits> = {}): CaptureLimits {
@@ -177,7 +200,7 @@ const CHECKS: Checks<CaptureOptions> = {
     secret: true,
   },
   storePlaintext: aFunction,
-  limits: anObject(Object.fromEntries(Object.keys(DEFAULT_LIMITS).map((key) => [key, aNumber(0)]))),
+  limits: anObject(Object.fromEntries(LIMIT_NAMES.map((name) => [name, aNumber(0)]))),
   keepRaw: oneOf("always", "on-error", "never"),
 };
 

@@ -74,6 +74,16 @@ const INPUTS: Readonly<Record<string, Input>> = {
     },
     formats: TEXT_AND_SUMMARY,
   },
+  // The same connections, each with a handshake and a close.
+  closed: {
+    *create(scale) {
+      const requests = [metadataRequest(1)];
+      for (let i = 0; i < 150_000 * scale; i++) {
+        yield { client: getClient(i), start: timeAt(i * 1_000), requests };
+      }
+    },
+    formats: TEXT_AND_SUMMARY,
+  },
   // 1 GB of Produce and Metadata exchanges, on connections of about 1 MB.
   gigabyte: {
     *create(scale) {

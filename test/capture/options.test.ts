@@ -24,7 +24,7 @@ describe("Capture options", () => {
       pendingSegments: 1_024,
       pendingMs: 2_000,
       totalPendingBytes: 64 * 2 ** 20,
-      connections: 100_000,
+      connections: 20_000,
       idleMs: 600_000,
       fragmentBytes: 65_536,
       fragments: 64,
@@ -34,6 +34,7 @@ describe("Capture options", () => {
       unpairedFrames: 1_000,
       eventsPerError: 10,
       messageRecords: 100_000,
+      batchBytes: 104_857_600,
       decompressedBytes: 67_108_864,
     });
   });
@@ -139,7 +140,7 @@ describe("decodeCapture passes limits to the lower layers", () => {
       a.t.seconds - b.t.seconds || a.t.nanoseconds - b.t.nanoseconds
     );
     const [one, two] = await decodeWithAndWithout(pcapFile(all), { connections: 1 });
-    expect(one).toContain("closed too many connections");
+    expect(one).toContain("closed no longer followed");
     expect(two).not.toContain("too many");
     const unfinished = all.filter(({ what }) => what !== "fin");
     const [short, long] = await decodeWithAndWithout(pcapFile(unfinished), { idleMs: 300 });
@@ -159,7 +160,7 @@ describe("decodeCapture passes limits to the lower layers", () => {
       linkType: 252,
     });
     const [two, all] = await decodeWithAndWithout(source, { connections: 2 });
-    expect(two.match(/\d \d+ closed too many connections/g)?.map((text) => text.slice(2, 9)))
+    expect(two.match(/\d \d+ closed no longer followed/g)?.map((text) => text.slice(2, 9)))
       .toEqual([
         "1000001",
         "1000000",

@@ -71,6 +71,8 @@ export class ConnectionStatistics {
       if (connection === undefined) return;
       this.#open.delete(id);
       this.#pendingCount -= connection.pending.size;
+      // The responses on a connection that the decoder stopped following may still have come.
+      if (connection.pending.size === 0 || detail?.includes("limits.connections")) return;
       this.#longestWaits = this.#rankWaits([connection], time, detail ?? state);
     }
   }

@@ -119,8 +119,14 @@ export class Conversation {
    *
    * @param reason Completes the sentence "The connection …" in the warning about requests without a
    * response. It is `undefined` at the end of the capture, when those responses may still come.
+   * @param isEvicted Whether the connection is still open, but is no longer followed.
    */
-  close(t: CaptureTime | undefined, seq: number, reason: string | undefined): void {
+  close(
+    t: CaptureTime | undefined,
+    seq: number,
+    reason: string | undefined,
+    isEvicted: boolean,
+  ): void {
     const { events } = this.#context;
     const connection = this.#connection;
     const { request, response } = this.#splitters;
@@ -141,10 +147,10 @@ export class Conversation {
 
     const pending: InFlightRequest[] = [];
     for (const request of this.#inFlight.pending()) {
-      if (request.ordinal <= this.#requestsAtGap) this.#countMissingResponse(request);
+      if (isEvicted || request.ordinal <= this.#requestsAtGap) this.#countMissingResponse(request);
       else if (reason !== undefined) pending.push(request);
     }
-    this.#reportMissingResponses(t, seq);
+    this.#reportMissingResponses(t, seq, isEvicted);
     const [oldest] = pending;
     if (!oldest) return;
     const { apiKey, apiVersion, correlationId } = oldest.header;
@@ -196,7 +202,7 @@ export class Conversation {
     counts.set(key, { apiKey, version, count: (counts.get(key)?.count ?? 0) + 1 });
   }
 
-  #reportMissingResponses(t: CaptureTime | undefined, seq: number): void {
+  #reportMissingResponses(t: CaptureTime | undefined, seq: number, isEvicted: boolean): void {
     if (!this.#missingResponses) return;
     const requests = [...this.#missingResponses.values()];
     this.#context.events.add({
@@ -206,7 +212,9 @@ export class Conversation {
         ...(t && { time: t }),
         connection: this.#connection,
         code: "responses-missing",
-        text: "The response to a request is missing from the capture. The broker may have sent it",
+        text: isEvicted
+          ? "Stopped waiting for a response, because too many connections are open (limits.connections)"
+          : "The response to a request is missing from the capture. The broker may have sent it",
         count: requests.reduce((sum, { count }) => sum + count, 0),
         requests,
       },

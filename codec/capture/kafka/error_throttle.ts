@@ -15,7 +15,8 @@ const MAX_DISTINCT_ERRORS = 1_000;
 
 export class ErrorThrottle {
   readonly #eventsPerError: number;
-  readonly #counts = new Map<string, ErrorCount>();
+  /** Created for the first error, because most connections have none. */
+  #counts: Map<string, ErrorCount> | undefined;
 
   constructor(eventsPerError: number) {
     this.#eventsPerError = eventsPerError;
@@ -31,6 +32,7 @@ export class ErrorThrottle {
     const field = failedAt?.path.filter((key) => typeof key === "string").join(".");
     let key = [reason, api, version, direction, failedAt?.reason, field]
       .filter((part) => part !== undefined && part !== "").join(" ");
+    this.#counts ??= new Map();
     if (!this.#counts.has(key) && this.#counts.size >= MAX_DISTINCT_ERRORS) key = "other errors";
     const count = this.#counts.get(key) ?? { emitted: 0, suppressed: 0, suppressedBytes: 0 };
     this.#counts.set(key, count);
@@ -46,7 +48,9 @@ export class ErrorThrottle {
 
   /** Returns one warning for each distinct error that was suppressed. */
   createWarnings(connection: number): Draft<WarningEvent>[] {
-    return [...this.#counts].filter(([, count]) => count.suppressed > 0).map(([key, count]) => ({
+    return [...this.#counts ?? []].filter(([, count]) => count.suppressed > 0).map((
+      [key, count],
+    ) => ({
       kind: "warning",
       ...(count.lastTime && { time: count.lastTime }),
       connection,

@@ -13,7 +13,7 @@ import {
   type TaggedField,
 } from "../../protocol/wire/mod.ts";
 import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } from "../event.ts";
-import { captureLimits, type CaptureOptions } from "../options.ts";
+import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
 import type { CaptureTime } from "../packet.ts";
 import type { Draft } from "./event_queue.ts";
 import { findFields, groupByMessage, type Struct } from "./fields.ts";
@@ -71,7 +71,7 @@ export class FrameDecoder {
   readonly #decode: NonNullable<CaptureOptions["decode"]>;
   readonly #keepRaw: NonNullable<CaptureOptions["keepRaw"]>;
   readonly #redact: boolean;
-  readonly #maxBatches: number;
+  readonly #limits: CaptureLimits;
   readonly #topics: TopicNames;
   readonly #subjects = new RequestSubjects();
   readonly #codecCache = new Map<number, ReturnType<Registry["api"]>>();
@@ -82,7 +82,7 @@ export class FrameDecoder {
     this.#decode = options.decode ?? "all";
     this.#keepRaw = options.keepRaw ?? "on-error";
     this.#redact = options.redact ?? true;
-    this.#maxBatches = captureLimits(options.limits).messageRecords;
+    this.#limits = captureLimits(options.limits);
     this.#topics = new TopicNames(registry);
   }
 
@@ -159,7 +159,8 @@ export class FrameDecoder {
       return false;
     }
     const codec = this.#findCodec(ApiKey.ApiVersions, "response");
-    return codec !== undefined && !(decodeBody(codec, body, 0) instanceof DecodeError);
+    return codec !== undefined &&
+      !(decodeBody(codec, body, 0, this.#limits) instanceof DecodeError);
   }
 
   #decodeFrame(frame: Frame, info: FrameInfo): DecodedFrame {
@@ -178,7 +179,7 @@ export class FrameDecoder {
       if (this.#redact) redactEvent(event, undefined, undefined);
       return { event };
     }
-    const decoded = decodeBody(codec, frame.bytes.subarray(info.bodyStart), version);
+    const decoded = decodeBody(codec, frame.bytes.subarray(info.bodyStart), version, this.#limits);
     if (decoded instanceof DecodeError) {
       return { event: this.#describeMalformed(frame, info, codec, decoded) };
     }
@@ -202,7 +203,7 @@ export class FrameDecoder {
     const records = masking === "body" ? undefined : readRecordSets(name, message, issues, {
       topics: this.#topics,
       redact: this.#redact,
-      maxBatches: this.#maxBatches,
+      maxBatches: this.#limits.messageRecords,
     });
     reportMisplacedTags(codec, message, info.version, issues);
     event.message = message;
@@ -221,7 +222,7 @@ export class FrameDecoder {
   ): FrameDraft {
     const { missing } = frame.range;
     const bytes = frame.bytes.subarray(info.bodyStart);
-    const options = { allowTrailingBytes: true, missing };
+    const options = { allowTrailingBytes: true, missing, limits: this.#limits };
     const { partial, error } = traceMessage(codec, bytes, info.version, options);
     const fit = missing > 0 && error?.reason === "truncated" ? "incomplete" : "mismatch";
     const isAmbiguous = this.#checkAmbiguity(frame, info, fit === "incomplete");
@@ -321,11 +322,17 @@ interface Body {
   readonly trailingBytes: number;
 }
 
-function decodeBody(codec: MessageCodec, bytes: Uint8Array, version: number): Body | DecodeError {
+function decodeBody(
+  codec: MessageCodec,
+  bytes: Uint8Array,
+  version: number,
+  limits: CaptureLimits,
+): Body | DecodeError {
   let reader: Reader | undefined;
   try {
     const message = codec.decode(bytes, version, {
       allowTrailingBytes: true,
+      limits,
       reader: (bytes, options) => reader = new Reader(bytes, options),
     }) as Struct;
     return { message, trailingBytes: reader ? reader.end - reader.position : 0 };

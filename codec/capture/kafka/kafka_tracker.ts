@@ -71,7 +71,7 @@ const CLOSE_TEXTS = {
   reset: { detail: "reset", reason: "was reset" },
   idle: { detail: "idle", reason: "was idle" },
   reused: { detail: "ports reused", reason: "was replaced by a new one with the same ports" },
-  evicted: { detail: "too many connections", reason: "was evicted (limits.connections)" },
+  evicted: { detail: "no longer followed (limits.connections)", reason: "was evicted" },
   end: { detail: "end of capture", reason: undefined },
 } as const;
 
@@ -610,7 +610,7 @@ export class KafkaTracker {
         const idleMs = elapsedMsIfKnown(state.lastActivity, t);
         suffix = idleMs === undefined ? "" : ` for ${formatSeconds(idleMs)}`;
       }
-      conversation.close(t, seq, reason && reason + suffix);
+      conversation.close(t, seq, reason && reason + suffix, how === "evicted");
       this.#context.events.add({ seq, event });
     } else if (isEmpty) this.#closeEmptyConnection(state, event);
     else if (!isOtherProtocol) this.#context.events.add({ seq, event });

@@ -203,7 +203,7 @@ class BatchOpener {
     setBytes: Uint8Array,
     content: RecordContent,
   ): Promise<RecordBatch> {
-    const { messageRecords, decompressedBytes } = this.#limits;
+    const { messageRecords, decompressedBytes, budget } = this.#limits;
     const { fileOffset, size, codec } = batch;
     const original = parseBatch(
       setBytes.subarray(fileOffset, fileOffset + size),
@@ -211,7 +211,11 @@ class BatchOpener {
       "skip",
     );
     const elements = Math.max(0, messageRecords - this.#elements);
-    const limits = { elements, decompressedBytes: decompressedBytes - this.#bytes };
+    const limits = {
+      elements,
+      decompressedBytes: decompressedBytes - this.#bytes,
+      ...(budget !== undefined && { budget }),
+    };
     const tooMany = () =>
       `the message has more than ${formatNumber(messageRecords)} records and record headers ` +
       "(limits.messageRecords)";
@@ -223,7 +227,7 @@ class BatchOpener {
       const { decompressors } = this.#options;
       const bytes = await decompressBatch(original, { decompressors, limits });
       if (codec !== "none") this.#bytes += bytes.length;
-      const records = decodeRecords(original, bytes, { limits })
+      const records = decodeRecords(original, bytes, { limits, replaceInvalidUtf8: true })
         .map((record) => this.#describeRecord(record, original.isControl, content));
       if (this.#elements <= messageRecords) return { ...batch, records };
       this.exceededLimit = tooMany();

@@ -6,7 +6,8 @@ import { readUint32 } from "./packet_cursor.ts";
 
 const INITIAL_SLOTS = 256;
 const MAX_PROBES = 16;
-const MAX_FLOWS = 200_000;
+/** Only a cache: `TcpTracker` finds a connection by its key if its flow has been dropped. */
+const MAX_FLOWS = 32_768;
 
 /**
  * Looks up flows by their binary addresses and ports.

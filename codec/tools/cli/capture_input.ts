@@ -5,16 +5,29 @@ import { Summary } from "../../analysis/summary/summary.ts";
 import { type CaptureReading, decodeCapture, decodeStreams } from "../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
 import { detectCaptureFormat } from "../../capture/files/capture_format.ts";
-import type { CaptureOptions } from "../../capture/options.ts";
+import { type CaptureOptions, LIMIT_NAMES } from "../../capture/options.ts";
 import { isKindEvident, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { tlsCrypto } from "../../node_tls_crypto.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
+import { parseLimits } from "../limits.ts";
 import type { Arguments, Option } from "./arguments.ts";
 import { BROKER_HINT_OPTIONS, parseBrokerHints } from "./command.ts";
 import { decompressors, Input, isLogFile, readError } from "./input.ts";
 import type { CliIo } from "./io.ts";
 import { KeyLogFile } from "./key_log_file.ts";
 import type { Output } from "./output.ts";
+
+/** The options of the decoder that need no other file. {@linkcode parseCaptureOptions} reads them. */
+export const DECODER_OPTIONS: readonly Option[] = [
+  ...BROKER_HINT_OPTIONS,
+  {
+    name: "limit",
+    value: "NAME=N",
+    isRepeatable: true,
+    description: "Change a limit that a message mentions, such as frameBytes=200000000. " +
+      `Repeatable. The names are ${LIMIT_NAMES.join(", ")}.`,
+  },
+];
 
 /** The options of every command that reads captures. {@linkcode CaptureInput.open} applies them. */
 export const CAPTURE_OPTIONS: readonly Option[] = [
@@ -24,15 +37,20 @@ export const CAPTURE_OPTIONS: readonly Option[] = [
     description: "Decrypt TLS with this key log (SSLKEYLOGFILE). Keys inside a pcapng file are " +
       "always used.",
   },
-  ...BROKER_HINT_OPTIONS,
+  ...DECODER_OPTIONS,
 ];
 
 /** The `maxFiles` of a command that reads captures. */
 export const MAX_CAPTURE_FILES = Infinity;
 
-/** Returns the decoder's options for {@linkcode CAPTURE_OPTIONS}. */
+/** Returns the decoder's options for {@linkcode DECODER_OPTIONS}. */
 export function parseCaptureOptions(args: Arguments): CaptureOptions {
-  return { ...parseBrokerHints(args), decompressors, tlsCrypto };
+  try {
+    const limits = parseLimits(args.getAll("limit"));
+    return { ...parseBrokerHints(args), limits, decompressors, tlsCrypto };
+  } catch (error) {
+    throw error instanceof RangeError ? args.usageError(error.message) : error;
+  }
 }
 
 /** The files of a command, decoded as one capture. */
@@ -113,12 +131,8 @@ export class CaptureInput {
     await this.#input.print(this.reading, format);
     if (!this.#summary) return;
     await this.#output.flush();
-    for (
-      const line of explainEmptyCapture(this.#summary.read(), {
-        ports: "--port",
-        keyLog: "--keylog",
-      })
-    ) {
+    const settings = { ports: "--port", keyLog: "--keylog" };
+    for (const line of explainEmptyCapture(this.#summary.read(), settings)) {
       this.#output.printError(line);
     }
   }

@@ -23,7 +23,8 @@ Run "kafka-wire COMMAND --help" for a command's options, or "kafka-wire --versio
 Exit status of the commands that read files:
   0  The input was read, even if some of its traffic could not be decoded.
   1  The input could not be read, or its format is unknown.
-  2  The arguments are invalid.`;
+  2  The arguments are invalid.
+130  Ctrl-C ended the input early.`;
 }
 
 /** Returns the output of `kafka-wire COMMAND --help`. */

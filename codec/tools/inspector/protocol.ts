@@ -11,6 +11,9 @@ export interface ReadOptions {
   readonly decode: "all" | "headers";
   /** Whether to infer the API of a response whose request is not in the capture. */
   readonly orphans: "infer" | "header";
+  /** The topic of log segments. By default, it is detected. */
+  readonly topic?: string;
+  readonly limits?: Readonly<Record<string, number>>;
 }
 
 /**
@@ -79,6 +82,8 @@ export interface Progress {
   /** Changes whenever rows that the page has cached may be out of date. */
   readonly generation: number;
   readonly error?: string | undefined;
+  /** Explains why there are no Kafka messages, or why none are listed. */
+  readonly emptyNotice?: string;
 }
 
 /** How a row, field or notice is highlighted. */
@@ -95,7 +100,7 @@ export interface EventRow {
   /** The event number. A collapsed run has the number of its first event. */
   readonly id: number;
   readonly kind: string;
-  /** Seconds since the first event or, in a log segment, the offset. */
+  /** Seconds since the first packet or, in a log segment, the offset. */
   readonly time: string;
   readonly connection: string;
   readonly direction: "request" | "response" | undefined;

@@ -11,7 +11,8 @@ import {
 } from "../../../proposals/pods/mod.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import type { Arguments } from "../arguments.ts";
-import { BROKER_HINT_OPTIONS, type Command, parseBrokerHints } from "../command.ts";
+import { DECODER_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
+import type { Command } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import { decompressors, Input, isLogFile } from "../input.ts";
 import type { CliIo } from "../io.ts";
@@ -83,7 +84,7 @@ Examples:
         "kafka-reassign-partitions.",
     },
     { name: "ndjson", description: "Print one JSON object per pod and per issue." },
-    ...BROKER_HINT_OPTIONS,
+    ...DECODER_OPTIONS,
   ],
   maxFiles: 1,
   run: runPods,
@@ -99,7 +100,7 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
     }
   }
   args.rejectCombination("plan", "ndjson");
-  const hints = parseBrokerHints(args);
+  const hints = parseCaptureOptions(args);
   const canaries = { interval, pod };
 
   const input = await Input.open(args.files, io, output);

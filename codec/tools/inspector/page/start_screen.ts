@@ -3,6 +3,7 @@
 /// <reference lib="dom" />
 
 import { parseBase64 } from "../../../protocol/wire/base64.ts";
+import { parseLimits } from "../../limits.ts";
 import { parseLinkFragment } from "../link.ts";
 import type { ReadOptions } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
@@ -59,6 +60,7 @@ function setUpOptions(actions: Actions): void {
   const ports = byId<HTMLInputElement>("ports");
   const decode = byId<HTMLSelectElement>("decode");
   const orphans = byId<HTMLSelectElement>("orphans");
+  const topic = byId<HTMLSelectElement>("topic");
   // Browsers restore form values after a reload, but the page must always start with redaction on.
   showSecrets.checked = showRecords.checked = false;
   ports.value = "";
@@ -75,6 +77,8 @@ function setUpOptions(actions: Actions): void {
       ports: invalid ? [] : words.map(Number),
       decode: decode.value as ReadOptions["decode"],
       orphans: orphans.value as ReadOptions["orphans"],
+      ...(topic.value && { topic: topic.value }),
+      limits: readLimits(),
     };
   };
   byId("options").addEventListener(
@@ -82,6 +86,17 @@ function setUpOptions(actions: Actions): void {
     () => actions.store.update({ options: readOptions() }),
   );
   byId("reload").addEventListener("click", () => actions.reloadSources(readOptions()));
+}
+
+function readLimits(): NonNullable<ReadOptions["limits"]> {
+  try {
+    setInputError("limits", "");
+    return parseLimits(byId<HTMLInputElement>("limits").value.split(/[\s,;]+/).filter(Boolean));
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    setInputError("limits", error.message);
+    return {};
+  }
 }
 
 function setUpDragAndDrop(actions: Actions): void {

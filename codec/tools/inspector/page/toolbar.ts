@@ -41,6 +41,7 @@ function renderProgress(progress: Progress): void {
   const bar = byId<HTMLProgressElement>("progress");
   bar.hidden = byId("cancel").hidden = !isBusy(progress);
   bar.value = progress.totalBytes === 0 ? 0 : progress.bytesRead / progress.totalBytes * 100;
+  setText(byId("empty-notice"), progress.emptyNotice ?? "");
   setText(byId("progress-text"), formatProgress(progress));
 }
 

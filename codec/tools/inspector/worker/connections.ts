@@ -11,7 +11,6 @@ import { ABSENT } from "./columns.ts";
 import type { EventIndex } from "./event_index.ts";
 import { formatFrameTitle } from "./rows.ts";
 
-/** The same as the capture decoder's default limit. */
 const MAX_CONNECTIONS = 100_000;
 /** More bars than this would be narrower than a pixel. */
 const MAX_TIMELINE_REQUESTS = 2_000;

@@ -47,7 +47,7 @@ export class EventReader {
   readonly #options: CaptureOptions;
 
   constructor(source: Source, index: EventIndex, options: CaptureOptions) {
-    const { redact = true, showRecords = false, limits = {} } = options;
+    const { redact = true, showRecords = false, limits = {}, topic } = options;
     this.redact = redact;
     this.#source = source;
     this.#index = index;
@@ -55,6 +55,7 @@ export class EventReader {
       redact,
       showRecords,
       limits,
+      ...(topic !== undefined && { topic }),
       keepRaw: "always",
       orphans: "header",
       decompressors,

@@ -75,7 +75,7 @@ export function formatLatency({ columns }: EventIndex, row: number): string {
   return latencyMs < 0 ? "" : `${latencyMs.toFixed(3)} ms`;
 }
 
-/** Returns the seconds since the first event or, in a log segment, the offset. */
+/** Returns the seconds since the first packet or, in a log segment, the offset. */
 function formatTime(index: EventIndex, row: number): string {
   const kind = index.getKind(row);
   if (kind === "batch" || kind === "record") return `${index.columns.logOffset.get(row)}`;

@@ -1,4 +1,5 @@
 import { parseFilter } from "../../../analysis/filter/filter.ts";
+import { explainEmptyCapture, explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
 import type {
@@ -65,6 +66,8 @@ export class Session implements SessionApi {
   #generation = ++lastGeneration;
   #lastReportTime = 0;
   #error: string | undefined;
+  /** Why the source has no Kafka messages, if it has none. */
+  #emptyReasons: readonly string[] = [];
   #isStopped = false;
   #isClosed = false;
 
@@ -78,7 +81,7 @@ export class Session implements SessionApi {
     try {
       this.#totalBytes = getSourceSize(data);
       if (this.#totalBytes === 0) throw new Error("The file is empty.");
-      this.#source = await loadSource(data, this.#onRead);
+      this.#source = await loadSource(data, this.#onRead, (problem) => this.#error = problem);
       if (!this.#isStopped) await this.#buildIndex();
     } catch (error) {
       this.#phase = "failed";
@@ -88,6 +91,11 @@ export class Session implements SessionApi {
     }
     this.#phase = this.#isStopped ? "stopped" : "done";
     if (!this.#isStopped) this.#bytesRead = this.#totalBytes;
+    const settings = {
+      ports: "the option Broker ports",
+      keyLog: "a key log file dropped on this page",
+    };
+    if (this.#summary) this.#emptyReasons = explainEmptyCapture(this.#summary.read(), settings);
     this.#invalidateRows();
     if (this.#filter !== "") this.setFilter(this.#filter);
   }
@@ -288,6 +296,12 @@ export class Session implements SessionApi {
     if (hasFirstRows || isDue) this.#report();
   }
 
+  #explainEmptyList(): string {
+    const events = this.#index.length;
+    const isFilteredOut = this.#filteredRows?.length === 0 && events > 0 && this.#phase === "done";
+    return [...this.#emptyReasons, ...isFilteredOut ? [explainEmptyFilter(events)] : []].join("\n");
+  }
+
   #report(): void {
     this.#lastReportTime = performance.now();
     this.#allRows.update(this.#phase === "done" || this.#phase === "stopped");
@@ -299,6 +313,7 @@ export class Session implements SessionApi {
       rowCount: this.#rows.length,
       generation: this.#generation,
       error: this.#error,
+      emptyNotice: this.#explainEmptyList(),
     });
   }
 }

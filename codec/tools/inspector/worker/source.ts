@@ -30,11 +30,17 @@ export function getSourceSize(source: Source): number {
 /**
  * Prepares a source for random access. A text file becomes a string. A gzip file is decompressed,
  * so file offsets refer to the decompressed data.
+ *
+ * @param onDamage Receives the problem if only a part of the file can be used.
  */
-export async function loadSource(source: Source, onRead: ReadListener): Promise<Source> {
+export async function loadSource(
+  source: Source,
+  onRead: ReadListener,
+  onDamage: (problem: string) => void,
+): Promise<Source> {
   if (typeof source === "string") return source;
   const start = await readBytes(source, 0, TEXT_PROBE_BYTES);
-  if (start[0] === 0x1f && start[1] === 0x8b) return await decompressGzip(source, onRead);
+  if (start[0] === 0x1f && start[1] === 0x8b) return await decompressGzip(source, onRead, onDamage);
   return isText(start) ? await source.text() : source;
 }
 
@@ -74,7 +80,11 @@ function isText(bytes: Uint8Array): boolean {
   }
 }
 
-async function decompressGzip(file: Blob, onRead: ReadListener): Promise<Blob> {
+async function decompressGzip(
+  file: Blob,
+  onRead: ReadListener,
+  onDamage: (problem: string) => void,
+): Promise<Blob> {
   let bytesRead = 0;
   const counter = new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>({
     transform(chunk, controller) {
@@ -98,7 +108,10 @@ async function decompressGzip(file: Blob, onRead: ReadListener): Promise<Blob> {
       pendingBytes = 0;
     }
   } catch {
-    // The file is truncated or corrupt. The data before that point is still worth showing.
+    // Stopping also ends the stream in the middle of the data.
+    if (onRead(bytesRead)) {
+      onDamage("The gzip data is truncated or corrupt. Only the part before that is shown.");
+    }
   }
   return new Blob([...parts, ...pending]);
 }

@@ -1,0 +1,47 @@
+/// <reference lib="dom" />
+
+import { readFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+import { expect } from "vitest";
+import { browserTest, LOGS, openInspector, REGISTRATION_CAPTURE } from "./inspector_page.ts";
+
+browserTest("An empty list explains itself", async () => {
+  const inspector = await openInspector();
+  await inspector.drop("test/fixtures/captures/tunnels/pktmon-raw.pcap");
+  await inspector.waitForText("#empty-notice", /Found no Kafka messages.*not IP/s);
+  await inspector.drop(REGISTRATION_CAPTURE);
+  await inspector.waitForText("#progress-text", /^62 events$/);
+  expect(await inspector.getText("#empty-notice")).toBe("");
+  await inspector.submit("#filter", "refused");
+  await inspector.waitForText("#empty-notice", "The filter matched none of the 62 events.");
+});
+
+browserTest("A truncated gzip file is reported", async () => {
+  const inspector = await openInspector();
+  const bytes = gzipSync(readFileSync(REGISTRATION_CAPTURE)).subarray(0, -100);
+  await inspector.drop({ name: "cut.pcap.gz", bytes });
+  await inspector.waitForText("#alert", "truncated");
+  expect(await inspector.getText("#alert")).toContain("cut.pcap.gz: The gzip data is truncated");
+});
+
+browserTest("Limits can be changed", async () => {
+  const inspector = await openInspector();
+  await inspector.page.fill("#limits", "packetByte=100");
+  await inspector.page.focus("#ports");
+  expect(await inspector.getText("#limits-error")).toContain("Did you mean packetBytes?");
+  await inspector.page.fill("#limits", "packetBytes=100");
+  await inspector.page.focus("#ports");
+  await inspector.drop(REGISTRATION_CAPTURE);
+  await inspector.waitForText("#events", "limits.packetBytes");
+});
+
+browserTest("The topic of a log segment is detected, and can be overridden", async () => {
+  const inspector = await openInspector();
+  await inspector.drop(`${LOGS}/__consumer_offsets-1/00000000000000000000.log`);
+  await inspector.waitForText("#events", /OffsetCommit|Group/);
+  await inspector.page.click("#toggle-start");
+  await inspector.page.selectOption("#topic", "application");
+  await inspector.page.click("#reload");
+  await inspector.waitForText("#events .title", /^record$/);
+  expect(await inspector.getText("#events")).not.toMatch(/OffsetCommit|Group/);
+});

@@ -1,0 +1,56 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { parseLimits } from "../../codec/tools/limits.ts";
+import { readRepoFile } from "../support/read_file.ts";
+import { readExample, runCli } from "./cli/run_cli.ts";
+
+const FOLDERS = ["capture", "analysis", "protocol/records", "protocol/wire", "tools"];
+
+/** Returns the limits that are named in the strings of the code that the tools run. */
+function findMentionedLimits(): Set<string> {
+  const sources = FOLDERS.flatMap((folder) =>
+    readdirSync(`codec/${folder}`, { recursive: true, encoding: "utf8" })
+      .filter((name) => name.endsWith(".ts"))
+      .map((name) => readFileSync(`codec/${folder}/${name}`, "utf8"))
+  );
+  const code = sources.join("\n").replace(/^\s*(\/\/|\/?\*).*/gm, "");
+  const strings = (code.match(/"[^"\n]*"|`[^`\n]*`/g) ?? []).join().replace(/\$\{[^}]*\}/g, "");
+  // The codecs build the name in their messages from a key of DecodeLimits.
+  const decodeLimits = readFileSync("codec/protocol/wire/limits.ts", "utf8");
+  const matches = [
+    ...strings.matchAll(/[ (]limits\.(\w+)/g),
+    ...decodeLimits.matchAll(/^ {2}readonly (\w+): number/gm),
+  ];
+  return new Set(matches.map(([, name]) => name!));
+}
+
+it("the CLI and the inspector can set every limit that a message mentions", () => {
+  const names = [...findMentionedLimits()];
+  expect(names).toEqual(expect.arrayContaining(["connections", "batchBytes", "unknownTags"]));
+  expect(Object.keys(parseLimits(names.map((name) => `limits.${name}=1`)))).toEqual(names);
+});
+
+for (
+  const setting of ["frameBytes=100", "packetBytes=100", "connections=1", "elements=1", "budget=1"]
+) {
+  it(`--limit ${setting} takes effect, and the output names that limit`, async () => {
+    const args = ["decode", "a", "--port", "19103", "--limit", setting];
+    const { out } = await runCli(args, { a: await readExample() });
+    expect(out).toContain(`limits.${setting.split("=")[0]}`);
+  });
+}
+
+it("--limit applies to log segments", async () => {
+  const a = await readRepoFile(
+    "test/fixtures/captures/logs/orders-gzip-0/00000000000000000000.log",
+  );
+  for (const name of ["batchBytes", "decompressedBytes"]) {
+    const { out } = await runCli(["decode", "a", "--limit", `${name}=20`], { a });
+    expect(out).toContain(`limits.${name}`);
+  }
+});
+
+it("--limit rejects an unknown name with a suggestion", async () => {
+  const { status, err } = await runCli(["decode", "a", "--limit", "conections=5"]);
+  expect([status, err]).toEqual([2, expect.stringContaining("Did you mean connections?")]);
+});
