@@ -10,6 +10,7 @@ import { machine, type Subject, tickHeap } from "./machine.ts";
 import { pretenuring } from "./pretenuring.ts";
 import { segment } from "./segment.ts";
 import { decode, encode } from "./speed.ts";
+import { tls } from "./tls.ts";
 
 const benchmarks: Record<string, (...args: string[]) => unknown> = {
   prepare,
@@ -20,6 +21,7 @@ const benchmarks: Record<string, (...args: string[]) => unknown> = {
   heap,
   machine: (subject, effort) => machine(subject as Subject, effort!),
   tickHeap,
+  tls,
   capture: (kind, mode) => capture(kind as "A" | "B", mode as CaptureMode),
   tshark: (kind, form) => tsharkSpeed(kind as "A" | "B", form as "filter" | "json"),
   writeCapture: (kind, megabytes) => writeCapture(kind as "A" | "B", megabytes!),

@@ -48,7 +48,7 @@ export function measureBatch(operation: () => unknown, n: number): number {
 }
 
 /** Returns the CPU time that this process has used, in µs. */
-function cpuTime(): number {
+export function cpuTime(): number {
   const { user, system } = process.cpuUsage();
   return user + system;
 }

@@ -32,6 +32,8 @@ export function createGroups({ quick, long }) {
     captureGroup("A", quick ? "50" : "200", few),
     captureGroup("B", quick ? "50" : "200", few),
     ...(quick ? [] : [captureMemoryGroup()]),
+    tlsGroup("small"),
+    tlsGroup("produce"),
     connectionGroup(few),
     tickGroup(few),
   ];
@@ -254,6 +256,24 @@ function tickGroup(processes) {
 }
 
 const TICK_EFFORT = JSON.stringify({ warm: 300, batches: 7 });
+
+/** Compares the time for a TLS capture with that for the same traffic in plaintext. */
+function tlsGroup(traffic) {
+  const outputs = ["objects", "ndjson"];
+  return {
+    name: `TLS, ${traffic}`,
+    processes: 1,
+    series: Object.fromEntries(outputs.map((output) => [output, ["tls", traffic, output]])),
+    rows: (all) =>
+      outputs.map((output) => {
+        const [{ plain, tls }] = all[output];
+        const ratio = `${fixed(tls / plain, 2)} × plaintext`;
+        const measurement = `TLS, ${traffic}, ${output}`;
+        const target = targetColumns("<= 2", tls <= 2 * plain);
+        return { measurement, result: formatDuration(tls), ratio, ...target };
+      }),
+  };
+}
 
 /** Measures resident memory while reading a capture of 1 GB. */
 function captureMemoryGroup() {

@@ -1,6 +1,7 @@
 // Detects the format of pasted text, and extracts the bytes that it describes.
 
 import { DecodeError } from "../../protocol/wire/mod.ts";
+import { containsSecret } from "../tls/key_log.ts";
 import { readBase64, readHex } from "./digits.ts";
 import { readDump, rejectWordDump } from "./dump.ts";
 import { readFollowedStream } from "./follow.ts";
@@ -28,6 +29,18 @@ const UNICODE_SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]
  * @throws {DecodeError} If no format matches, or the text is in a known format but malformed.
  */
 export function readText(text: string): ParsedText {
+  // The secrets are hexadecimal, so a parser might otherwise show them as data or quote them.
+  if (containsSecret(text)) {
+    const problem =
+      "it is a TLS key log, not a capture. Pass it with --keylog, or as the keyLog option";
+    throw new DecodeError({
+      reason: "unknown-format",
+      subject: "text",
+      path: [],
+      offset: 0,
+      problem,
+    });
+  }
   const lines: Line[] = [];
   const normalized = text.replace(/^\ufeff/, "").replace(UNICODE_SPACE, " ");
   normalized.split(LINE_BREAK).forEach((line, i) => {
@@ -85,7 +98,7 @@ export function looksLikeText(first: Uint8Array): boolean {
   const isControl = (byte: number) => byte < 9 || byte > 13 && byte < 32 || byte === 127;
   if (sample.some(isControl)) return false;
   const text = new TextDecoder().decode(sample);
-  if (FORMAT_MARKER.test(text)) return true;
+  if (FORMAT_MARKER.test(text) || containsSecret(text)) return true;
 
   // Comments do not count, because they may be longer than the bytes that they describe.
   const content = text.replace(COMMENT, "").replace(PUNCTUATION, "");

@@ -29,10 +29,9 @@ export interface Hello {
   /** The suite that the server selects. */
   cipherSuite?: number;
   serverName?: string;
-  /** The TLS 1.2 session ID, with one character per byte. */
-  sessionId: string;
+  sessionId: Uint8Array;
   /** Identifies the TLS 1.2 session ticket that the client offers. */
-  ticketId?: string;
+  ticketId?: Uint8Array;
 }
 
 /** Splits the content of handshake records into messages. It buffers only hellos and tickets. */
@@ -88,7 +87,7 @@ export function readHello({ type, body }: RawMessage): Hello | undefined {
   const hello: Hello = {
     version: readUint16(),
     random: copy(read(RANDOM_BYTES)),
-    sessionId: String.fromCharCode(...read(readUint8())),
+    sessionId: copy(read(readUint8())),
   };
   if (isClient) read(readUint16());
   else hello.cipherSuite = readUint16();
@@ -113,12 +112,12 @@ export function readHello({ type, body }: RawMessage): Hello | undefined {
 }
 
 /** Returns the ID of the ticket in a TLS 1.2 NewSessionTicket, after its lifetime and length. */
-export function readTicketId(body: Uint8Array): string {
+export function readTicketId(body: Uint8Array): Uint8Array {
   return identifyTicket(body.subarray(6));
 }
 
-function identifyTicket(ticket: Uint8Array): string {
-  return String.fromCharCode(...ticket.subarray(-TICKET_ID_BYTES));
+function identifyTicket(ticket: Uint8Array): Uint8Array {
+  return copy(ticket.subarray(-TICKET_ID_BYTES));
 }
 
 /** Unlike `slice`, this also copies a Node.js `Buffer`. */

@@ -2,19 +2,23 @@
 
 const LABELS = [
   "CLIENT_RANDOM",
+  "RSA Session-ID",
   "CLIENT_HANDSHAKE_TRAFFIC_SECRET",
   "SERVER_HANDSHAKE_TRAFFIC_SECRET",
   "CLIENT_TRAFFIC_SECRET_0",
   "SERVER_TRAFFIC_SECRET_0",
 ] as const;
 
-/** The labels of the secrets that are used. `CLIENT_RANDOM` labels a TLS 1.2 master secret. */
+/**
+ * The labels of the secrets that are used. The first two label a TLS 1.2 master secret. The second
+ * is Wireshark's own, and is written by the Java agent extract-tls-secrets whatever the key exchange.
+ */
 export type SecretLabel = typeof LABELS[number];
 
 // A secret need not start a line. That finds the secrets after a line that a crashed client left
 // unfinished, after a logger's prefix, and inside a pcapng file.
 const SECRET_PATTERN = /* @__PURE__ */ new RegExp(
-  `(${LABELS.join("|")})[ \\t]{1,8}([0-9a-fA-F]{64})[ \\t]{1,8}` +
+  `(${LABELS.join("|")})[: \\t]{1,8}([0-9a-fA-F]{64})[ \\t]{1,8}(?:Master-Key:)?` +
     "([0-9a-fA-F]{96}|[0-9a-fA-F]{64}(?![0-9a-fA-F]))",
   "g",
 );
@@ -64,12 +68,12 @@ export class KeyLog {
   }
 
   /**
-   * Returns a secret of the connection whose ClientHello has this random value.
+   * Returns a secret by its connection's client random or, for `RSA Session-ID`, session ID.
    *
    * @internal
    */
-  find(label: SecretLabel, clientRandom: Uint8Array): Uint8Array | undefined {
-    const secret = this.#secrets.get(String.fromCharCode(LABELS.indexOf(label), ...clientRandom));
+  find(label: SecretLabel, id: Uint8Array): Uint8Array | undefined {
+    const secret = this.#secrets.get(String.fromCharCode(LABELS.indexOf(label), ...id));
     return secret === undefined ? undefined : Uint8Array.from(secret, (c) => c.charCodeAt(0));
   }
 
@@ -88,6 +92,13 @@ export class KeyLog {
       }
     }
   }
+}
+
+/** Returns whether a text has a line like those of a key log, with any label. */
+export function containsSecret(text: string): boolean {
+  return /_(?:RANDOM|SECRET|SECRET_\d+)[ \t]+[\da-f]{64}[ \t]+[\da-f]|Master-Key: ?[\da-f]/i.test(
+    text,
+  );
 }
 
 function parseHex(hex: string): number[] {

@@ -4,6 +4,7 @@ import type { CaptureOptions } from "../options.ts";
 import type { CipherSuite } from "./cipher_suites.ts";
 import type { TlsCrypto } from "./crypto.ts";
 import type { KeySource } from "./decryptor.ts";
+import type { Hello } from "./handshake.ts";
 import { KeyLog, MAX_SECRETS, type SecretLabel } from "./key_log.ts";
 import { deriveTls12Key, deriveTls13Key } from "./traffic_key.ts";
 
@@ -16,10 +17,10 @@ const TLS_13_LABELS = {
 /** The number of recent connections without keys that are checked when more keys arrive. */
 const MAX_MISSING = 1_000;
 
-/** The random values that identify the keys of a TLS 1.2 connection. */
-export interface Tls12Randoms {
-  readonly client: Uint8Array;
-  readonly server: Uint8Array;
+/** What identifies the keys of a TLS 1.2 connection. */
+export interface Tls12Handshake {
+  readonly client: Hello;
+  readonly server: Hello;
   /** For a resumed session, the client random of its full handshake, if that was captured. */
   readonly original: Uint8Array | undefined;
 }
@@ -71,9 +72,9 @@ export class KeyStore {
   }
 
   /** Remembers a TLS 1.2 session, because a connection that resumes it may not be in the key log. */
-  addSession(id: string, clientRandom: Uint8Array): void {
-    if (id === "") return;
-    this.#sessions.set(id, clientRandom);
+  addSession(id: Uint8Array, clientRandom: Uint8Array): void {
+    if (id.length === 0) return;
+    this.#sessions.set(String.fromCharCode(...id), clientRandom);
     if (this.#sessions.size <= this.#maxSessions) return;
     // Dropping the older half at once keeps the cost per session constant.
     for (const old of this.#sessions.keys()) {
@@ -83,8 +84,8 @@ export class KeyStore {
   }
 
   /** Returns the client random of the full handshake that created a TLS 1.2 session. */
-  findSession(id: string | undefined): Uint8Array | undefined {
-    return id === undefined ? undefined : this.#sessions.get(id);
+  findSession(id: Uint8Array | undefined): Uint8Array | undefined {
+    return id && this.#sessions.get(String.fromCharCode(...id));
   }
 
   getTls13Keys(suite: CipherSuite, random: Uint8Array, sender: "client" | "server"): KeySource {
@@ -96,18 +97,26 @@ export class KeyStore {
     };
   }
 
-  getTls12Keys(suite: CipherSuite, randoms: Tls12Randoms, sender: "client" | "server"): KeySource {
-    const find = (random?: Uint8Array) =>
-      random && this.#findSecret("CLIENT_RANDOM", random, MASTER_SECRET_BYTES);
+  getTls12Keys(
+    suite: CipherSuite,
+    handshake: Tls12Handshake,
+    sender: "client" | "server",
+  ): KeySource {
+    const { client, server, original } = handshake;
+    const randoms = { client: client.random, server: server.random };
+    const find = (label: SecretLabel, id: Uint8Array | undefined) =>
+      id && this.#findSecret(label, id, MASTER_SECRET_BYTES);
     return (epoch) => {
-      const secret = epoch === 0 ? find(randoms.client) ?? find(randoms.original) : undefined;
+      if (epoch > 0) return undefined;
+      const secret = find("CLIENT_RANDOM", client.random) ??
+        find("RSA Session-ID", server.sessionId) ?? find("CLIENT_RANDOM", original);
       return secret && this.crypto && deriveTls12Key(this.crypto, suite, secret, randoms, sender);
     };
   }
 
-  #findSecret(label: SecretLabel, random: Uint8Array, length: number): Uint8Array | undefined {
+  #findSecret(label: SecretLabel, id: Uint8Array, length: number): Uint8Array | undefined {
     for (const keyLog of [this.#supplied, this.#embedded]) {
-      const secret = keyLog?.find(label, random);
+      const secret = keyLog?.find(label, id);
       if (secret?.length === length) return secret;
     }
     return undefined;

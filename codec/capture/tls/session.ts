@@ -64,6 +64,10 @@ class Stream {
   constructor(sender: Sender) {
     this.sender = sender;
   }
+
+  get isSilent(): boolean {
+    return this.records.position + this.records.length === 0;
+  }
 }
 
 export class TlsSession implements Buffering {
@@ -79,6 +83,8 @@ export class TlsSession implements Buffering {
   /** For a TLS 1.2 session that is being resumed, the client random of its full handshake. */
   #originalRandom: Uint8Array | undefined;
   #isCipherUnavailable = false;
+  /** An alert that the client sent before the server had sent anything. */
+  #earlyAlert: readonly [alert: TlsAlert, t: CaptureTime | undefined] | undefined;
 
   constructor(keys: KeyStore, budget: BufferBudget, listener: TlsListener) {
     this.#keys = keys;
@@ -109,9 +115,9 @@ export class TlsSession implements Buffering {
 
   /** Ends the connection. `closer` is the side that closed it, if one did. */
   end(seq: number, closer: Sender | undefined): void {
-    const server = this.#server.records;
-    const isRejected = closer === "server" && !this.#client.isEncrypted &&
-      server.position + server.length === 0;
+    const isRejected = closer === "server" && !this.#client.isEncrypted && this.#server.isSilent;
+    // OpenSSL responds to a closed connection with an alert, which is then not the cause.
+    if (this.#earlyAlert && !isRejected) this.#reportAlert(...this.#earlyAlert, seq);
     for (const stream of [this.#client, this.#server]) stream.holeCause ??= "stream-end";
     this.evict();
     if (!this.#outcome) this.#report(isRejected ? "no-server-hello" : this.#findFailure(), seq);
@@ -220,9 +226,11 @@ export class TlsSession implements Buffering {
       );
     } else if (server.version === TLS_1_2) {
       const original = this.#originalRandom;
-      const randoms = { client: client.random, server: server.random, original };
       keys.addSession(server.sessionId, original ?? client.random);
-      stream.decryptor = new Decryptor(keys.getTls12Keys(suite, randoms, stream.sender), false);
+      stream.decryptor = new Decryptor(
+        keys.getTls12Keys(suite, { client, server, original }, stream.sender),
+        false,
+      );
     }
     if (stream.skipped) stream.decryptor?.skipBytes(stream.skipped.length);
   }
@@ -276,6 +284,11 @@ export class TlsSession implements Buffering {
   #handleAlert(alert: TlsAlert, { t }: StreamSlice, seq: number): void {
     // Java sends user_canceled before close_notify whenever it closes a TLS 1.3 connection.
     if (alert.name === "close_notify" || alert.name === "user_canceled") return;
+    if (this.#server.isSilent) this.#earlyAlert ??= [alert, t];
+    else this.#reportAlert(alert, t, seq);
+  }
+
+  #reportAlert(alert: TlsAlert, t: CaptureTime | undefined, seq: number): void {
     if (alert.fatal && !this.#outcome) this.#report("handshake-failed", seq);
     this.#listener.onAlert(alert, t, seq);
   }

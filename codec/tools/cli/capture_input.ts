@@ -88,8 +88,7 @@ export class CaptureInput {
     output: Output,
     overrides: CaptureOptions = {},
   ): Promise<CaptureInput> {
-    const keyLogPath = args.get("keylog");
-    const keys = keyLogPath === undefined ? undefined : await KeyLogFile.open(keyLogPath, io);
+    const keys = await KeyLogFile.open(args, io);
     const options = {
       ...parseCaptureOptions(args),
       ...(keys && { keyLog: keys.keyLog }),

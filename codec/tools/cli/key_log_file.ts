@@ -1,8 +1,8 @@
 // Reads the file of `--keylog`, which may still be growing during a live capture.
 
-import { KeyLog } from "../../capture/tls/key_log.ts";
-import type { ByteSource } from "../../protocol/records/byte_source.ts";
-import { readChunks } from "../../protocol/records/byte_source.ts";
+import { containsSecret, KeyLog } from "../../capture/tls/key_log.ts";
+import { type ByteSource, readChunks } from "../../protocol/records/byte_source.ts";
+import type { Arguments } from "./arguments.ts";
 import { CliError } from "./errors.ts";
 import { describeFile, systemError } from "./input.ts";
 import type { CliIo, InputFile } from "./io.ts";
@@ -19,13 +19,15 @@ export class KeyLogFile {
   }
 
   /**
-   * Reads the secrets that the file has now.
+   * Reads the secrets that the file of `--keylog` has now, if the option is set.
    *
    * @throws {CliError} If the file cannot be read.
    */
-  static async open(path: string, io: CliIo): Promise<KeyLogFile> {
+  static async open(args: Arguments, io: CliIo): Promise<KeyLogFile | undefined> {
+    const path = args.get("keylog");
+    if (path === undefined) return undefined;
     // Without this check, the error for a missing file would print the secrets.
-    if (/[0-9a-f]{64}\s+[0-9a-f]{64}/i.test(path)) {
+    if (containsSecret(path)) {
       throw new CliError("--keylog takes the name of a file, not its contents.");
     }
     const name = describeFile(path);

@@ -52,7 +52,7 @@ export interface SessionApi {
 /** All methods of the worker. */
 export interface WorkerApi extends SessionApi {
   /** Starts reading a file or pasted text, replacing any source with the same ID. */
-  open(data: Blob | string, options: ReadOptions): void;
+  open(data: Blob | string, options: ReadOptions, keyLogs: readonly Blob[]): void;
   close(): void;
 }
 

@@ -2,11 +2,17 @@
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { buildCommand } from "../../../codec/tools/build/cli.ts";
+import {
+  listExpectedHeaders,
+  listPrintedHeaders,
+  readTlsRecording,
+  TLS_CAPTURES,
+} from "../../capture/tls/recordings.ts";
 import { run, runDeno } from "../../client/dialers/run.ts";
 import { startCluster } from "./socket_cluster.ts";
 
@@ -118,6 +124,22 @@ describe("CLI with Ctrl-C", () => {
       expect(out).toContain("end of capture");
     });
   }
+  it("reads a key log that grows during a live capture", async () => {
+    const { capture, keyLog } = await readTlsRecording("tls13-java.pcap");
+    const lines = keyLog.split(/(?<=\n)/);
+    const file = join(folder, "growing.keylog");
+    writeFileSync(file, lines.slice(0, 4).join(""));
+    const child = spawn(process.execPath, [bundle, "decode", "--ndjson", "--keylog", file, "-"]);
+    let stdout = "";
+    child.stdout.on("data", (chunk) => stdout += chunk);
+    // This ends before the second connection has a handshake.
+    child.stdin.write(capture.subarray(0, 5_000));
+    await new Promise((resolve) => child.stdout.once("data", resolve));
+    appendFileSync(file, lines.slice(4).join(""));
+    child.stdin.end(capture.subarray(5_000));
+    await new Promise((resolve) => child.on("close", resolve));
+    expect(listPrintedHeaders(stdout)).toEqual(listExpectedHeaders("tls13-java.pcap"));
+  });
 });
 
 describe("CLI sources on Deno", () => {
@@ -128,6 +150,12 @@ describe("CLI sources on Deno", () => {
     const { status, stdout, stderr } = deno(["--allow-read", "codec/tools/cli/start.ts"]);
     expect([status, stderr]).toEqual([0, ""]);
     expect(stdout).toBe(node(["decode", EXAMPLE]).stdout);
+  });
+  it("decrypts TLS", () => {
+    const path = `${TLS_CAPTURES}/tls13-chacha20-kafka-python`;
+    const args = ["decode", "--ndjson", "--keylog", `${path}.keylog`, `${path}.pcap`];
+    expect(listPrintedHeaders(deno(["--allow-read", main, ...args]).stdout))
+      .toEqual(listExpectedHeaders("tls13-chacha20-kafka-python.pcap"));
   });
   it("explains a missing read permission", () => {
     const { status, stderr } = deno(["--no-prompt", main, "decode", EXAMPLE]);

@@ -11,12 +11,13 @@ import {
 } from "../../../proposals/pods/mod.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import type { Arguments } from "../arguments.ts";
-import { DECODER_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
+import { CAPTURE_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
 import type { Command } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import { decompressors, Input, isLogFile } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
+import { KeyLogFile } from "../key_log_file.ts";
 import type { Output } from "../output.ts";
 import {
   ClusterCollector,
@@ -84,7 +85,7 @@ Examples:
         "kafka-reassign-partitions.",
     },
     { name: "ndjson", description: "Print one JSON object per pod and per issue." },
-    ...DECODER_OPTIONS,
+    ...CAPTURE_OPTIONS,
   ],
   maxFiles: 1,
   run: runPods,
@@ -100,7 +101,8 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
     }
   }
   args.rejectCombination("plan", "ndjson");
-  const hints = parseCaptureOptions(args);
+  const keys = await KeyLogFile.open(args, io);
+  const hints = { ...parseCaptureOptions(args), ...(keys && { keyLog: keys.keyLog }) };
   const canaries = { interval, pod };
 
   const input = await Input.open(args.files, io, output);
@@ -126,7 +128,7 @@ function readClusters(input: Input, hints: CaptureOptions): Promise<KnownCluster
     } else {
       const options = { decode: describesCluster, records: "batches", keepRaw: "never" } as const;
       for await (
-        const event of decodeCapture(all, registry, { ...options, ...hints, decompressors })
+        const event of decodeCapture(all, registry, { ...options, ...hints })
       ) {
         if (event.kind === "warning") input.warn(event);
         collector.addEvent(event);

@@ -2,6 +2,7 @@
 
 import { formatCount } from "../../../analysis/text/strings.ts";
 import { formatNumber } from "../../../capture/format.ts";
+import { containsSecret } from "../../../capture/tls/key_log.ts";
 import type { FieldNode, Progress, ReadOptions, WorkerApi } from "../protocol.ts";
 import { announce, byId } from "./dom.ts";
 import { getCurrentSource, NO_SELECTION, type OpenSource, type PageState, Store } from "./state.ts";
@@ -33,15 +34,25 @@ export class Actions {
     return this.#worker.call(this.state.sourceId, method, ...args);
   }
 
-  /** Opens files and shows the first one. */
-  openFiles(files: Iterable<File>): void {
-    const [firstId] = [...files].map((file) => this.#addSource(file.name, file));
+  /** Opens files and shows the first one. Key logs among them are applied to all sources. */
+  async openFiles(files: readonly File[]): Promise<void> {
+    const isKeyLog = await Promise.all(files.map(isKeyLogFile));
+    if (isKeyLog.includes(true)) this.addKeyLogs(files.filter((_, i) => isKeyLog[i]));
+    const [firstId] = files.filter((_, i) => !isKeyLog[i])
+      .map((file) => this.#addSource(file.name, file));
     if (firstId !== undefined) this.showSource(firstId);
   }
 
-  /** Opens and shows a text or blob. */
+  /** Opens and shows a text or blob. A text may also be a key log. */
   open(name: string, data: Blob | string): void {
-    this.showSource(this.#addSource(name, data));
+    if (typeof data === "string" && containsSecret(data)) this.addKeyLogs([new Blob([data])]);
+    else this.showSource(this.#addSource(name, data));
+  }
+
+  /** Adds TLS key logs, and reads the open sources again. */
+  addKeyLogs(keyLogs: readonly Blob[]): void {
+    this.store.update({ keyLogs: [...this.state.keyLogs, ...keyLogs] });
+    this.reloadSources(this.state.options);
   }
 
   showSource(sourceId: number): void {
@@ -74,7 +85,9 @@ export class Actions {
       filterError: "",
       error: "",
     });
-    for (const { id, data } of sources) void this.#worker.call(id, "open", data, options);
+    for (const { id, data } of sources) {
+      void this.#worker.call(id, "open", data, options, this.state.keyLogs);
+    }
   }
 
   /** Filters the event list, and selects the event nearest to the previous selection. */
@@ -181,7 +194,7 @@ export class Actions {
     const progress: Progress = { phase: "reading", generation: 0, ...counts };
     const sources = [...this.state.sources, { id, name, data, filter: "", progress }];
     this.store.update({ sources, error: "" });
-    void this.#worker.call(id, "open", data, this.state.options);
+    void this.#worker.call(id, "open", data, this.state.options, this.state.keyLogs);
     return id;
   }
 
@@ -208,6 +221,15 @@ export class Actions {
     const { position, tab } = this.state;
     if (progress.rowCount > 0 && position < 0 && tab === "events") void this.selectPosition(0);
   }
+}
+
+const KEY_LOG_PROBE_BYTES = 65_536;
+
+/** A pcapng file can contain a key log too, but it also contains zero bytes. */
+async function isKeyLogFile(file: File): Promise<boolean> {
+  // A file that cannot be read is opened as a source, which reports the error.
+  const start = await file.slice(0, KEY_LOG_PROBE_BYTES).text().catch(() => "");
+  return !start.includes("\0") && containsSecret(start);
 }
 
 const PHASE_LABELS = {

@@ -2,6 +2,8 @@
 
 /// <reference lib="dom" />
 
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { containsSecret } from "../../../capture/tls/key_log.ts";
 import { parseBase64 } from "../../../protocol/wire/base64.ts";
 import { parseLimits } from "../../limits.ts";
 import { parseLinkFragment } from "../link.ts";
@@ -16,7 +18,7 @@ export function setUpStartScreen(actions: Actions): void {
   const fileInput = byId<HTMLInputElement>("file");
   byId("choose-files").addEventListener("click", () => fileInput.click());
   fileInput.addEventListener("change", () => {
-    actions.openFiles(fileInput.files ?? []);
+    void actions.openFiles([...fileInput.files ?? []]);
     fileInput.value = ""; // Otherwise, choosing the same file again fires no event.
   });
   byId("example").addEventListener("click", () => {
@@ -25,13 +27,16 @@ export function setUpStartScreen(actions: Actions): void {
   });
   onSubmit("paste-form", () => {
     const input = byId<HTMLTextAreaElement>("paste");
-    if (input.value.trim() !== "") return actions.open("pasted text", input.value);
+    const text = input.value;
+    if (containsSecret(text)) input.value = ""; // A key log must not stay on the screen.
+    if (text.trim() !== "") return actions.open("pasted text", text);
     store.update({ error: "There is nothing to decode. Paste hex, base64 or a hex dump first." });
     input.focus();
   });
   byId("toggle-start").addEventListener("click", () => {
     store.update({ isStartScreenVisible: !store.state.isStartScreenVisible });
   });
+  setUpKeyLog(actions);
   setUpOptions(actions);
   setUpDragAndDrop(actions);
   store.subscribe(render);
@@ -52,6 +57,18 @@ function render({ sources, isStartScreenVisible, error }: PageState, previous: P
   setText(byId("toggle-start"), isStartScreenVisible ? "Back to the capture" : "Open…");
   setText(byId("alert"), error);
   if (previous.isStartScreenVisible && !isStartScreenVisible) byId("events").focus();
+}
+
+function setUpKeyLog(actions: Actions): void {
+  const input = byId<HTMLInputElement>("key-log-file");
+  byId("choose-key-log").addEventListener("click", () => input.click());
+  input.addEventListener("change", () => {
+    if (input.files?.length) actions.addKeyLogs([...input.files]);
+    input.value = "";
+  });
+  actions.store.subscribe(({ keyLogs: { length } }) => {
+    setText(byId("key-log-status"), length === 0 ? "" : `${formatCount(length, "key log")} loaded`);
+  });
 }
 
 function setUpOptions(actions: Actions): void {
@@ -117,7 +134,7 @@ function setUpDragAndDrop(actions: Actions): void {
     setDepth(0);
     const files = event.dataTransfer?.files ?? [];
     const text = event.dataTransfer?.getData("text/plain");
-    if (files.length > 0) actions.openFiles(files);
+    if (files.length > 0) void actions.openFiles([...files]);
     else if (text) actions.open("dropped text", text);
   });
 }

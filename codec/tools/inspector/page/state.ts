@@ -47,6 +47,8 @@ export interface PageState extends SelectionState {
   /** The options for the sources that are opened next. */
   readonly options: ReadOptions;
   readonly sources: readonly OpenSource[];
+  /** The TLS key logs, which apply to all sources. */
+  readonly keyLogs: readonly Blob[];
   /** The ID of the source being shown, or 0. */
   readonly sourceId: number;
   readonly isStartScreenVisible: boolean;
@@ -73,6 +75,7 @@ const INITIAL_STATE: PageState = {
   ...NO_SELECTION,
   options: { redact: true, showRecords: false, ports: [], decode: "all", orphans: "infer" },
   sources: [],
+  keyLogs: [],
   sourceId: 0,
   isStartScreenVisible: true,
   tab: "events",

@@ -80,7 +80,8 @@ function describeFrame(
   }
   const tree = new LazyTree(spanTree.getRoots());
   const codec = findBodyCodec(event);
-  const extents = index.getExtents(row);
+  const isDecrypted = index.decryptedConnections.has(columns.connection.get(row));
+  const extents = isDecrypted ? [] : index.getExtents(row);
   const pairedLabel = event.direction === "request" ? "response" : "request";
   const { masked: _, ...withoutHint } = event; // The CLI's hint names its own option.
   const details: EventDetails = {
@@ -94,6 +95,7 @@ function describeFrame(
       "size": `${size} bytes`,
       "latency": formatLatency(index, row),
       "header": describeHeaderVersion(event),
+      "TLS": isDecrypted ? "decrypted" : "",
     },
     notices: [...notices, ...listFrameNotices(index, row, event)],
     paired: createReference(index, columns.pairedRow.get(row), pairedLabel),

@@ -114,6 +114,8 @@ export class EventIndex {
   readonly prefixLengths = new Map<number, number>();
   /** Topic names by topic ID. */
   readonly topicNames = new Map<string, string>();
+  /** The connections whose extents refer to decrypted data after the end of the file. */
+  readonly decryptedConnections = new Set<number>();
   length = 0;
   /** Whether the source is a segment or snapshot of the metadata log. */
   isMetadataLog = false;
@@ -146,6 +148,9 @@ export class EventIndex {
     if (event.kind === "record") return this.#addRecord(row, event);
 
     if ("connection" in event) columns.connection.set(row, event.connection);
+    if (event.kind === "connection" && event.tls?.decrypted) {
+      this.decryptedConnections.add(event.connection);
+    }
     if ("direction" in event && event.direction) {
       columns.direction.set(row, DIRECTIONS.indexOf(event.direction));
     }

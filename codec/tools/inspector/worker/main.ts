@@ -27,14 +27,19 @@ function dispatch({ sourceId, method, args }: WorkerRequest): unknown {
   return Reflect.apply(session[method], session, args);
 }
 
-function open(sourceId: number, data: Blob | string, options: ReadOptions): void {
+function open(
+  sourceId: number,
+  data: Blob | string,
+  options: ReadOptions,
+  keyLogs: readonly Blob[],
+): void {
   close(sourceId);
   const session = new Session(options, (progress) => {
     const isOpen = sessions.get(sourceId) === session;
     if (isOpen) scope.postMessage({ type: "progress", sourceId, progress });
   });
   sessions.set(sourceId, session);
-  void session.read(data);
+  void session.read(data, keyLogs);
 }
 
 function close(sourceId: number): void {

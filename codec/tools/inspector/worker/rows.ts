@@ -148,9 +148,10 @@ function describeStoredEvent(event: StoredEvent): Partial<EventRow> {
       return {
         title: `connection ${CONNECTION_STATES[state]}`,
         notes: [endpoints, detail, advice].filter(Boolean).join("; "),
-        severity: state === "open" || state === "midstream" || state === "closed"
-          ? "normal"
-          : "warning",
+        severity:
+          state === "open" || state === "midstream" || state === "closed" || event.tls?.decrypted
+            ? "normal"
+            : "warning",
       };
     }
     case "sasl": {

@@ -2,6 +2,7 @@ import { parseFilter } from "../../../analysis/filter/filter.ts";
 import { explainEmptyCapture, explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
+import { KeyLog } from "../../../capture/tls/key_log.ts";
 import type {
   AnnotatedByte,
   CanarySettings,
@@ -32,10 +33,12 @@ import {
   decodeSource,
   getSourceSize,
   loadSource,
+  readChunks,
   type ReadListener,
   type Source,
 } from "./source.ts";
 import { buildSummaryReport } from "./summary.ts";
+import { ExtendedFile } from "./tls.ts";
 
 const PROGRESS_INTERVAL_MS = 120;
 const EVENTS_PER_PROGRESS_CHECK = 4_096;
@@ -47,10 +50,12 @@ let lastGeneration = 0;
 
 /** An open source. It is read once into an index, which then serves the page's calls. */
 export class Session implements SessionApi {
-  readonly #options: ReadOptions;
+  #options: ReadOptions & { readonly keyLog?: KeyLog };
   readonly #onProgress: (progress: Progress) => void;
-  readonly #connections = new ConnectionTracker();
+  #connections = new ConnectionTracker();
   #source: Source = "";
+  /** A binary source, followed by the plaintext of its TLS connections. */
+  #file: ExtendedFile | undefined;
   #index = new EventIndex(false);
   #summary: Summary | undefined;
   #allRows = new RowList(this.#index);
@@ -77,12 +82,17 @@ export class Session implements SessionApi {
   }
 
   /** Reads the source until its end or until it is cancelled. Errors are reported as progress. */
-  async read(data: Source): Promise<void> {
+  async read(data: Source, keyLogs: readonly Blob[] = []): Promise<void> {
     try {
       this.#totalBytes = getSourceSize(data);
       if (this.#totalBytes === 0) throw new Error("The file is empty.");
       this.#source = await loadSource(data, this.#onRead, (problem) => this.#error = problem);
+      for (const keyLog of keyLogs) await this.#addKeyLog(keyLog);
       if (!this.#isStopped) await this.#buildIndex();
+      if (!this.#isStopped && this.#hasLateKeys()) {
+        await this.#addKeyLog(new Blob([this.#source]));
+        await this.#buildIndex();
+      }
     } catch (error) {
       this.#phase = "failed";
       this.#error = describeError(error);
@@ -220,16 +230,41 @@ export class Session implements SessionApi {
   }
 
   #createReader(overrides?: Partial<ReadOptions>): EventReader {
-    return new EventReader(this.#source, this.#index, { ...this.#options, ...overrides });
+    return new EventReader(this.#file?.toBlob() ?? this.#source, this.#index, {
+      ...this.#options,
+      ...overrides,
+    });
+  }
+
+  async #addKeyLog(file: Blob): Promise<void> {
+    const keyLog = this.#options.keyLog ?? new KeyLog();
+    for await (const chunk of readChunks(file, () => !this.#isStopped)) keyLog.push(chunk);
+    keyLog.push("\n");
+    this.#options = { ...this.#options, keyLog };
+  }
+
+  /** Returns whether the capture contains keys after the packets that need them. */
+  #hasLateKeys(): boolean {
+    return [...this.#index.storedEvents.values()]
+      .some((event) => event.kind === "warning" && event.code === "tls-late-keys");
   }
 
   async #buildIndex(): Promise<void> {
     const isText = typeof this.#source === "string";
+    const file = typeof this.#source === "string" ? undefined : new ExtendedFile(this.#source);
+    this.#file = file;
+    this.#connections = new ConnectionTracker();
+    this.#generation = ++lastGeneration;
     this.#index = new EventIndex(isText);
     this.#allRows = new RowList(this.#index);
     this.#totalBytes = getSourceSize(this.#source);
     const keepRaw = isText ? "always" : "on-error";
-    const events = decodeSource(this.#source, { ...this.#options, keepRaw }, this.#onRead);
+    const store = file && { storePlaintext: (bytes: Uint8Array) => file.append(bytes) };
+    const events = decodeSource(
+      this.#source,
+      { ...this.#options, ...store, keepRaw },
+      this.#onRead,
+    );
     this.#summary = new Summary(events);
     let recordCount = 0;
     for await (const event of events) {

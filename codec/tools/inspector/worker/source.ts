@@ -5,6 +5,7 @@ import { type CaptureReading, decodeCapture } from "../../../capture/decode_capt
 import type { CaptureOptions } from "../../../capture/options.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { createZstdDecompressor } from "../../../protocol/records/compression/zstd.ts";
+import { nobleCrypto } from "./tls.ts";
 
 /** A binary file, which supports random access, or text that contains bytes, such as a hex dump. */
 export type Source = Blob | string;
@@ -51,7 +52,12 @@ export function decodeSource(
   onRead: ReadListener,
 ): CaptureReading {
   const input = typeof source === "string" ? source : readChunks(source, onRead);
-  return decodeCapture(input, registry, { ...options, records: "batches", decompressors });
+  return decodeCapture(input, registry, {
+    ...options,
+    records: "batches",
+    decompressors,
+    tlsCrypto: nobleCrypto,
+  });
 }
 
 /** Yields the contents of a file in order. */

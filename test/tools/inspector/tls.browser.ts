@@ -1,0 +1,114 @@
+/// <reference lib="dom" />
+
+import { readFileSync } from "node:fs";
+import { expect } from "vitest";
+import type { Packet } from "../../../codec/capture/packet.ts";
+import { findApi } from "../../../codec/protocol/frame/mod.ts";
+import { decodeAll, selectMessages } from "../../capture/support/events.ts";
+import { readPackets } from "../../capture/support/invariants.ts";
+import {
+  EXPECTED_FRAMES,
+  findLeakedSecrets,
+  listExpectedHeaders,
+  readTlsRecording,
+  TLS_CAPTURES,
+} from "../../capture/tls/recordings.ts";
+import {
+  enhancedPacket,
+  interfaceBlock,
+  pcapngFile,
+  secretsBlock,
+} from "../../support/capture_writer.ts";
+import { browserTest, openInspector } from "./inspector_page.ts";
+
+const SASL_PLAIN = `${TLS_CAPTURES}/tls13-aes128gcm-sasl-plain-aiokafka`;
+const ROW = /^\d+ [\d.]+ (\d+) ([→←]) (\w+) v(\d+) (\d+) ([\d,]+)/;
+
+browserTest("Every frame of the TLS recordings is listed", async () => {
+  // The window is tall enough for the list to render all rows.
+  const inspector = await openInspector({ viewport: { width: 1360, height: 10_000 } });
+  const names = Object.keys(EXPECTED_FRAMES);
+  // The pcapng file comes first, so that only its own keys can decrypt it.
+  for (
+    const name of [
+      ...names.filter((n) => n.endsWith("ng")),
+      ...names.filter((n) => n.endsWith("p")),
+    ]
+  ) {
+    const path = `${TLS_CAPTURES}/${name}`;
+    await inspector.drop(path, ...name.endsWith("ng") ? [] : [path.replace(/pcap$/, "keylog")]);
+    await inspector.page.locator("#source option", { hasText: name }).waitFor({
+      state: "attached",
+    });
+    const frames = (await inspector.getRows()).flatMap((row) => {
+      const [, connection, arrow, api, version, id, size] = ROW.exec(row) ?? [];
+      const direction = arrow === "→" ? "request" : "response";
+      return size
+        ? [[connection, direction, api, version, id, size.replace(",", "")].join(" ")]
+        : [];
+    });
+    const expected = listExpectedHeaders(name)
+      .map((line) => line.replace(/(?<=[te] )\d+/, (key) => findApi(Number(key))!.name));
+    expect(frames.sort()).toEqual(expected.sort());
+    await inspector.page.click("#close-source");
+  }
+});
+
+browserTest("A key log that is chosen after the capture decrypts it, with redaction", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  const keyLog = readFileSync(`${SASL_PLAIN}.keylog`, "utf8");
+  await inspector.open(`${SASL_PLAIN}.pcap`);
+  await inspector.waitForText("#events", "no key log");
+  const chooser = page.waitForEvent("filechooser");
+  await page.click("#choose-key-log");
+  await (await chooser).setFiles(`${SASL_PLAIN}.keylog`);
+  await inspector.waitForText("#events", "ApiVersions");
+  expect(await inspector.getText("#key-log-status")).toBe("1 key log loaded");
+
+  await inspector.applyFilter('message.mechanism=="PLAIN" || SaslAuthenticate');
+  await inspector.selectRow(/→\s*SaslHandshake/);
+  expect(await inspector.field("mechanism").innerText()).toContain('"PLAIN"');
+  expect((await inspector.getText("#hex")).replaceAll(" ", "")).toContain("504c41494e");
+  await inspector.selectRow(/→\s*SaslAuthenticate/);
+  expect(await inspector.field("authBytes").innerText()).toContain("bytes»");
+
+  const download = page.waitForEvent("download");
+  await page.selectOption("#export", "pcapng");
+  const exported = readFileSync(await (await download).path());
+  const apis = selectMessages(await decodeAll(new Uint8Array(exported))).map(({ apiName }) =>
+    apiName
+  );
+  expect(apis).toContain("SaslAuthenticate");
+  expect(exported.includes("alice-secret")).toBe(false);
+
+  await page.click("text=Link…");
+  await page.locator("#link-dialog[open]").waitFor();
+  const link = await page.inputValue("#link-url");
+  const everything = [link, exported.toString("hex"), await page.content()].join("\n");
+  expect(findLeakedSecrets(keyLog, everything)).toEqual([]);
+  const other = await openInspector({ url: link });
+  await other.selectRow(/→\s*SaslAuthenticate/);
+  expect(await other.getText("#hex")).toContain("********");
+});
+
+browserTest("A key log that is pasted before the capture is applied and not shown", async () => {
+  const inspector = await openInspector();
+  await inspector.paste((await readTlsRecording("tls12-java.pcap")).keyLog);
+  await inspector.waitForText("#key-log-status", "1 key log loaded");
+  expect(await inspector.page.inputValue("#paste")).toBe("");
+  await inspector.open(`${TLS_CAPTURES}/tls12-java.pcap`);
+  await inspector.selectRow(/←\s*DescribeCluster/);
+  expect(await inspector.field("clusterId").innerText()).toContain("a2Fma2Etd2lyZS10ZXN0MQ");
+});
+
+browserTest("Keys at the end of a pcapng file decrypt the packets before them", async () => {
+  const { capture, keyLog } = await readTlsRecording("tls13-java.pcap");
+  const packets = (readPackets(capture) as Packet[]).map(({ data }) => enhancedPacket({ data }));
+  const bytes = pcapngFile(interfaceBlock(), ...packets, secretsBlock(keyLog));
+  const inspector = await openInspector();
+  await inspector.drop({ name: "late.pcapng", bytes });
+  await inspector.waitForText("#progress-text", /^12 events$/);
+  await inspector.selectRow(/←\s*DescribeCluster/);
+  expect(await inspector.field("clusterId").innerText()).toContain("a2Fma2Etd2lyZS10ZXN0MQ");
+});
