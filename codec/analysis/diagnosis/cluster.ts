@@ -36,7 +36,7 @@ export interface Partition {
   /** The node ID of the leader, or -1. */
   leader: number;
   epoch: number;
-  inSyncReplicas: number;
+  replicas: number;
 }
 
 /** A partition that lost its leader `from`. `to` is -1 if it has none. */
@@ -59,6 +59,7 @@ export class Cluster {
   readonly #members: Table<string, { nodeIds: readonly number[] }>;
   /** The node IDs that servers revealed by acting as a leader, a coordinator or the only broker. */
   readonly #nodeIds: Table<string, { nodeId: number }>;
+  readonly #byPort = new Map<number, Listener[]>();
   #partitionCount = 0;
 
   constructor(budget: MemoryBudget) {
@@ -75,12 +76,24 @@ export class Cluster {
     return this.#topics.get(topic);
   }
 
+  /** Returns the listeners that have a port. */
+  findByPort(port: number): readonly Listener[] {
+    return this.#byPort.get(port) ?? [];
+  }
+
+  /** Returns the listeners that lead to an endpoint without DNS. */
+  findListeners(endpoint: TcpEndpoint): Listener[] {
+    return this.findByPort(endpoint.port).filter((listener) => isAt(listener, endpoint));
+  }
+
   /** Returns the node ID of the broker at an address, if the capture reveals it. */
   findNodeId({ name, endpoint }: Pick<Server, "name" | "endpoint">): number | undefined {
-    const learned = this.#nodeIds.get(name);
-    if (learned || !endpoint) return learned?.nodeId;
-    const matches = [...this.listeners.values()].filter((listener) => isAt(listener, endpoint));
-    return new Set(matches.map(({ nodeId }) => nodeId)).size === 1 ? matches[0]!.nodeId : undefined;
+    const learned = this.#nodeIds.get(name)?.nodeId;
+    if (endpoint === undefined) return learned;
+    const exact = this.findListeners(endpoint);
+    if (exact.length === 1) return exact[0]!.nodeId;
+    const [only, other] = this.findByPort(endpoint.port);
+    return learned ?? (only?.addresses.length === 0 && !other ? only.nodeId : undefined);
   }
 
   /** Returns text such as `broker 2 at 10.0.0.2:9092`, with the advertised address if it differs. */
@@ -135,13 +148,13 @@ export class Cluster {
       if (!name || partitions.length === 0) continue;
       const topic = quote(name);
       const known = this.#topics.getOrAdd(topic, () => new Map());
-      for (const { partitionIndex: index, leaderId, leaderEpoch, isrNodes } of partitions) {
+      for (const { partitionIndex: index, leaderId, leaderEpoch, replicaNodes } of partitions) {
         leaders.add(leaderId);
         if (!known.has(index) && this.#partitionCount++ < MAX_PARTITIONS) {
-          known.set(index, { leader: leaderId, epoch: leaderEpoch, inSyncReplicas: 0 });
+          known.set(index, { leader: leaderId, epoch: leaderEpoch, replicas: 0 });
         }
         const partition = this.#setLeader(topic, index, leaderId, leaderEpoch, response);
-        if (partition) partition.inSyncReplicas = isrNodes.length;
+        if (partition) partition.replicas = replicaNodes.length;
       }
     }
     if (this.#partitionCount > MAX_PARTITIONS) this.#budget.noteOmission();
@@ -224,7 +237,11 @@ export class Cluster {
       const name = addresses.length === 1
         ? formatEndpoint({ address: addresses[0]!, port })
         : `${quote(host)}:${port}`;
-      return { nodeId, name, port, addresses, advertised: { id, time }, source };
+      const listener = { nodeId, name, port, addresses, advertised: { id, time }, source };
+      if (this.listeners.size < MAX_BROKERS) {
+        this.#byPort.set(port, [...this.findByPort(port), listener]);
+      }
+      return listener;
     });
   }
 

@@ -103,7 +103,7 @@ export class Diagnosis {
     const { traffic, attempts } = this.#observations;
     const time = this.#toSeconds("time" in event ? event.time : undefined);
     this.#latest = Math.max(this.#latest, time);
-    const connection = this.#findConnection(event);
+    const connection = this.#findConnection(event, time);
     for (const rule of this.#rules) rule.onEvent?.(event, time, connection);
     if (event.kind === "connection") attempts.add(event, time, connection);
     if (connection === undefined) return;
@@ -145,17 +145,17 @@ export class Diagnosis {
     return Math.max(0, elapsedMs(origin, time) / 1_000);
   }
 
-  #findConnection(event: CaptureEvent): Connection | undefined {
+  #findConnection(event: CaptureEvent, time: number): Connection | undefined {
     const { traffic } = this.#observations;
     if (event.kind === "connection") {
       const { state, tls, server } = event;
       const isTlsCandidate = tls && (tls.decrypted || !isWebPort(server?.port ?? Infinity));
       return state === "open" || state === "midstream" || isTlsCandidate
-        ? traffic.getConnection(event.connection, event)
+        ? traffic.getConnection(event.connection, time, event)
         : traffic.findConnection(event.connection);
     }
     if ("alert" in event) return traffic.findConnection(event.connection ?? -1);
-    return "direction" in event ? traffic.getConnection(event.connection) : undefined;
+    return "direction" in event ? traffic.getConnection(event.connection, time) : undefined;
   }
 
   #addFrame(connection: Connection, event: FrameEvent, time: number): void {

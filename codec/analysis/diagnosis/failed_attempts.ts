@@ -86,11 +86,13 @@ export class FailedAttempts {
       }
       const [silence] = findSilences(server, start, start);
       const seconds = (silence?.until?.time ?? now) - start;
-      const isOutage = refused > 0 || dropped > 1
+      const isRejected = refused > 0 || dropped > 1;
+      // A broker that restarts loses its connections. If one survived, it may just have been idle.
+      const isOutage = isRejected && (silence?.reconnectedAt ?? now) >= start
         ? !silence?.until || seconds >= MIN_REFUSED_SECONDS
-        : unanswered > 0 && seconds >= MIN_UNANSWERED_SECONDS;
+        : (isRejected || unanswered > 0) && seconds >= MIN_UNANSWERED_SECONDS;
       if (silence && isOutage) outages.push({ ...failures, ...silence });
-      else isolated.push(failures);
+      else if (!silence || silence.after) isolated.push(failures);
     }
     return { outages, isolated };
   }

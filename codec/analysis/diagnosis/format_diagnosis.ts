@@ -2,7 +2,7 @@ import { formatCount } from "../text/strings.ts";
 import type { ExaminedTraffic, Finding } from "./types.ts";
 import { formatDuration } from "./wording.ts";
 
-const INDENT = "  ";
+const INDENT = " ".repeat(10);
 const MAX_FINDINGS_PER_KIND = 5;
 const MAX_EVENTS = 8;
 
@@ -38,13 +38,16 @@ function formatFinding(finding: Finding, width: number): string[] {
   const { kind, severity, title, detail, advice, start, end, events } = finding;
   const [from, to] = [start.toFixed(2), end.toFixed(2)];
   const ids = events.slice(0, MAX_EVENTS).join(" ") + (events.length > MAX_EVENTS ? " …" : "");
-  const time = from === to ? `at ${from} s` : `${from} s to ${to} s`;
-  const source = events.length === 0 ? kind : `${kind}, ${time}, events ${ids}`;
+  const time = from === to ? `${from} s` : `${from} s to ${to} s`;
+  const field = (label: string, text: string) =>
+    wrap(text, `  ${label}`.padEnd(INDENT.length), INDENT, width);
   return [
-    ...wrap(`${severity.toUpperCase()}: ${title}`, "", INDENT, width),
-    ...wrap(detail, INDENT, INDENT, width),
-    ...wrap(`What to do: ${advice}`, INDENT, INDENT, width),
-    ...wrap(`(${source})`, INDENT, INDENT, width),
+    ...wrap(title, severity.toUpperCase().padEnd(INDENT.length), INDENT, width),
+    ...events.length === 0
+      ? []
+      : field("When", `${time} (${kind}, event${events.length > 1 ? "s" : ""} ${ids})`),
+    ...field("Detail", detail),
+    ...field("Advice", advice),
   ];
 }
 

@@ -59,6 +59,8 @@ export interface Silence {
   readonly after: Moment | undefined;
   /** The response that ended it, if there is one yet. */
   readonly until: Moment | undefined;
+  /** When the connection with that response was opened. */
+  readonly reconnectedAt?: number;
 }
 
 /** A connection that has Kafka traffic, or may have because it is encrypted or still empty. */
@@ -68,6 +70,7 @@ export interface Connection {
   readonly host: string;
   /** Whether the connection was opened before the capture started. */
   readonly isMidstream: boolean;
+  readonly openedAt: number;
   /** The escaped client ID, or else the client's address. */
   client: string;
   /** The escaped SASL mechanism, once the client has sent SaslHandshake. */
@@ -97,6 +100,7 @@ export interface ProducedBatch {
   /** The escaped topic name or ID. */
   readonly topic: string;
   readonly partition: number;
+  readonly producerId: bigint | undefined;
   readonly records: number;
   readonly bytes: number;
 }
@@ -136,7 +140,7 @@ export class Traffic {
   }
 
   /** Returns a connection, adding it if it is new. `start` is the event that opened it. */
-  getConnection(id: number, start?: TcpConnectionEvent): Connection {
+  getConnection(id: number, time: number, start?: TcpConnectionEvent): Connection {
     const known = this.#connections.get(id);
     if (known) return known;
     if (this.#connections.size >= MAX_CONNECTIONS) {
@@ -155,6 +159,7 @@ export class Traffic {
       server,
       host,
       isMidstream: start === undefined || start.state === "midstream",
+      openedAt: time,
       client: host || "(unknown)",
       requests: 0,
       responses: 0,
@@ -165,9 +170,9 @@ export class Traffic {
   }
 
   /** Notes that a server has responded to a TLS handshake. */
-  addTlsResponse({ server }: Connection, moment: Moment): void {
-    server.hasTls = true;
-    endSilence(server, moment);
+  addTlsResponse(connection: Connection, moment: Moment): void {
+    connection.server.hasTls = true;
+    endSilence(connection, moment);
   }
 
   /** Returns a connection if it is open. */
@@ -191,7 +196,8 @@ export class Traffic {
 
   addRequest(connection: Connection, event: FrameEvent, time: number): Request {
     const { id, apiKey, apiName = "unknown", header: { clientId } } = event;
-    const { maxWaitMs, timeoutMs, rebalanceTimeoutMs, acks, mechanism } = getFrameBody(event) ?? {};
+    const { maxWaitMs, timeoutMs, rebalanceTimeoutMs, acks, mechanism, transactionalId } =
+      getFrameBody(event) ?? {};
     const waitMs = apiKey === ApiKey.JoinGroup ? rebalanceTimeoutMs : maxWaitMs ?? timeoutMs;
     const request = {
       id,
@@ -199,7 +205,7 @@ export class Traffic {
       apiKey,
       apiName,
       version: event.version ?? 0,
-      isWork: !BOOTSTRAP_APIS.has(apiKey),
+      isWork: !BOOTSTRAP_APIS.has(apiKey) || typeof transactionalId === "string",
       timeout: typeof waitMs === "number" && waitMs >= 0 ? waitMs / 1_000 : undefined,
       acks: typeof acks === "number" ? acks : undefined,
       batches: apiKey === ApiKey.Produce ? listBatches(event) : [],
@@ -229,10 +235,10 @@ export class Traffic {
     const last = this.dropPending(connection, count).at(-1);
     connection.responses++;
     connection.server.hasKafka = true;
-    endSilence(connection.server, { id, time });
+    endSilence(connection, { id, time });
     // A body that was inferred or is malformed may have any value in any field.
     const isReliable = event.kind === "message" && !event.flags.includes("inferred") &&
-      !event.flags.includes("trailing-bytes") && event.message !== undefined;
+      !event.flags.includes("trailing-bytes") && !event.masked;
     return {
       id,
       time,
@@ -255,7 +261,7 @@ export function findSilences(server: Server | undefined, from: number, to: numbe
     .filter(({ after, until }) => (after?.time ?? 0) <= to && from < (until?.time ?? Infinity));
 }
 
-function endSilence(server: Server, response: Moment): void {
+function endSilence({ server, openedAt }: Connection, response: Moment): void {
   const { silences, lastResponse: after } = server;
   if (after && response.time < after.time) return;
   server.lastResponse = response;
@@ -264,7 +270,7 @@ function endSilence(server: Server, response: Moment): void {
     const lengths = silences.map(({ after, until }) => until!.time - (after?.time ?? -Infinity));
     silences.splice(lengths.indexOf(Math.min(...lengths)), 1);
   }
-  silences.push({ after, until: response });
+  silences.push({ after, until: response, reconnectedAt: openedAt });
 }
 
 function listBatches(event: FrameEvent): ProducedBatch[] {
@@ -272,6 +278,7 @@ function listBatches(event: FrameEvent): ProducedBatch[] {
   return (event.records ?? []).map(({ topic = "", partition = -1, batches }) => ({
     topic: quote(topic),
     partition,
+    producerId: batches[0]?.producerId ?? undefined,
     records: batches.reduce((sum, { count }) => sum + Math.max(count ?? 1, 0), 0),
     bytes: batches.reduce((sum, { size }) => sum + size, 0),
   }));

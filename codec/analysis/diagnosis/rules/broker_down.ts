@@ -2,7 +2,6 @@
 // controlled shutdown may never try again, so a broker that closes its connections and disappears
 // from the metadata counts too.
 
-import { isAt } from "../cluster.ts";
 import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
 import { describeFailures, type Failures, mergeFailures, type Outage } from "../failed_attempts.ts";
 import type { Closure, Observations, Rule } from "../rule.ts";
@@ -80,8 +79,8 @@ export class BrokerDown implements Rule {
     const consequences = this.#describeConsequences(failures, evidence, after, until);
     evidence.merge(failures.evidence);
     // Clients that start before their broker are harmless, unless the cluster directed them to it.
-    const wasAdvertised = [...cluster.listeners.values()].some((listener) =>
-      isAt(listener, failures.endpoint) && listener.advertised.time <= failures.evidence.start
+    const wasAdvertised = cluster.findListeners(failures.endpoint).some(({ advertised }) =>
+      advertised.time <= failures.evidence.start
     );
     const state = !after
       ? "was not accepting connections at first"
@@ -163,11 +162,13 @@ export class BrokerDown implements Rule {
 
   #describeRejections(failures: Failures): Finding | undefined {
     const { refused, unanswered } = failures.counts;
-    if (refused + unanswered < MIN_REPEATED_FAILURES) return undefined;
+    if (refused + unanswered < MIN_REPEATED_FAILURES || failures.evidence.duration < 1) {
+      return undefined;
+    }
     const broker = this.#observations.cluster.describe(failures);
     return {
       kind: "broker-down",
-      severity: failures.evidence.duration >= 1 ? "warning" : "info",
+      severity: "warning",
       title: joinSentences(`${broker} did not accept some connections`),
       detail: `${describeFailures(failures)}, although it kept responding on other connections.`,
       advice: "Check the firewall rules for these hosts, the broker's max.connections limits and " +
@@ -178,12 +179,14 @@ export class BrokerDown implements Rule {
 
   /** Without any response, only the port number suggests that the address is a broker's. */
   #describeDeadBootstrapServers(): Finding[] {
-    const { attempts, traffic } = this.#observations;
-    const servers = [...traffic.servers.values()];
-    const isServed = (host: string) => servers.some(({ hosts }) => hosts.has(host));
+    const { attempts, traffic, cluster } = this.#observations;
+    const servers = [...traffic.servers.values()].filter(({ lastResponse }) => lastResponse);
+    const servedHosts = new Set(servers.flatMap(({ hosts }) => [...hosts.keys()]));
+    const servedPorts = new Set(servers.map(({ endpoint }) => endpoint?.port));
     return attempts.listUnreachable().filter(({ endpoint, evidence, hosts }) =>
       isKafkaPort(endpoint.port) && evidence.count >= MIN_REPEATED_FAILURES &&
-      ![...hosts].some(isServed)
+      !servedPorts.has(endpoint.port) && cluster.findByPort(endpoint.port).length === 0 &&
+      ![...hosts].some((host) => servedHosts.has(host))
     ).map((failures) => ({
       kind: "broker-down",
       severity: "warning",

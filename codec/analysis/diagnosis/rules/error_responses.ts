@@ -30,6 +30,7 @@ const ROUTINE_ERRORS: ReadonlySet<number> = new Set([
   ErrorCode.DUPLICATE_SEQUENCE_NUMBER,
   ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE,
   ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+  ErrorCode.NEW_LEADER_ELECTED,
   ErrorCode.GROUP_ID_NOT_FOUND,
   ErrorCode.REPLICA_NOT_AVAILABLE,
 ]);
@@ -44,6 +45,7 @@ const MEMBER_ADVICE =
 const REPLICA_ADVICE = "Bring the missing replicas back in sync, or lower min.insync.replicas.";
 const FENCING_ADVICE = "Check whether two producers share a transactional.id, or a transaction " +
   "exceeds transaction.timeout.ms.";
+const INSTANCE_ADVICE = "Give each consumer its own group.instance.id.";
 const DEFAULT_ADVICE = "Look in the broker's log for the cause.";
 
 /** Codes that occur briefly when topics are created, leaders move or groups rebalance. */
@@ -67,6 +69,11 @@ const TRANSIENT_ERRORS: ReadonlyMap<number, string> = new Map([
   [ErrorCode.UNSTABLE_OFFSET_COMMIT, "Look for a hanging transaction with kafka-transactions.sh."],
   [ErrorCode.NOT_CONTROLLER, "Check the controller quorum with kafka-metadata-quorum.sh."],
   [ErrorCode.FETCH_SESSION_ID_NOT_FOUND, "Raise max.incremental.fetch.session.cache.slots."],
+  [ErrorCode.UNRELEASED_INSTANCE_ID, INSTANCE_ADVICE],
+  [ErrorCode.DUPLICATE_BROKER_REGISTRATION, "Check whether two brokers have the same node.id."],
+  [ErrorCode.INELIGIBLE_REPLICA, DEFAULT_ADVICE],
+  [ErrorCode.INVALID_UPDATE_VERSION, DEFAULT_ADVICE],
+  [ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE, LEADER_ADVICE],
   [ErrorCode.INVALID_FETCH_SESSION_EPOCH, DEFAULT_ADVICE],
   [ErrorCode.SHARE_SESSION_NOT_FOUND, DEFAULT_ADVICE],
   [ErrorCode.INVALID_SHARE_SESSION_EPOCH, DEFAULT_ADVICE],
@@ -79,7 +86,7 @@ const OTHER_ADVICE: ReadonlyMap<number, string> = new Map([
   [ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, REPLICA_ADVICE],
   [ErrorCode.PRODUCER_FENCED, FENCING_ADVICE],
   [ErrorCode.INVALID_PRODUCER_EPOCH, FENCING_ADVICE],
-  [ErrorCode.FENCED_INSTANCE_ID, "Give each consumer its own group.instance.id."],
+  [ErrorCode.FENCED_INSTANCE_ID, INSTANCE_ADVICE],
   [ErrorCode.KAFKA_STORAGE_ERROR, "Check the broker's disks for an offline log directory."],
 ]);
 

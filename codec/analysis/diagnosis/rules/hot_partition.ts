@@ -35,6 +35,8 @@ interface Load {
   readonly clients: Names;
   readonly host: string;
   records: number;
+  /** The sum of the squares of its batches' record counts. */
+  squares: number;
   /** A lower estimate of how often a producer chose this partition. */
   choices: number;
 }
@@ -61,7 +63,7 @@ export class HotPartition implements Rule {
     const { client, host, isMidstream } = connection;
     const software = getClientSoftware(event);
     if (software) this.#stickyBytes.set(connection, STICKY_BYTES.get(software.name) ?? 0);
-    for (const { topic, partition, records, bytes } of request.batches) {
+    for (const { topic, partition, producerId, records, bytes } of request.batches) {
       const load = this.#loads.getOrAdd(`${topic} ${partition}`, () => ({
         topic,
         partition,
@@ -69,14 +71,16 @@ export class HotPartition implements Rule {
         evidence: new Evidence(),
         clients: new Names(),
         records: 0,
+        squares: 0,
         choices: 0,
       }));
       load.evidence.add(request);
       load.clients.add(client);
       load.records += records;
+      load.squares += records ** 2;
 
       const run = this.#runs.getOrAdd(
-        `${topic} ${host} ${client}`,
+        `${topic} ${host} ${client} ${producerId}`,
         () => ({ partition: -1, time: 0 }),
       );
       const stickyBytes = this.#stickyBytes.get(connection) ?? (isMidstream ? MAX_STICKY_BYTES : 0);
@@ -121,6 +125,8 @@ export class HotPartition implements Rule {
     const choices = Math.min(
       loads.reduce((sum, load) => sum + load.choices, 0),
       hot.choices / share,
+      // Kish's effective sample size, so that one burst does not count as many choices.
+      hot.records ** 2 / hot.squares / share,
     );
     const isCertain = isSkewed(visible) && estimateChance(share, visible, choices) <= MAX_CHANCE;
     const percent = `${Math.round(100 * share)}%`;

@@ -38,7 +38,9 @@ export class IncompleteCapture implements Rule {
     if (event.kind === "message" || event.kind === "undecodable") {
       this.#frames[event.direction]++;
       this.#hasTimes ||= event.time !== undefined;
-      const isUnread = event.kind === "message" ? !event.message : event.reason !== "orphan";
+      const isUnread = event.kind === "message"
+        ? !event.message || event.masked
+        : event.reason !== "orphan";
       if (event.range.missing > 0) counts.truncated++;
       else if (isUnread) counts.undecodable++;
       else return;
@@ -91,8 +93,7 @@ export class IncompleteCapture implements Rule {
     return [
       [
         isEmpty && encrypted === 0,
-        "The input contains no Kafka requests or responses." +
-        (unreachable.isEmpty ? "" : ` Attempts to connect to ${unreachable} failed.`),
+        "The input contains no Kafka requests or responses.",
         "Check the interface and the filter of the capture.",
       ],
       [
@@ -100,6 +101,7 @@ export class IncompleteCapture implements Rule {
         `${formatCount(encrypted, "TLS connection")} could not be decrypted.`,
         this.#tlsAdvice ?? "Pass a key log with --keylog.",
       ],
+      [isEmpty && !unreachable.isEmpty, `Attempts to connect to ${unreachable} failed.`, ""],
       [
         lacksDirection,
         `The capture has no ${requests === 0 ? "requests" : "responses"}.`,

@@ -49,7 +49,9 @@ export class MessageTooLarge implements Rule {
   read(): Finding[] {
     return [...this.#topics].map(([topic, state]) => {
       const { evidence, clients, errors, largest, exceedsSegment } = state;
-      const size = largest ? ` of up to ${formatNumber(largest.bytes)} bytes` : "";
+      const size = largest
+        ? ` of ${evidence.count > 1 ? "up to " : ""}${formatNumber(largest.bytes)} bytes`
+        : "";
       const batches = formatCount(evidence.count, "record batch", "es");
       return {
         kind: "message-too-large",

@@ -20,7 +20,7 @@ const MIN_REPEATS = 3;
 /** A member that stays longer is stable. This is three times the default `max.poll.interval.ms`. */
 const MAX_STAY_SECONDS = 900;
 /** A member that sends nothing for longer has crashed. KIP-848 does not announce its removal. */
-const MAX_HEARTBEAT_SECONDS = 12;
+const MAX_HEARTBEAT_SECONDS = 8;
 /** Rebalances that are further apart on average are not a storm. */
 const MAX_SECONDS_PER_REBALANCE = 120;
 const MIN_UNEXPLAINED_REBALANCES = 5;
@@ -154,10 +154,13 @@ function findReturningMember(group: GroupSummary, stays: readonly Stay[]): Cause
     .sort((a, b) => b.length - a.length);
   const hasTimedOut = ({ departure }: Stay) =>
     departure?.type === "removed" || /poll/i.test(departure?.reason ?? "");
-  const hasOthers = group.generations.some(({ members }) => members.length > 1);
-  // Two returns are enough if other members suffer from them, or if they follow timeouts.
+  const hasOthers = group.generations.some(({ members, leader }) =>
+    members.some(({ memberId }) => memberId !== (leader ?? members[0]!.memberId))
+  );
+  const isClosed = ({ departure }: Stay) => /clos|unsubscr/.test(departure?.reason ?? "");
+  // Two returns are enough if they follow timeouts, or disturb others and are not plain restarts.
   const isEnough = own.length > MIN_REPEATS ||
-    (own.length === MIN_REPEATS && (hasOthers || own.some(hasTimedOut)));
+    (own.length === MIN_REPEATS && (own.some(hasTimedOut) || (hasOthers && !own.some(isClosed))));
   // Some clients generate a new client ID each time that they start.
   const chain = isEnough ? own : findLongestChain(stays);
   if (!isEnough && chain.length <= MIN_REPEATS) return undefined;
@@ -171,10 +174,9 @@ function findReturningMember(group: GroupSummary, stays: readonly Stay[]): Cause
   const ended = chain.slice(0, -1);
   const reasons = new Names(ended.flatMap(({ departure }) => departure?.reason ?? []).map(quote));
   const hasLeft = ended.some(({ departure }) => departure?.type === "left");
-  const isClosing = ended.every(({ departure }) => /clos|unsubscr/.test(departure?.reason ?? ""));
   return {
     // A short job that runs several times in an otherwise empty group disturbs no other member.
-    severity: !hasOthers && (isClosing || !isEnough) ? "info" : "warning",
+    severity: !hasOthers && (ended.every(isClosed) || !isEnough) ? "info" : "warning",
     culprit,
     evidence,
     detail: joinSentences(

@@ -23,6 +23,9 @@ const MAX_SECONDS_PER_LOOKUP = 10;
 /** Other clients look up a broker once, and then wait at least this long with nothing to send. */
 const MIN_STALLED_SECONDS = 5;
 const MAX_NEEDED_LISTENERS = 20;
+const MAX_ADDRESSES_PER_PORT = 100;
+/** A dead broker stays in the metadata for `broker.session.timeout.ms`, which is less than this. */
+const MAX_FENCING_SECONDS = 20;
 /** The host names that a redirect rule can select. Some words would be read as other selectors. */
 const SELECTABLE_NAME =
   /^(?!(?:node|rack|pod|purpose|stage):)(?:[\w-]{1,63}\.)*(?!0x)\d{0,12}[a-z][\w-]{0,50}:\d+$/i;
@@ -38,6 +41,7 @@ class Client {
   /** Whether it behaves like a producer or consumer, and not like a tool that lists metadata. */
   hasIntent = false;
   connections = 0;
+  lastOpened = 0;
   lastClosed = 0;
 
   constructor({ client, host }: Connection) {
@@ -56,12 +60,13 @@ export class UnreachableAdvertisedListener implements Rule {
     this.#clients = new Table(observations.budget, 10_000);
   }
 
-  onRequest(connection: Connection, { apiKey, isWork }: Request, event: FrameEvent): void {
+  onRequest(connection: Connection, { apiKey, isWork, time }: Request, event: FrameEvent): void {
     let client = this.#byConnection.get(connection);
     if (client?.name !== connection.client) {
       const key = `${connection.host} ${connection.client}`;
       client = this.#clients.getOrAdd(key, () => new Client(connection));
       client.connections++;
+      client.lastOpened = time;
       this.#byConnection.set(connection, client);
     }
     client.hasProgressed ||= isWork;
@@ -89,8 +94,9 @@ export class UnreachableAdvertisedListener implements Rule {
   }
 
   read(now: number): Finding[] {
-    const { cluster, attempts, traffic } = this.#observations;
-    const unreachable = groupBy(attempts.listUnreachable(), ({ endpoint }) => endpoint.port);
+    const { cluster, traffic } = this.#observations;
+    const unreachable = groupBy(this.#listUnreachable(), ({ endpoint }) => endpoint.port);
+    const servers = groupBy(traffic.servers.values(), ({ endpoint }) => endpoint?.port);
     const connected = new Set([...traffic.connections].map((c) => this.#byConnection.get(c)));
     const needs = groupBy(
       [...this.#clients.values()].flatMap((client) =>
@@ -100,46 +106,52 @@ export class UnreachableAdvertisedListener implements Rule {
     );
     return [...cluster.listeners.values()].flatMap((listener) => {
       const clients = (needs.get(listener) ?? []).map(({ client }) => client);
-      const failures = this.#findFailures(listener, unreachable.get(listener.port) ?? []);
+      const onPort = servers.get(listener.port) ?? [];
+      const attempts = (unreachable.get(listener.port) ?? []).slice(0, MAX_ADDRESSES_PER_PORT)
+        .filter(({ evidence }) => evidence.end >= listener.advertised.time);
+      const failures = listener.addresses.length > 0
+        ? matchByAddress(listener, attempts, onPort)
+        : this.#matchByPort(listener, attempts, onPort, clients);
       if (failures.length > 0) return this.#describeFailures(listener, failures, clients);
       const stuck = clients.filter((client) =>
-        this.#isStuck(client, listener, connected.has(client) ? now : client.lastClosed)
+        !client.hasProgressed &&
+        this.#isStuck(client, listener, connected.has(client) ? now : client.lastClosed) &&
+        !this.#hasReached(client, listener, onPort)
       );
       return stuck.length > 0 ? this.#describeSilence(listener, stuck) : [];
     });
   }
 
-  /** Returns the failed attempts that were meant for a listener, given those to its port. */
-  #findFailures(listener: Listener, candidates: readonly Failures[]): Failures[] {
-    if (candidates.length === 0) return [];
-    const { cluster, traffic } = this.#observations;
-    const servers = [...traffic.servers.values()]
-      .filter(({ endpoint, lastResponse }) => lastResponse && endpoint?.port === listener.port);
-    if (listener.addresses.length > 0) {
-      // `localhost` has two addresses, and a client may try the wrong one first.
-      if (servers.some(({ endpoint }) => isAt(listener, endpoint!))) return [];
-      return candidates.filter(({ endpoint }) => isAt(listener, endpoint));
-    }
-    const listeners = [...cluster.listeners.values()];
-    return candidates.filter(({ endpoint, evidence, hosts }) =>
-      evidence.end >= listener.advertised.time &&
-      !listeners.some((other) => isAt(other, endpoint)) &&
-      [...hosts].some((host) => this.#hasBootstrapped(host)) &&
-      // A name can have several addresses too, of which one is enough.
-      !servers.some((server) =>
-        this.#mayBe(server, listener) &&
-        [...server.hosts].some(([host, didWork]) =>
-          didWork && (hosts.has(host) || isIPv6(server.endpoint!) !== isIPv6(endpoint))
-        )
-      )
+  /** Returns the failed attempts that may have been a Kafka client's. */
+  #listUnreachable(): Failures[] {
+    const { attempts, traffic, cluster } = this.#observations;
+    const hosts = new Set([...traffic.servers.values()].flatMap(({ hosts }) => [...hosts.keys()]));
+    // A host uses another source address for another network, such as its loopback interface.
+    const isAnyStuck = [...this.#clients.values()]
+      .some(({ hasProgressed, needed }) => !hasProgressed && needed.size > 0);
+    return attempts.listUnreachable().filter((failures) =>
+      isAnyStuck || cluster.findListeners(failures.endpoint).length > 0 ||
+      [...failures.hosts].some((host) => hosts.has(host))
     );
   }
 
-  #hasBootstrapped(host: string): boolean {
-    const servers = [...this.#observations.traffic.servers.values()];
-    // A host uses another source address for another network, such as its loopback interface.
-    return servers.some(({ hosts, lastResponse }) => lastResponse && hosts.has(host)) ||
-      [...this.#clients.values()].some((client) => !client.hasProgressed && client.needed.size > 0);
+  /** Returns the attempts that were probably meant for a listener that has a host name. */
+  #matchByPort(
+    listener: Listener,
+    attempts: readonly Failures[],
+    servers: readonly Server[],
+    clients: readonly Client[],
+  ): Failures[] {
+    const { cluster } = this.#observations;
+    if (clients.length === 0 && cluster.findByPort(listener.port).length > 1) return [];
+    const working = servers.filter((server) => this.#mayBe(server, listener) && hasWorked(server));
+    return attempts.filter(({ endpoint, hosts }) =>
+      cluster.findListeners(endpoint).length === 0 &&
+      // A name can have several addresses, of which one is enough.
+      !working.some((server) =>
+        isIPv6(server.endpoint!) !== isIPv6(endpoint) || [...hosts].some((h) => server.hosts.get(h))
+      )
+    );
   }
 
   /** Returns whether a server can be the broker behind a listener. */
@@ -147,44 +159,42 @@ export class UnreachableAdvertisedListener implements Rule {
     return (this.#observations.cluster.findNodeId(server) ?? nodeId) === nodeId;
   }
 
+  /** Returns whether the client's host can reach a listener, given the servers on its port. */
+  #hasReached({ host, needed }: Client, listener: Listener, servers: readonly Server[]): boolean {
+    return [needed.get(listener)!, ...servers].some((server) =>
+      isAt(listener, server.endpoint!)
+        ? server.hosts.has(host)
+        : server.hosts.get(host) === true && this.#mayBe(server, listener)
+    );
+  }
+
   /** `lastSeen` is the latest time at which the client had a connection. */
   #isStuck(client: Client, listener: Listener, lastSeen: number): boolean {
-    if (client.hasProgressed) return false;
-    const { traffic, cluster } = this.#observations;
-    const isReached = (listener: Listener) =>
-      [...traffic.servers.values()].some((server) => {
-        const { endpoint, hosts } = server;
-        // Without addresses, nothing shows where the client connected.
-        if (endpoint === undefined) return true;
-        if (isAt(listener, endpoint)) return hosts.has(client.host);
-        return hosts.get(client.host) === true && this.#mayBe(server, listener);
-      });
-    if (isReached(listener)) return false;
-
-    const { count, duration, start } = client.lookups;
+    const { cluster } = this.#observations;
+    const { lookups: { count, duration, start }, hasIntent, connections, lastOpened } = client;
+    const source = client.needed.get(listener)!;
+    if (source.endpoint === undefined) return false;
     const isRetrying = count >= MIN_LOOKUPS && duration >= MIN_RETRY_SECONDS &&
       duration / (count - 1) <= MAX_SECONDS_PER_LOOKUP;
-    const isWaiting = lastSeen - start >= MIN_STALLED_SECONDS;
     // If the bootstrap server is advertised correctly, the capture may cover only that broker.
-    const source = client.needed.get(listener)!;
-    const isSourceAdvertised = [...cluster.listeners.values()].some((other) =>
-      isAt(other, source.endpoint!) ||
-      (other.addresses.length === 0 && other.nodeId !== listener.nodeId &&
-        other.port === source.endpoint!.port && [...source.hosts.values()].includes(true))
-    );
-    if (isSourceAdvertised) return isRetrying && client.hasIntent;
-    return isRetrying
-      ? client.hasIntent || client.connections >= MIN_LOOKUPS
-      : isWaiting && client.hasIntent;
+    const isSourceAdvertised = cluster.findListeners(source.endpoint).length > 0 ||
+      (hasWorked(source) && cluster.findByPort(source.endpoint.port).length > 0);
+    if (isRetrying) return hasIntent || (!isSourceAdvertised && connections >= MIN_LOOKUPS);
+    // A connection that was opened after the lookup probably went to the advertised address.
+    return hasIntent && !isSourceAdvertised && lastOpened <= start &&
+      lastSeen - start >= MIN_STALLED_SECONDS;
   }
 
   #describeFailures(listener: Listener, all: Failures[], clients: readonly Client[]): Finding {
     const { nodeId, name, addresses, advertised, source } = listener;
     const failures = mergeFailures(all);
     const stuck = clients.filter(({ hasProgressed }) => !hasProgressed);
-    const removal = this.#observations.cluster.removals.find((entry) => entry.nodeId === nodeId);
+    const removal = this.#observations.cluster.removals.find(({ nodeId: removed, time }) =>
+      removed === nodeId && time >= failures.evidence.start &&
+      time <= failures.evidence.start + MAX_FENCING_SECONDS
+    );
     const detail = joinSentences(
-      `${source.name} advertised this address at ${formatDuration(advertised.time)}.`,
+      `The response from ${source.name} listed this address at ${formatDuration(advertised.time)}.`,
       `${describeFailures(failures)}.`,
       addresses.length === 0 &&
         `The evidence is indirect: the attempts went to ${new Names(all.map((f) => f.name))}, ` +
@@ -193,8 +203,8 @@ export class UnreachableAdvertisedListener implements Rule {
         `${new Names(stuck.map(({ name }) => name)).after("client")} never got past bootstrapping.`,
     );
     const evidence = failures.evidence.cite(advertised.id);
-    // A dead broker stays in the metadata until its session expires. One with a wrong address stays.
-    if (removal && removal.time >= evidence.start) {
+    // The broker died before the capture started. One with a wrong address would stay listed.
+    if (removal) {
       return {
         kind: "broker-down",
         severity: "error",
@@ -240,21 +250,41 @@ export class UnreachableAdvertisedListener implements Rule {
     const isSelectable = port > 0 && port <= 65_535 &&
       (addresses.length > 0 || SELECTABLE_NAME.test(name));
     const selector = isSelectable ? name : `node:${nodeId}`;
-    const advice = "Set the broker's advertised.listeners to an address that its clients can " +
-      "reach. Until then, a kafka-wire client can use this broker.redirector rule";
+    const advice = "advertised.listeners to an address that its clients can reach. Until then, a " +
+      "kafka-wire client can use this broker.redirector rule";
     const known = [source, ...traffic.servers.values()].find((server) =>
       server.endpoint && server.lastResponse && cluster.findNodeId(server) === nodeId
     );
-    if (known) return `${advice}: ${selector} => ${known.name}`;
+    if (known) return `Set the broker's ${advice}: ${selector} => ${known.name}`;
 
     // Brokers that differ by port usually share a host, such as the one that publishes their ports.
     const siblings = [...cluster.listeners.values()].filter((other) => other.source === source);
     const hasOwnPort = !siblings.some((other) => other.port === port && other.nodeId !== nodeId);
     const guess = source.name.replace(/\d+$/, `${port}`);
+    const intro =
+      `Check that the broker is running and that no firewall blocks it. Set its ${advice}`;
     return hasOwnPort && guess !== name && siblings.some((s) => s.port === source.endpoint?.port)
-      ? `${advice}, if the broker is on the bootstrap server's host: ${selector} => ${guess}`
-      : `${advice}, with the broker's real address as the target: ${selector} => HOST:9092`;
+      ? `${intro}, if the broker is on the bootstrap server's host: ${selector} => ${guess}`
+      : `${intro}, with the broker's real address as the target: ${selector} => HOST:9092`;
   }
+}
+
+/** Returns the attempts that went to a listener's address, given the servers on its port. */
+function matchByAddress(
+  listener: Listener,
+  attempts: readonly Failures[],
+  servers: readonly Server[],
+): Failures[] {
+  // `localhost` has two addresses, and a client may try the wrong one first.
+  const isReachable = servers.some(({ endpoint, lastResponse }) =>
+    lastResponse && isAt(listener, endpoint!)
+  );
+  return isReachable ? [] : attempts.filter(({ endpoint }) => isAt(listener, endpoint));
+}
+
+function hasWorked({ hosts }: Server): boolean {
+  for (const didWork of hosts.values()) if (didWork) return true;
+  return false;
 }
 
 function isIPv6({ address }: TcpEndpoint): boolean {

@@ -99,7 +99,8 @@ export class UnresponsiveBroker implements Rule {
     const { traffic, attempts, budget } = this.#observations;
     const open = new Table<string, Wait>(budget, 10_000);
     for (const connection of traffic.connections) {
-      this.#addPendingWaits(open, connection, { id: connection.pending[0]?.id ?? 0, time: now });
+      const end = { id: connection.pending[0]?.id ?? 0, time: now, closedBy: undefined };
+      this.#addPendingWaits(open, connection, end);
     }
     const { outages } = attempts.classify(now);
     const down = new Set(outages.map(({ name, after }) => `${name} ${after?.id ?? 0}`));
@@ -121,24 +122,33 @@ export class UnresponsiveBroker implements Rule {
       .map((silences) => this.#describe(silences, now));
   }
 
-  #addPendingWaits(waits: Table<string, Wait>, connection: Connection, end: Moment): void {
+  #addPendingWaits(waits: Table<string, Wait>, connection: Connection, end: Closure): void {
     const [oldest] = connection.pending;
+    // The end of a connection that neither side was seen to close is probably not in the capture,
+    // unless the server is still silent.
+    const from = end.closedBy ? 0 : connection.server.lastResponse?.time ?? 0;
     // Otherwise, the capture may lack the connection's responses altogether.
     if (oldest && (connection.responses > 0 || isOpening(connection))) {
-      this.#addWaits(waits, connection, oldest, end);
+      this.#addWaits(waits, connection, oldest, end, from);
     }
   }
 
-  #addWaits(waits: Table<string, Wait>, connection: Connection, request: Request, end: Moment) {
+  #addWaits(
+    waits: Table<string, Wait>,
+    connection: Connection,
+    request: Request,
+    end: Moment,
+    notBefore = 0,
+  ) {
     const { server, client } = connection;
     const due = Math.max(request.time, this.#readyAt.get(connection) ?? 0) + getAllowance(request);
     if (!(end.time - due >= MIN_WAIT_SECONDS)) return;
-    for (const { after, until } of findSilences(server, due, end.time)) {
+    for (const { after, until } of findSilences(server, Math.max(due, notBefore), end.time)) {
       const from = Math.max(due, after?.time ?? 0);
       const to = Math.min(end.time, until?.time ?? Infinity);
       if (to - from < MIN_WAIT_SECONDS) continue;
       const silence = after?.id ?? 0;
-      const needsReplicas = this.#needsReplicas(request);
+      const needsReplicas = this.#needsReplicas(request, end.time - due);
       const wait = waits.getOrAdd(`${server.name} ${silence} ${needsReplicas}`, () => ({
         server,
         silence,
@@ -153,10 +163,14 @@ export class UnresponsiveBroker implements Rule {
     }
   }
 
-  #needsReplicas({ acks, batches }: Request): Wait["needsReplicas"] {
-    if (acks !== -1) return "no";
+  #needsReplicas(request: Request, overdue: number): Wait["needsReplicas"] {
+    const { apiKey, acks, batches, timeout = Infinity } = request;
+    if (IMMEDIATE_APIS.has(apiKey) || LONG_POLL_APIS.has(apiKey)) return "no";
+    if (apiKey !== ApiKey.Produce) return "maybe";
+    // A leader stops waiting for its replicas at the request's timeout.
+    if (acks !== -1 || overdue > timeout + MIN_SILENT_SECONDS) return "no";
     const counts = batches.map(({ topic, partition }) =>
-      this.#observations.cluster.getPartitions(topic)?.get(partition)?.inSyncReplicas
+      this.#observations.cluster.getPartitions(topic)?.get(partition)?.replicas
     );
     if (counts.some((count = 0) => count > 1)) return "yes";
     return counts.length === 0 || counts.includes(undefined) ? "maybe" : "no";
@@ -196,17 +210,24 @@ export class UnresponsiveBroker implements Rule {
     const { server, silence, evidence, clients, apis, needsReplicas } = reported[0]!;
     const removal = this.#findRemoval(server, evidence);
     const broker = this.#observations.cluster.describe(server);
+    // Each wait is two occurrences: its start and its end.
+    const isSingle = evidence.count === 2;
     const isOngoing = silence === (server.lastResponse?.id ?? 0);
     return {
       kind: "unresponsive-broker",
-      severity: ({ no: "error", maybe: "warning", yes: "info" } as const)[needsReplicas],
+      severity: needsReplicas === "yes"
+        ? "info"
+        : needsReplicas === "no" && !isSingle
+        ? "error"
+        : "warning",
       title: joinSentences(`${broker} did not respond for ${formatDuration(evidence.duration)}`),
       detail: joinSentences(
         `From ${formatDuration(evidence.start)} to ${formatDuration(evidence.end)} it sent no ` +
           `response on any connection, while ${clients.after("client")} waited for ${apis}.`,
         needsReplicas === "no"
           ? "Long polls and throttling do not explain the wait."
-          : "The evidence is indirect: with acks=all, it may have been waiting for a replica.",
+          : "The evidence is indirect: it may have been waiting for replicas on other brokers.",
+        isSingle && "Only one request shows this.",
         removal && `Metadata no longer listed it at ${formatDuration(removal.time)}.`,
         isOngoing && `It had not responded when the capture ended at ${formatDuration(now)}.`,
         reported.length > 1 && `This was the longest of ${reported.length} such silences.`,
@@ -229,6 +250,6 @@ function isOpening({ isMidstream, requests, pending }: Connection): boolean {
 /** Returns the seconds for which a healthy broker may hold a request. */
 function getAllowance({ apiKey, timeout }: Request): number {
   if (apiKey === ApiKey.Produce || IMMEDIATE_APIS.has(apiKey)) return 0;
-  if (LONG_POLL_APIS.has(apiKey) || apiKey === ApiKey.CreateTopics) return timeout ?? Infinity;
+  if (LONG_POLL_APIS.has(apiKey)) return timeout ?? Infinity;
   return Math.max(timeout ?? 0, COORDINATOR_WRITE_SECONDS);
 }
