@@ -8,7 +8,7 @@ const MAX_EVENTS = 8;
 
 /**
  * Formats a diagnosis as lines of text, as `kafka-wire diagnose` prints it. It shows at most five
- * findings of each kind, and ends with a verdict that says how much traffic was examined.
+ * findings of each kind, and ends with a verdict that states how much traffic was examined.
  *
  * @param findings The result of {@linkcode Diagnosis.read}.
  * @param examined The value of {@linkcode Diagnosis.examined}.
@@ -31,7 +31,10 @@ export function formatDiagnosis(
     if (omitted <= 0) continue;
     lines.push(`Not shown: ${formatCount(omitted, `more ${kind} finding`)}. --json lists all.`, "");
   }
-  return [...lines, ...wrap(formatVerdict(findings, examined), "", "", width)];
+  return [
+    ...lines,
+    ...formatVerdict(findings, examined).flatMap((line) => wrap(line, "", "", width)),
+  ];
 }
 
 function formatFinding(finding: Finding, width: number): string[] {
@@ -51,16 +54,18 @@ function formatFinding(finding: Finding, width: number): string[] {
   ];
 }
 
-function formatVerdict(findings: readonly Finding[], examined: ExaminedTraffic): string {
+function formatVerdict(findings: readonly Finding[], examined: ExaminedTraffic): string[] {
   const { seconds, requests, responses, connections, brokers } = examined;
   const problems = (["error", "warning"] as const).flatMap((severity) => {
     const { length } = findings.filter((finding) => finding.severity === severity);
     return length === 0 ? [] : formatCount(length, severity);
   }).join(" and ");
   if (requests + responses === 0) {
-    return problems
-      ? `Found ${problems}, but no Kafka messages that could be read.`
-      : "No diagnosis is possible: the input has no Kafka messages that could be read.";
+    return [
+      problems
+        ? `Found ${problems}, but no Kafka messages that could be read.`
+        : "No diagnosis is possible: the input has no Kafka messages that could be read.",
+    ];
   }
   const isPartial = findings.some(({ kind }) => kind === "incomplete-capture");
   const verdict = problems
@@ -69,9 +74,12 @@ function formatVerdict(findings: readonly Finding[], examined: ExaminedTraffic):
     ? "No problems found in the part of the traffic that could be read."
     : "No problems found.";
   const duration = seconds > 0 ? ` over ${formatDuration(seconds)}` : "";
-  return `${verdict} Examined ${formatCount(requests, "request")} and ` +
+  return [
+    verdict,
+    `Examined ${formatCount(requests, "request")} and ` +
     `${formatCount(responses, "response")} on ${formatCount(connections, "connection")} to ` +
-    `${formatCount(brokers, "broker address", "es")}${duration}.`;
+    `${formatCount(brokers, "broker address", "es")}${duration}.`,
+  ];
 }
 
 /** Wraps text at spaces. A number stays with its unit, and a redirect rule stays on one line. */

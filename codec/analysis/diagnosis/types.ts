@@ -7,9 +7,9 @@ export interface Finding {
    * evidence is weaker, and `info` for what may well be normal.
    */
   readonly severity: "error" | "warning" | "info";
-  /** One line that says what happened and to whom. Like the other texts, it is already escaped. */
+  /** One line that states what happened and to whom. Like the other texts, it is already escaped. */
   readonly title: string;
-  /** What the capture shows. It says so if the evidence is indirect. */
+  /** What the capture shows. It notes if the evidence is indirect. */
   readonly detail: string;
   /** What to check or change. */
   readonly advice: string;

@@ -1,8 +1,228 @@
-// Stages traffic as timed events. The messages pass through the real encoder and `KafkaTracker`.
+// Stages Kafka traffic as timed TCP packets, so that the tests cover the whole path from a file.
 
 import { Diagnosis, type Finding } from "../../../codec/analysis/mod.ts";
-import { type CaptureEvent, KafkaTracker, type TlsInfo } from "../../../codec/capture/mod.ts";
-import type { TcpEndpoint } from "../../../codec/capture/packet.ts";
+import { type CaptureOptions, decodeCapture } from "../../../codec/capture/mod.ts";
 import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { encodeRequestFrame, encodeResponseFrame } from "../../../mod.ts";
+import {
+  encodeRequestFrame,
+  encodeResponseFrame,
+  findApi,
+} from "../../../codec/protocol/frame/mod.ts";
+import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import type { Api, ServerApi } from "../../../codec/protocol/wire/mod.ts";
+import { ethernet, FLAG, ip, pcapFile, tcp, timeAt } from "../../support/capture_writer.ts";
+
+type Side = "client" | "server";
+type ApiName = keyof typeof ApiKey;
+
+interface Segment {
+  readonly time: number;
+  readonly link: Link;
+  readonly from: Side;
+  readonly flags: number;
+  readonly payload: Uint8Array;
+}
+
+/** The seconds that a healthy broker takes to respond. */
+const LATENCY = 0.002;
+const NO_BYTES = new Uint8Array();
+
+/** Returns the diagnosis of a capture file. */
+export async function diagnose(file: Uint8Array, options?: CaptureOptions): Promise<Diagnosis> {
+  const events = decodeCapture(file, registry, { records: "batches", ...options });
+  const diagnosis = new Diagnosis(events);
+  for await (const _event of events);
+  return diagnosis;
+}
+
+/** Returns the warnings and errors of a diagnosis. */
+export function listProblems(diagnosis: Diagnosis): Finding[] {
+  return diagnosis.read().filter(({ severity }) => severity !== "info");
+}
+
+/** Returns `count` times that start at `first`. */
+export function every(interval: number, count: number, first = 0): number[] {
+  return Array.from({ length: count }, (_, i) => first + i * interval);
+}
+
+/** A capture under construction. Times are in seconds, and may be added in any order. */
+export class Scenario {
+  readonly #segments: Segment[] = [];
+  #nextPort = 40_000;
+
+  /** Opens a connection, and exchanges ApiVersions unless `handshake` is false. */
+  connect(
+    time: number,
+    server: string,
+    { client = "app", host = "", software = "librdkafka", handshake = true } = {},
+  ): Link {
+    const link = this.#dial(time, server, client, host);
+    link.addSegment(time, "server", FLAG.syn | FLAG.ack);
+    link.addSegment(time, "client", FLAG.ack);
+    if (!handshake) return link;
+    const apiKeys = [{ apiKey: ApiKey.Metadata, minVersion: 0, maxVersion: 13 }];
+    const request = { clientSoftwareName: software, clientSoftwareVersion: "1" };
+    return link.call(time, "ApiVersions", 3, request, { errorCode: 0, apiKeys });
+  }
+
+  /** Adds a connection attempt that is rejected with an RST. */
+  addRefusedAttempt(time: number, server: string, host = ""): void {
+    this.#dial(time, server, "", host).addSegment(time, "server", FLAG.rst | FLAG.ack);
+  }
+
+  /** Adds a connection attempt that gets no response. */
+  addUnansweredAttempt(time: number, server: string): void {
+    this.#dial(time, server, "", "").addSegment(time + 1, "client", FLAG.syn);
+  }
+
+  /** Makes the capture last until `time`, with a connection that is not Kafka's. */
+  lastUntil(time: number): this {
+    this.connect(time, "10.9.9.9:80", { handshake: false });
+    return this;
+  }
+
+  /** Returns a pcap file. `keep` selects the packets that are captured. */
+  toFile(keep: (segment: Segment) => boolean = () => true): Uint8Array {
+    const next = new Map<Link, Record<Side, number>>();
+    const packets = [...this.#segments].sort((a, b) => a.time - b.time).flatMap((segment) => {
+      const { time, link, from, flags, payload } = segment;
+      const to = from === "client" ? "server" : "client";
+      const positions = next.get(link) ?? { client: 1_000, server: 5_000 };
+      next.set(link, positions);
+      if (flags === FLAG.syn) positions.client = 1_000;
+      const header = { seq: positions[from], ack: flags & FLAG.ack ? positions[to] : 0, flags };
+      positions[from] += payload.length + (flags & (FLAG.syn | FLAG.fin) ? 1 : 0);
+      const [source, target] = [link.ends[from], link.ends[to]];
+      const bytes = tcp(source.port, target.port, { ...header, payload });
+      const data = ethernet(ip(source.address, target.address, bytes));
+      return keep(segment) ? { t: timeAt(Math.round(time * 1e6)), data } : [];
+    });
+    return pcapFile(packets);
+  }
+
+  /** Returns the warnings and errors in the capture. */
+  async findProblems(keep?: (segment: Segment) => boolean): Promise<Finding[]> {
+    return listProblems(await diagnose(this.toFile(keep)));
+  }
+
+  #dial(time: number, server: string, clientId: string, host: string): Link {
+    const [, address = "", port] = /^\[?(.*?)\]?:(\d+)$/.exec(server)!;
+    const isLocal = address === "::1" || address.startsWith("127.");
+    const source = host || (isLocal ? address : address.includes(":") ? "fd00::99" : "10.0.0.99");
+    const link = new Link(this.#segments, clientId, {
+      client: { address: source, port: this.#nextPort++ },
+      server: { address, port: Number(port) },
+    });
+    link.addSegment(time, "client", FLAG.syn);
+    return link;
+  }
+}
+
+/** The topic `orders` has one partition for each entry of `leaders`. */
+export interface ClusterState {
+  /** Advertised addresses by node ID. */
+  readonly brokers: Readonly<Record<number, string>>;
+  readonly leaders?: readonly number[];
+  readonly replicas?: readonly number[];
+  readonly errorCode?: number;
+  /** False for a tool that only lists metadata. */
+  readonly isProducer?: boolean;
+}
+
+export interface ProduceOptions {
+  readonly partition?: number;
+  readonly records?: number;
+  readonly recordBytes?: number;
+  readonly errorCode?: number;
+  readonly throttleTimeMs?: number;
+  /** The seconds until the response. `Infinity` means that there is none. */
+  readonly latency?: number;
+}
+
+/** One connection of a scenario. */
+export class Link {
+  readonly ends: Record<Side, { address: string; port: number }>;
+  readonly #segments: Segment[];
+  readonly #clientId: string;
+  #correlationId = 0;
+
+  constructor(segments: Segment[], clientId: string, ends: Link["ends"]) {
+    this.#segments = segments;
+    this.#clientId = clientId;
+    this.ends = ends;
+  }
+
+  addSegment(time: number, from: Side, flags: number, payload: Uint8Array = NO_BYTES): this {
+    this.#segments.push({ time, link: this, from, flags, payload });
+    return this;
+  }
+
+  write(time: number, from: Side, payload: Uint8Array): this {
+    return this.addSegment(time, from, FLAG.ack | FLAG.psh, payload);
+  }
+
+  close(time: number, by: Side): this {
+    return this.addSegment(time, by, FLAG.fin | FLAG.ack)
+      .addSegment(time, by === "client" ? "server" : "client", FLAG.fin | FLAG.ack);
+  }
+
+  /** Sends a request. It gets a response if there is one and `latency` is finite. */
+  call(
+    time: number,
+    name: ApiName,
+    version: number,
+    request: object,
+    response?: object,
+    latency: number = LATENCY,
+  ): this {
+    const codecs = registry.api(ApiKey[name])!;
+    const api = {
+      ...findApi(ApiKey[name]),
+      encodeRequest: codecs.request.encode,
+      encodeResponse: codecs.response.encode,
+    } as unknown as Api<object, unknown> & ServerApi<unknown, object>;
+    const header = { correlationId: ++this.#correlationId, clientId: this.#clientId };
+    this.write(time, "client", encodeRequestFrame(api, header, request, version));
+    if (response === undefined || latency === Infinity) return this;
+    return this.write(
+      time + latency,
+      "server",
+      encodeResponseFrame(api, header, response, version),
+    );
+  }
+
+  metadata(time: number, state: ClusterState): this {
+    const { leaders = [1], replicas, errorCode = 0, isProducer = true } = state;
+    const brokers = Object.entries(state.brokers).map(([nodeId, address]) => {
+      const [, host, port] = /^(.*):(\d+)$/s.exec(address)!;
+      return { nodeId: Number(nodeId), host, port: Number(port) };
+    });
+    const partitions = errorCode !== 0 ? [] : leaders.map((leaderId, partitionIndex) => {
+      const nodes = replicas ?? [leaderId];
+      return { errorCode: 0, partitionIndex, leaderId, replicaNodes: nodes, isrNodes: nodes };
+    });
+    const request = { topics: [{ name: "orders" }], allowAutoTopicCreation: isProducer };
+    const topics = [{ errorCode, name: "orders", topicId: ORDERS_ID, partitions }];
+    return this.call(time, "Metadata", 12, request, { brokers, topics });
+  }
+
+  /** Produces to `orders` by its topic ID, with `acks=all`. */
+  produce(time: number, options: ProduceOptions = {}): this {
+    const { partition: index = 0, errorCode = 0, throttleTimeMs = 0, latency } = options;
+    const record = { timestamp: 0n, value: new Uint8Array(options.recordBytes ?? 10) };
+    const records = encodePlainBatch({ records: Array(options.records ?? 1).fill(record) });
+    const topicData = [{ topicId: ORDERS_ID, partitionData: [{ index, records }] }];
+    const partitionResponses = [{ index, errorCode, baseOffset: 0n }];
+    const response = { responses: [{ topicId: ORDERS_ID, partitionResponses }], throttleTimeMs };
+    const request = { acks: -1, timeoutMs: 30_000, topicData };
+    return this.call(time, "Produce", 13, request, response, latency);
+  }
+
+  fetch(time: number, maxWaitMs: number, latency: number = maxWaitMs / 1_000): this {
+    const request = { maxWaitMs, minBytes: 1, topics: [] };
+    return this.call(time, "Fetch", 11, request, { responses: [] }, latency);
+  }
+}
+
+const ORDERS_ID = "AAECAwQFBgcICQoLDA0ODw";

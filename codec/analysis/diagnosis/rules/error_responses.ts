@@ -117,7 +117,7 @@ export class ErrorResponses implements Rule {
     if (body === undefined || HANDSHAKE_APIS.has(apiKey)) return;
     if (errors.length === 0) {
       const success = this.#successes.size > 0 && this.#successes.get(`${api} ${client}`);
-      // Metadata without topics says nothing about the topic that failed.
+      // Metadata without topics shows nothing about the topic that failed.
       const isEmpty = apiKey === ApiKey.Metadata && (body["topics"] as unknown[]).length === 0;
       if (success && !isEmpty) success.id = id;
     }

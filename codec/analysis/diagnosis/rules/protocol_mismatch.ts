@@ -178,7 +178,7 @@ export class ProtocolMismatch implements Rule {
         if (usesSasl && skippedHandshake) return { symptom: "missing-sasl" };
         return hasResponded || evidence.count === 1
           ? undefined
-          : { symptom, doubt: "this address never responded, and did not say why" };
+          : { symptom, doubt: "this address never responded, and reported no reason" };
       default:
         return { symptom };
     }

@@ -10,7 +10,7 @@ const MAX_WIDTH = 100;
 export const diagnoseCommand: Command = {
   name: "diagnose",
   operands: "FILE...",
-  summary: "Say what is wrong in a capture, and what to do about it.",
+  summary: "Report what is wrong in a capture, and what to do about it.",
   description: `Usage: kafka-wire diagnose [OPTIONS] FILE...
 
 Looks for wrong advertised listeners, brokers that are down or silent, rebalance storms, failed

@@ -1,0 +1,261 @@
+import { describe, expect, it } from "vitest";
+import type { Finding } from "../../../codec/analysis/mod.ts";
+import { connectCluster } from "../../../codec/client/mod.ts";
+import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
+import { explainRedirect, Metadata, parseRedirector } from "../../../mod.ts";
+import { diagnose, every, Scenario } from "./scenario.ts";
+
+const ONE = { brokers: { 1: "10.0.0.1:9092" } };
+const NAMES = { 1: "kafka-1:9092", 2: "kafka-2:9092", 3: "kafka-3:9092" };
+
+function summarise(findings: readonly Finding[]): string[] {
+  return findings.map(({ kind, title }) => `${kind}: ${title}`);
+}
+
+function readRule({ advice }: Finding): string {
+  return /\S+ => \S+$/.exec(advice)![0];
+}
+
+describe("unreachable-advertised-listener", () => {
+  it("suggests a redirect rule with which a client reaches the broker", async () => {
+    const scenario = new Scenario();
+    scenario.connect(0, "127.0.0.1:19092").metadata(0.1, { brokers: { 1: "172.17.0.2:9092" } });
+    scenario.addUnansweredAttempt(0.2, "172.17.0.2:9092");
+    const [finding] = await scenario.lastUntil(5).findProblems();
+    expect(finding!.title).toBe("Broker 1 advertises 172.17.0.2:9092, which clients cannot reach");
+
+    const dial = memoryDial(new FakeBroker({ nodeId: 1, host: "172.17.0.2", port: 9092 }));
+    const client = await connectCluster((target, ...rest) => {
+      if (target.host !== "127.0.0.1" || target.port !== 19_092) throw new Error("Unreachable");
+      return dial({ ...target, host: "172.17.0.2", port: 9092 }, ...rest);
+    }, { bootstrapServers: "127.0.0.1:19092", redirector: parseRedirector(readRule(finding!)) });
+    const { brokers } = await client.call(Metadata, { topics: [] }, { route: { node: 1 } });
+    await client.close();
+    expect(brokers[0]!.host).toBe("172.17.0.2");
+  });
+
+  it("writes a valid rule for any advertised host", async () => {
+    const hosts = [
+      "kafka",
+      "fd00:0:0:0:0:0:0:2",
+      "0.0.0.0",
+      "node",
+      "123456",
+      "a; * => evil",
+      "\n",
+    ];
+    for (const host of hosts) {
+      const scenario = new Scenario();
+      const link = scenario.connect(0, "[fd00::1]:19092");
+      for (const time of every(1, 4, 1)) link.metadata(time, { brokers: { 1: `${host}:9092` } });
+      const [finding] = await scenario.findProblems();
+      const rules = parseRedirector(readRule(finding!));
+      expect(explainRedirect(rules, { host, port: 9092, nodeId: 1 }).targets, host)
+        .toMatchObject([{ host: "fd00::1", port: 19_092 }]);
+    }
+  });
+
+  it("attributes failed attempts to the host name of the broker that the client needs", async () => {
+    const scenario = new Scenario();
+    scenario.connect(0, "10.0.0.1:9092").metadata(0.1, { brokers: NAMES, leaders: [1, 3] })
+      .produce(0.2);
+    for (const time of every(1, 3, 0.3)) scenario.addRefusedAttempt(time, "10.0.0.3:9092");
+    const findings = await scenario.findProblems();
+    expect(findings).toMatchObject([{
+      title: expect.stringContaining("3 advertises kafka-3:9092"),
+    }]);
+    expect(findings[0]!.detail).toContain("The evidence is indirect");
+    expect(parseRedirector(readRule(findings[0]!)).rules).toHaveLength(1);
+  });
+
+  it("suggests the bootstrap host for brokers that differ by port", async () => {
+    const scenario = new Scenario();
+    const state = { brokers: { 1: "a:9092", 2: "b:9093" }, leaders: [1, 2] };
+    const link = scenario.connect(0, "10.0.0.1:9092");
+    for (const time of every(1, 4, 1)) link.metadata(time, state);
+    expect((await scenario.findProblems()).map(readRule))
+      .toEqual(["a:9092 => 10.0.0.1:9092", "b:9093 => 10.0.0.1:9093"]);
+  });
+
+  it("reports a producer that looks up a name once and then sends nothing", async () => {
+    const scenario = new Scenario();
+    scenario.connect(0, "127.0.0.1:9092").metadata(0.1, { brokers: { 1: "kafka:9092" } });
+    expect(summarise(await scenario.lastUntil(10).findProblems())).toEqual([
+      "unreachable-advertised-listener: Broker 1 advertises kafka:9092, which clients never dialled",
+    ]);
+  });
+
+  it("accepts a name that leads to the broker, also through a forwarded port", async () => {
+    for (const advertised of ["kafka:9092", "localhost:29092", "203.0.113.1:9092"]) {
+      const scenario = new Scenario();
+      const link = scenario.connect(0, "10.0.0.1:9092");
+      for (const time of every(1, 4, 1)) link.metadata(time, { brokers: { 1: advertised } });
+      link.produce(5);
+      expect(await scenario.lastUntil(20).findProblems()).toEqual([]);
+    }
+  });
+
+  it("accepts an idle client, a monitoring tool and a capture of one broker", async () => {
+    const idle = new Scenario();
+    idle.connect(0, "10.0.0.1:9092").metadata(0.1, { brokers: { 1: "kafka:9092" } });
+    idle.connect(0.2, "10.0.0.1:9092");
+    const monitor = new Scenario();
+    const link = monitor.connect(0, "10.0.0.1:9092");
+    for (const time of every(1, 9, 1)) link.metadata(time, { brokers: NAMES, isProducer: false });
+    const oneBroker = new Scenario();
+    oneBroker.connect(0, "10.0.0.1:9092")
+      .metadata(0.1, { brokers: { ...ONE.brokers, 2: "10.0.0.2:9092" }, leaders: [2] });
+    for (const scenario of [idle, monitor, oneBroker]) {
+      expect(await scenario.lastUntil(20).findProblems()).toEqual([]);
+    }
+  });
+
+  it("accepts a client that tries IPv6 before IPv4", async () => {
+    for (
+      const [name, v6, v4] of [["localhost", "[::1]", "127.0.0.1"], ["k", "[fd00::1]", "10.0.0.1"]]
+    ) {
+      const scenario = new Scenario();
+      for (const time of every(1, 4)) {
+        scenario.addRefusedAttempt(time, `${v6}:9092`);
+        scenario.connect(time + 0.1, `${v4}:9092`)
+          .metadata(time + 0.2, { brokers: { 1: `${name}:9092` } }).produce(time + 0.3);
+      }
+      expect(await scenario.findProblems()).toEqual([]);
+    }
+  });
+});
+
+describe("broker-down", () => {
+  /** Two brokers with host names. The second one stops responding at 2 s. */
+  function stageOutage() {
+    const scenario = new Scenario();
+    const state = { brokers: NAMES, leaders: [1, 2], replicas: [1, 2] };
+    const first = scenario.connect(0, "[fd00::1]:9092").metadata(0.1, state).produce(0.2);
+    const second = scenario.connect(0.3, "[fd00::2]:9092").produce(1, { partition: 1 });
+    first.produce(2, { latency: 9 })
+      .metadata(11.1, { brokers: { 1: NAMES[1], 3: NAMES[3] }, leaders: [1, 1] });
+    return { scenario: scenario.lastUntil(15), second };
+  }
+
+  it("names a black-holed broker and its leaders, and does not blame the waiting one", async () => {
+    const { scenario, second } = stageOutage();
+    second.produce(2, { partition: 1, latency: Infinity }).close(7, "client");
+    scenario.addUnansweredAttempt(7.1, "[fd00::2]:9092");
+    const findings = await scenario.findProblems();
+    expect(summarise(findings)).toEqual([
+      "broker-down: Broker 2 at [fd00::2]:9092 (advertised as kafka-2:9092) went down",
+    ]);
+    expect(findings[0]!.detail).toContain("Leadership moved: orders-1 to broker 1.");
+  });
+
+  it("reports a broker that leaves the metadata although no client dials it again", async () => {
+    const { scenario, second } = stageOutage();
+    second.close(2, "server");
+    expect(await scenario.findProblems()).toMatchObject([{ kind: "broker-down" }]);
+  });
+
+  it("reports a frozen broker as unresponsive even after it has been fenced", async () => {
+    const { scenario, second } = stageOutage();
+    second.produce(2, { partition: 1, latency: Infinity });
+    expect(summarise(await scenario.findProblems()))
+      .toEqual([expect.stringMatching(/^unresponsive-broker: Broker 2 /)]);
+  });
+
+  it("recognises a forwarded port whose broker has stopped", async () => {
+    const scenario = new Scenario();
+    scenario.connect(0, "10.0.0.1:9092").metadata(0.1, ONE).close(1, "server");
+    for (const time of every(1, 3, 2)) {
+      scenario.connect(time, "10.0.0.1:9092", { handshake: false })
+        .call(time, "ApiVersions", 0, {}).close(time + 0.01, "server");
+    }
+    expect(await scenario.findProblems()).toMatchObject([{ kind: "broker-down" }]);
+  });
+
+  it("recognises a broker that died just before the capture by its removal", async () => {
+    const scenario = new Scenario();
+    scenario.connect(0, "10.0.0.1:9092")
+      .metadata(0.1, { brokers: { ...ONE.brokers, 2: "10.0.0.2:9092" }, leaders: [2] })
+      .metadata(6, ONE);
+    scenario.addRefusedAttempt(1, "10.0.0.2:9092");
+    expect(summarise(await scenario.findProblems()))
+      .toEqual(["broker-down: Broker 2 at 10.0.0.2:9092 is down"]);
+  });
+
+  it("reports a dead bootstrap server", async () => {
+    const scenario = new Scenario();
+    for (const time of every(1, 3)) scenario.addRefusedAttempt(time, "10.0.0.1:9092");
+    expect(summarise(await scenario.findProblems()))
+      .toEqual(["broker-down: No broker accepts connections at 10.0.0.1:9092"]);
+  });
+
+  it("accepts early clients, idle connections that are closed, and other services", async () => {
+    const scenario = new Scenario();
+    for (const time of every(1, 4)) scenario.addRefusedAttempt(time, "10.0.0.1:9092");
+    for (const time of every(1, 4)) scenario.addRefusedAttempt(time, "10.0.0.1:5432");
+    scenario.connect(5, "10.0.0.1:9092").metadata(5.1, ONE).produce(6).close(300, "server");
+    expect(await scenario.lastUntil(400).findProblems()).toEqual([]);
+  });
+});
+
+describe("unresponsive-broker", () => {
+  it("counts a long poll only from the end of its wait", async () => {
+    const scenario = new Scenario();
+    scenario.connect(0, "10.0.0.1:9092").metadata(0.1, ONE).fetch(1, 10_000, 15);
+    expect(await scenario.findProblems())
+      .toMatchObject([{ kind: "unresponsive-broker", start: 11, end: 16 }]);
+  });
+
+  it("reports a broker that is frozen for the whole capture", async () => {
+    const scenario = new Scenario();
+    for (const time of every(2, 3)) {
+      scenario.connect(time, "10.0.0.1:9092", { handshake: false })
+        .call(time, "ApiVersions", 0, {}).close(time + 2, "client");
+    }
+    expect(summarise(await scenario.findProblems()))
+      .toEqual(["unresponsive-broker: Broker 10.0.0.1:9092 did not respond for 6.0 s"]);
+  });
+
+  it("blames a slow Produce on the broker only if the partition has no other replica", async () => {
+    for (const [replicas, count] of [[[1], 1], [[1, 2], 0]] as const) {
+      const scenario = new Scenario();
+      scenario.connect(0, "10.0.0.1:9092").metadata(0.1, { ...ONE, replicas })
+        .produce(1, { latency: 8 });
+      expect(await scenario.findProblems()).toHaveLength(count);
+    }
+  });
+
+  it("accepts long polls and the requests that are queued behind them", async () => {
+    const scenario = new Scenario();
+    const member = { groupId: "g", memberId: "m", generationId: 1 };
+    scenario.connect(0, "10.0.0.1:9092").fetch(1, 20_000)
+      .call(2, "Metadata", 1, { topics: [] }, { brokers: [], topics: [] }, 19.01)
+      .call(22, "SyncGroup", 1, { ...member, assignments: [] })
+      .call(23, "Heartbeat", 1, member);
+    expect(await scenario.lastUntil(60).findProblems()).toEqual([]);
+  });
+
+  it("attributes the delay of a throttled client to its quota", async () => {
+    const scenario = new Scenario();
+    scenario.connect(0, "10.0.0.1:9092").metadata(0.1, ONE)
+      .produce(1, { throttleTimeMs: 8_000 }).produce(1.1, { latency: 8 });
+    expect(summarise(await scenario.findProblems()))
+      .toEqual(["throttled: Client app lost 8.0 s to a quota"]);
+  });
+
+  it("does not mistake packets that were not captured for silence", async () => {
+    const scenario = new Scenario();
+    const links = every(0, 3).map(() => scenario.connect(0, "10.0.0.1:9092"));
+    for (const time of every(0.6, 30, 1)) links[0]!.fetch(time, 500);
+    for (const time of every(0.6, 10, 1.2)) links[1]!.fetch(time, 500);
+    for (const time of every(0.6, 10, 1.2)) links[2]!.fetch(time, 500);
+    links[1]!.close(8, "client");
+    links[2]!.close(15, "client");
+    expect(await scenario.findProblems(({ time }) => time < 5 || time > 12)).toEqual([]);
+    const requestsOnly = await diagnose(scenario.toFile(({ from }) => from === "client"));
+    expect(requestsOnly.read())
+      .toMatchObject([{
+        kind: "incomplete-capture",
+        detail: expect.stringContaining("no responses"),
+      }]);
+  });
+});

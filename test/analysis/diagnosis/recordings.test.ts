@@ -1,0 +1,106 @@
+import { describe, expect, it } from "vitest";
+import { Diagnosis, formatDiagnosis } from "../../../codec/analysis/mod.ts";
+import { decodeCapture } from "../../../codec/capture/mod.ts";
+import { findErrors } from "../../../codec/client/mod.ts";
+import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { readRepoFile } from "../../support/read_file.ts";
+import { connectionEvent, request, response } from "../events.ts";
+import { HEALTHY, readCapture } from "./captures.ts";
+import { diagnose, listProblems } from "./scenario.ts";
+
+const truth: Record<string, { kind: string; mentions: string[] }> = JSON.parse(
+  new TextDecoder().decode(await readRepoFile("test/fixtures/captures/incidents/truth.json")),
+);
+
+describe("Diagnosis of recorded incidents", () => {
+  for (const [name, { kind, mentions }] of Object.entries(truth)) {
+    if (kind === "healthy") continue;
+    it(`reports ${kind} and nothing else for ${name}`, async () => {
+      const problems = listProblems(await diagnose(await readCapture(`incidents/${name}`)));
+      expect(problems.map(({ kind }) => kind)).toEqual([kind]);
+      const { title, detail } = problems[0]!;
+      for (const text of mentions) expect(`${title} ${detail}`).toContain(text);
+    });
+  }
+
+  it("reports the time of the freeze, and the leaders that moved", async () => {
+    const [freeze] = (await diagnose(await readCapture("incidents/frozen-broker.pcap.gz"))).read();
+    // The broker was stopped from 3.95 s to 10.98 s.
+    expect([Math.round(freeze!.start), Math.round(freeze!.end)]).toEqual([4, 11]);
+    const [kill] = (await diagnose(await readCapture("incidents/leader-killed.pcap.gz"))).read();
+    expect(kill!.detail).toContain("Leadership moved: orders-2 to broker 3.");
+  });
+
+  it("cites the rejected requests and their responses", async () => {
+    const events = decodeCapture(await readCapture("incidents/too-large.pcap.gz"), registry);
+    const diagnosis = new Diagnosis(events);
+    const expected = [];
+    for await (const event of events) {
+      if (
+        event.kind !== "message" ||
+        findErrors(event.message!).length === 0
+      ) continue;
+      expected.push(event.pairedWith, event.id);
+    }
+    expect(expected).toHaveLength(6);
+    expect(diagnosis.read()[0]!.events).toEqual(expected);
+  });
+
+  it("recognises failed logins with raw SASL tokens", async () => {
+    const problems = listProblems(await diagnose(await readCapture("broker-4.4/sasl-v0.pcap")));
+    expect(problems.map(({ title }) => title)).toEqual([
+      "Client old-python-plain failed to authenticate with SASL PLAIN",
+      "Client old-python-scram-sha-256 failed to authenticate with SASL SCRAM-SHA-256",
+    ]);
+  });
+
+  it("returns the same findings if it is also read along the way", async () => {
+    const file = await readCapture("incidents/frozen-broker.pcap.gz");
+    const events = decodeCapture(file, registry);
+    const diagnosis = new Diagnosis(events);
+    for await (const _event of events) diagnosis.read();
+    expect(diagnosis.read()).toEqual((await diagnose(file)).read());
+  });
+});
+
+describe("Diagnosis of healthy recordings", () => {
+  for (const name of HEALTHY) {
+    it(`reports no problem in ${name}`, async () => {
+      const diagnosis = await diagnose(await readCapture(name));
+      expect(listProblems(diagnosis)).toEqual([]);
+      expect(diagnosis.examined.responses).toBeGreaterThan(0);
+    });
+  }
+
+  it("does not let encrypted traffic pass for healthy", async () => {
+    const diagnosis = await diagnose(await readCapture("broker-4.4/tls.pcap"));
+    const text = formatDiagnosis(diagnosis.read(), diagnosis.examined).join("\n");
+    expect(text).toContain("4 TLS connections could not be decrypted.");
+    expect(text).toContain("No diagnosis is possible");
+  });
+});
+
+describe("Diagnosis limits", () => {
+  it("keeps a bounded number of findings, and reports that it left some out", () => {
+    const diagnosis = new Diagnosis();
+    diagnosis.add(connectionEvent());
+    const api = { apiKey: 12, apiName: "Heartbeat" };
+    for (let i = 0; i < 1_500; i++) {
+      const header = { correlationId: i, clientId: `client-${i}`, headerVersion: 1 };
+      diagnosis.add(request({ groupId: "g", memberId: "" }, { ...api, header, id: 2 * i }));
+      diagnosis.add(
+        response({ errorCode: 0, throttleTimeMs: 900 }, {
+          ...api,
+          header,
+          id: 2 * i + 1,
+          pairedWith: 2 * i,
+        }),
+      );
+    }
+    const findings = diagnosis.read();
+    expect(findings).toHaveLength(1_001);
+    expect(findings.at(-1)!.detail).toContain("left out to limit memory use");
+    expect(formatDiagnosis(findings, diagnosis.examined))
+      .toContain("Not shown: 995 more throttled findings. --json lists all.");
+  });
+});

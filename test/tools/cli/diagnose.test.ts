@@ -1,0 +1,32 @@
+import { describe, expect, it } from "vitest";
+import { readRepoFile } from "../../support/read_file.ts";
+import { runCli } from "./run_cli.ts";
+
+async function diagnose(name: string, ...options: string[]) {
+  const file = await readRepoFile(`test/fixtures/captures/incidents/${name}`);
+  return await runCli(["diagnose", ...options, "-"], { "-": file });
+}
+
+describe("kafka-wire diagnose", () => {
+  it("prints the diagnosis that the README and the guide show", async () => {
+    const { status, out, err } = await diagnose("wrong-advertised-listener.pcap");
+    expect([status, err]).toEqual([0, ""]);
+    for (const page of ["README.md", "docs/guide/diagnose.md"]) {
+      expect(new TextDecoder().decode(await readRepoFile(page))).toContain(out);
+    }
+  });
+
+  it("reports what it examined if nothing is wrong", async () => {
+    expect((await diagnose("healthy.pcap.gz")).out).toMatch(
+      /^No problems found\.\nExamined 218 requests/,
+    );
+  });
+
+  it("prints the findings as JSON", async () => {
+    const { findings, examined } = JSON.parse((await diagnose("quota.pcap.gz", "--json")).out);
+    expect(Object.keys(findings[0]))
+      .toEqual(["kind", "severity", "title", "detail", "advice", "start", "end", "events"]);
+    expect(findings[0].title).toBe("Client log-shipper lost 17.6 s to a quota");
+    expect(examined).toMatchObject({ connections: 4, brokers: 1 });
+  });
+});
