@@ -1,4 +1,5 @@
 import type { ResponseError } from "../protocol/response/find_errors.ts";
+import { escapeControls } from "../protocol/wire/escape.ts";
 import type { Route } from "./cluster/inputs.ts";
 import type { ConnectionPhase, RequestFailureReason } from "./connection/effects.ts";
 import type { Endpoint } from "./redirect/decision.ts";
@@ -12,9 +13,9 @@ import type { Endpoint } from "./redirect/decision.ts";
  * | `CALL_TIMEOUT` | The timeout of a call, a metadata refresh or `connectCluster` expired. |
  * | `CONNECTION_LOST` | The request was in flight when something else ended its connection. |
  * | `OUTCOME_UNKNOWN` | The request may have been applied, and it is not marked `idempotent`. |
- * | `RETRIES_EXHAUSTED` | No retries are left, or the failure is not retriable. |
+ * | `RETRIES_EXHAUSTED` | No retries are left, or the broker's error is not retriable. |
  * | `NODE_GONE` | The cluster has no node that matches the route. |
- * | `ALL_NODES_DOWN` | Every bootstrap server failed. |
+ * | `ALL_NODES_DOWN` | Every bootstrap server failed in a retriable way. |
  * | `QUEUE_FULL` | Too many calls are pending. |
  * | `FRAME_TOO_LARGE` | The request is larger than `receiveMaxFrameBytes`. |
  * | `ERROR_RESPONSE` | `throwOnError` or `callWithRetries` found an error code in a response. |
@@ -37,8 +38,9 @@ export type ClientErrorReason =
 /**
  * Thrown when a client cannot connect or authenticate, or when a call gets no response.
  *
- * It contains names, addresses and codes but no credentials or message contents, so it is safe to
- * log. `client.call` does not throw the error codes inside a response, but `throwOnError` does.
+ * It contains names, addresses and codes but no credentials or message contents, and control
+ * characters in its message are escaped, so it is safe to log. `client.call` does not throw the
+ * error codes inside a response, but `throwOnError` does.
  *
  * @example
  * ```ts
@@ -86,7 +88,7 @@ export class ClientError extends Error {
       & Partial<Omit<ClientError, "name" | "message" | "stack">>,
   ) {
     const { cause, ...properties } = details;
-    super(message, cause === undefined ? {} : { cause });
+    super(escapeControls(message), cause === undefined ? {} : { cause });
     for (const [name, value] of Object.entries(properties)) {
       if (value !== undefined) Object.assign(this, { [name]: value });
     }

@@ -106,11 +106,13 @@ export class Broker extends Nodes {
   /** The port of the PLAINTEXT listener. */
   readonly port: number;
   /** The ports of the other listeners. */
-  readonly ports: Readonly<Record<"controller" | "ssl" | "saslPlaintext" | "saslSsl", number>>;
+  readonly ports: Readonly<
+    Record<"controller" | "ssl" | "saslPlaintext" | "saslSsl" | "mutualTls", number>
+  >;
 
   /** Starts a broker, after downloading Kafka if necessary. */
   static async start(environment: Environment = {}): Promise<Broker> {
-    const basePort = await findBasePort([2, 3, 4, 5, 6]);
+    const basePort = await findBasePort([2, 3, 4, 5, 6, 7]);
     const broker = new Broker(await createDirectory(), basePort, environment);
     await broker.runScript(["up", "single"]);
     return broker;
@@ -124,6 +126,7 @@ export class Broker extends Nodes {
       ssl: basePort + 4,
       saslPlaintext: basePort + 5,
       saslSsl: basePort + 6,
+      mutualTls: basePort + 7,
     };
   }
 

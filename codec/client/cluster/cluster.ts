@@ -23,6 +23,7 @@
 
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { throwOnErrors } from "../../protocol/options/validate.ts";
+import { LENIENT_DECODING } from "../connection/calls.ts";
 import type { ConnectionEffect, ResponseEvent } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
 import { findConflicts } from "../connection/settings.ts";
@@ -108,6 +109,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #state: "open" | "draining" | "closed" = "open";
   /** Whether `allNodesDown` has been emitted since a connection last became ready. */
   #hasReportedOutage = false;
+  /** Whether a node may have `hasRejectedClient` set. It saves a loop for each call. */
+  #hasRejections = false;
 
   /**
    * Creates a cluster that knows only its bootstrap addresses. It starts with its first input.
@@ -173,6 +176,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#cache.createView();
   }
 
+  /** @internal If every node has rejected the credentials, the failure of one of them. */
+  get rejection(): Node["lastFailure"] {
+    const nodes = this.#cache.knownNodes;
+    return nodes.every((node) => node.hasRejectedClient) ? nodes[0]!.lastFailure : null;
+  }
+
   get #nextDeadlineMs(): number {
     const connectionMs = this.#pool.findNextDue()?.deadlineMs ?? Infinity;
     return Math.min(this.#engine.timers.deadlineMs, connectionMs);
@@ -190,6 +199,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "call":
         if (this.#state === "draining") return { ok: false, reason: "DRAINING" };
         if (this.#queue.get(input.id)) return { ok: false, reason: "DUPLICATE_ID" };
+        this.#forgetRejections();
         this.#dispatcher.start(input);
         break;
       case "abortCall": {
@@ -201,6 +211,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         this.#schedule.useTopics(input.topics);
         break;
       case "refreshMetadata":
+        this.#forgetRejections();
         this.#schedule.forceRefresh(input.id);
         break;
       case "setRedirector":
@@ -220,6 +231,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         this.#close();
     }
     return OK;
+  }
+
+  #forgetRejections(): void {
+    if (!this.#hasRejections) return;
+    this.#hasRejections = false;
+    for (const node of this.#cache.knownNodes) node.hasRejectedClient = false;
   }
 
   #applyRedirector(redirector: Redirector | null): void {
@@ -334,7 +351,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     }
     let response;
     try {
-      response = call.api.decodeResponse(event.body, event.apiVersion);
+      response = call.api.decodeResponse(event.body, event.apiVersion, LENIENT_DECODING);
       addTopicNames(call.api, call.sentMessage, response, (id) => this.#cache.findTopicName(id));
     } catch (error) {
       return this.#dispatcher.handleDecodeError(call, error);
@@ -361,7 +378,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     connection.isForAnyNode = false;
     connection.invalidatedBy = null;
     const node = this.#cache.findNode(connection.nodeId);
-    if (node && !connection.isRetired) node.lastFailure = null;
+    if (node && !connection.isRetired) {
+      node.lastFailure = null;
+      node.hasRejectedClient = false;
+    }
     for (const other of this.#cache.knownNodes) {
       // A bootstrap address of the wrong kind becomes ready before it fails. If that cleared the
       // others, two such addresses would never be reported as down.
@@ -374,7 +394,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     connection.isForAnyNode = false;
     if (ORDERLY_DISCONNECTS.includes(event.reason)) return;
     const node = this.#recordFailure(connection, event);
-    if (node) node.isDown = true;
+    if (node) {
+      node.isDown = true;
+      node.hasRejectedClient = event.reason === "AUTH_FAILED" ||
+        event.reason === "SASL_UNSUPPORTED";
+      this.#hasRejections ||= node.hasRejectedClient;
+    }
     this.#updater.handleDisconnect();
     if (event.detail.code === `ERROR_${ErrorCode.REBOOTSTRAP_REQUIRED}`) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap

@@ -4,6 +4,7 @@ import {
   FindCoordinator,
   type FindCoordinatorResponse,
 } from "../../protocol/messages/find-coordinator.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 import { findCommonVersion, hasResponse } from "../connection/calls.ts";
 import type { RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
@@ -325,6 +326,7 @@ export class Dispatcher {
     for (const call of this.#queue.all()) {
       if (haveAllFailed ? this.#queue.isInFlight(call) : !backlog?.calls.has(call)) continue;
       call.cause = failure?.reason ?? call.cause;
+      call.nodeId ??= connection.nodeId;
       this.fail(call, "RETRIES_EXHAUSTED", failure?.detail.message);
     }
   }
@@ -485,6 +487,8 @@ export class Dispatcher {
         if (reason === "CALL_TIMEOUT") this.#queue.reroute(waiting);
         else {
           waiting.errorCode = errorCode;
+          waiting.cause = cause ?? waiting.cause;
+          waiting.nodeId ??= nodeId;
           this.fail(waiting, reason, `FindCoordinator failed: ${detail}`);
         }
       }
@@ -499,7 +503,7 @@ export class Dispatcher {
       ...(cause !== undefined && { cause }),
       ...(errorCode !== undefined && { errorCode }),
       ...(nodeId !== undefined && nodeId >= 0 && { nodeId }),
-      detail,
+      detail: escapeControls(detail),
       ...(failure && { connectionFailure: failure.detail }),
       ...thrown,
     });

@@ -6,6 +6,7 @@ import { EndpointType } from "../../protocol/enums.ts";
 import { DescribeCluster } from "../../protocol/messages/describe-cluster.ts";
 import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
+import { LENIENT_DECODING } from "../connection/calls.ts";
 import { isStaleMetadataError } from "./error_codes.ts";
 import type { ClusterNode, ClusterPartition } from "./view.ts";
 
@@ -42,7 +43,7 @@ export const BROKER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
     return Metadata.encodeRequest({ topics, allowAutoTopicCreation: version < 4 }, version);
   },
   decodeResponse(body: Uint8Array, version: number) {
-    const response = Metadata.decodeResponse(body, version);
+    const response = Metadata.decodeResponse(body, version, LENIENT_DECODING);
     const topics: TopicMetadata[] = [];
     const failedTopics: string[] = [];
     for (const { errorCode, name, topicId, partitions } of response.topics) {
@@ -74,7 +75,7 @@ export const CONTROLLER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
       version,
     ),
   decodeResponse(body: Uint8Array, version: number) {
-    const response = DescribeCluster.decodeResponse(body, version);
+    const response = DescribeCluster.decodeResponse(body, version, LENIENT_DECODING);
     const nodes = response.brokers.map((node) => ({ ...node, nodeId: node.brokerId, pod: null }));
     return {
       ...response,

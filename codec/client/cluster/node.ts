@@ -18,6 +18,11 @@ export class Node {
   lastFailure: { readonly reason: FailureReason; readonly detail: FailureDetail } | null = null;
   /** Whether a connection to this node has failed since any connection last became ready. */
   isDown = false;
+  /**
+   * Whether it has rejected the credentials since the last call or refresh. It is then not tried
+   * again in the background, which could lock the account.
+   */
+  hasRejectedClient = false;
   /** Whether its last metadata response was unusable. Other nodes are then preferred. */
   sentUnusableMetadata = false;
   #pod: string | null = null;

@@ -40,6 +40,7 @@ export class NodeSelector {
       const node = nodes[(start + i) % nodes.length]!;
       const connection = this.#pool.find(node.id);
       if (!connection || connection.state === "idle") {
+        if (node.hasRejectedClient) continue;
         if (node.nextAttemptMs > nowMs) nextAttemptMs = Math.min(nextAttemptMs, node.nextAttemptMs);
         else if (!idle || node.lastAttemptMs < idle.lastAttemptMs) idle = node;
       } else if (connection.state !== "backoff") {
@@ -58,7 +59,7 @@ export class NodeSelector {
     if (connecting) this.#engine.wakeBy("slowConnect", this.#waitLimitMs(connecting));
     else if (idle) this.#connect(idle);
     else if (nextAttemptMs < Infinity) this.#engine.wakeBy("retry", nextAttemptMs);
-    else if (!hasBusyNode) return "none";
+    else if (!hasBusyNode && !nodes.every((node) => node.hasRejectedClient)) return "none";
     return "wait";
   }
 

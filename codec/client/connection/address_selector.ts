@@ -1,3 +1,5 @@
+import { escapeControls } from "../../protocol/wire/escape.ts";
+import { formatAddress } from "../machine/address.ts";
 import { type Candidate, type ResolvedDecision, resolveDecision } from "../redirect/candidates.ts";
 import type {
   Endpoint,
@@ -231,17 +233,17 @@ export class AddressSelector {
   /** Adds the advertised and the dialled address to a failure. */
   describe({ message, code }: Failure): FailureDetail {
     const { advertised, dialled, excludedCount, options: { nodeId, addressFamily } } = this;
-    let where = `advertised ${advertised.host}:${advertised.port}`;
+    let where = `advertised ${formatAddress(advertised)}`;
     if (nodeId !== null) where = `node ${nodeId} ${where}`;
     if (dialled && (dialled.host !== advertised.host || dialled.port !== advertised.port)) {
-      where += `, dialled ${dialled.host}:${dialled.port}`;
+      where += `, dialled ${formatAddress(dialled)}`;
     }
     const excluded = excludedCount > 0
       ? ` (address.family=${addressFamily} excluded ${excludedCount} of the addresses)`
       : "";
     return {
-      ...(code !== undefined && { code }),
-      message: `${where}: ${message}${excluded}`,
+      ...(code !== undefined && { code: escapeControls(code) }),
+      message: escapeControls(`${where}: ${message}${excluded}`),
       advertised,
       ...(dialled && { dialled }),
     };

@@ -1,5 +1,5 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import { type Api, DecodeError, EncodeError } from "../../protocol/wire/mod.ts";
+import { type Api, DecodeError, type DecodeOptions, EncodeError } from "../../protocol/wire/mod.ts";
 import type { VersionTable } from "./effects.ts";
 import type { SendCommand } from "./inputs.ts";
 import { selectVersion } from "./topic_ids.ts";
@@ -53,6 +53,12 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   };
 }
 
+/** Accepts what the Java client accepts in a response, because not every broker is Apache Kafka. */
+export const LENIENT_DECODING: DecodeOptions = {
+  allowTrailingBytes: true,
+  replaceInvalidUtf8: true,
+};
+
 /** Returns whether a broker responds to a request, which it does unless it is Produce with acks=0. */
 export function hasResponse(api: { readonly key: number }, message: unknown): boolean {
   return api.key !== ApiKey.Produce || Object(message).acks !== 0;
@@ -70,7 +76,8 @@ export function findCommonVersion(
 }
 
 /**
- * Decodes the body of a `response` event, using the version of its request.
+ * Decodes the body of a `response` event, using the version of its request. Like the Java client, it
+ * ignores trailing bytes and replaces invalid UTF-8.
  *
  * @throws {DecodeError} If the body is malformed, or the event belongs to another API.
  */
@@ -79,7 +86,9 @@ export function readResponse<Req, Res>(api: Api<Req, Res>, event: {
   readonly apiVersion: number;
   readonly body: Uint8Array;
 }): Res {
-  if (event.apiKey === api.key) return api.decodeResponse(event.body, event.apiVersion);
+  if (event.apiKey === api.key) {
+    return api.decodeResponse(event.body, event.apiVersion, LENIENT_DECODING);
+  }
   throw new DecodeError({
     reason: "unsupported-version",
     subject: `${api.name}Response`,

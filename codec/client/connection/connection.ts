@@ -25,6 +25,7 @@
 //   SaslSession        authentication and reauthentication
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
 import { Engine, OK } from "../machine/engine.ts";
 import type { CommandResult, Machine, RejectionReason } from "../machine/machine.ts";
@@ -50,6 +51,7 @@ import {
   FAILURE_POLICIES,
   openFailure,
   protocolFailure,
+  tlsAlertFailure,
   tlsFailure,
 } from "./failure.ts";
 import { InFlightRequests, type InternalResponse } from "./in_flight_requests.ts";
@@ -236,7 +238,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const { state, requests } = this;
     const inFlight = requests.count;
     const isThrottled = state === "ready" && nowMs < requests.throttledUntilMs;
-    const isOpen = state === "ready" && !isThrottled && this.session.renewal === "none" &&
+    const isOpen = state === "ready" && !isThrottled && !this.session.needsRenewal &&
       inFlight < this.options.maxInFlightRequestsPerConnection && requests.isWritable;
     return { state, inFlight, isThrottled, isOpen };
   }
@@ -355,9 +357,12 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       }
       case "setupTimeout": {
         const elapsedMs = this.engine.nowMs - this.attemptStartMs;
-        const message = this.state === "ready"
+        let message = this.state === "ready"
           ? `reauthentication timed out after ${this.setupTimeoutMs} ms`
           : `connection setup timed out after ${elapsedMs} ms in state "${this.state}"`;
+        if (this.session.isWaitingForMechanism) {
+          message += ", while waiting for the token provider or SASL mechanism";
+        }
         return this.fail({ reason: "SETUP_TIMEOUT", message });
       }
       case "requestTimeout":
@@ -431,7 +436,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
     if (redirection.type === "invalid") {
       const { code, detail } = redirection;
-      engine.emit({ type: "redirectInvalid", attempt, code, detail });
+      engine.emit({ type: "redirectInvalid", attempt, code, detail: escapeControls(detail) });
       return this.fail({
         reason: "REDIRECT_INVALID",
         code,
@@ -441,7 +446,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     if (step !== "reject") return this.emitDecision(redirection, addresses.target);
     this.emitDecision(redirection, undefined);
     const message = redirection.type === "reject" ? redirection.message : ALL_ADDRESSES_REJECTED;
-    engine.emit({ type: "redirectRejected", attempt, message });
+    engine.emit({ type: "redirectRejected", attempt, message: escapeControls(message) });
     this.fail({ reason: "REDIRECT_REJECTED", message: `rejected by the redirector: ${message}` });
   }
 
@@ -566,7 +571,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     if (this.engine.nowMs < requests.throttledUntilMs) {
       return { ok: false, reason: "THROTTLED", untilMs: requests.throttledUntilMs };
     }
-    if (this.session.renewal !== "none") return reject("REAUTHENTICATING");
+    if (this.session.needsRenewal) return reject("REAUTHENTICATING");
     const range = this.versions[command.apiKey];
     if (!range) return reject("UNSUPPORTED_VERSION");
     if (command.apiVersion < range.min || command.apiVersion > range.max) {
@@ -635,7 +640,11 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   /** Handles the broker closing the socket, which is routine if the connection is idle. */
   private handleRemoteClose(action: "close" | "none", code: string | undefined): void {
-    if (this.state === "ready" && !this.isBusy) {
+    const rejection = tlsAlertFailure(code);
+    if (rejection) {
+      // In TLS 1.3 the broker checks the client's certificate after the client's handshake is over.
+      this.fail({ ...rejection, action });
+    } else if (this.state === "ready" && !this.isBusy) {
       const message = "the broker closed an idle connection";
       this.fail({ reason: "PEER_IDLE_CLOSE", code, message, action });
     } else {
@@ -649,6 +658,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
    */
   private fail(failure: Failure): void {
     const { engine, history, state } = this;
+    failure = this.session.explain(failure);
     const { reason } = failure;
     const policy = FAILURE_POLICIES[reason];
     const duringSetup = SETUP_STATES.includes(state);

@@ -114,11 +114,29 @@ export function tlsFailure(
       : `the certificate of ${verifyName} is not trusted: ${code}`;
     return { reason: "TLS_IDENTITY", code, message };
   }
+  const rejection = tlsAlertFailure(code);
+  if (rejection) return rejection;
   if (NOT_TLS_CODES.includes(code)) {
     const message = "the listener does not use TLS; check the tls option";
     return { reason: "TLS_HANDSHAKE", code: "PEER_NOT_TLS", message };
   }
   return { reason: "TLS_HANDSHAKE", code, message: `the TLS handshake failed: ${code}` };
+}
+
+/** Matches OpenSSL's codes for a received alert, such as `ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE`. */
+const TLS_ALERT_CODE = /^ERR_SSL_(?:SSLV3|SSL\/TLS|TLSV13?)_(?:ALERT_)?(\w+)$/;
+/** The alerts that report a fault or a shutdown, not a rejection (RFC 8446, section 6). */
+const TRANSIENT_ALERTS = ["close_notify", "user_cancelled", "internal_error", "bad_record_mac"];
+
+/** Returns the failure for a code that stands for a TLS alert with which the broker rejects a client. */
+export function tlsAlertFailure(code: string | undefined): Failure | undefined {
+  const alert = TLS_ALERT_CODE.exec(code ?? "")?.[1]!.toLowerCase();
+  if (alert === undefined || TRANSIENT_ALERTS.includes(alert)) return undefined;
+  let hint = "it may require a client certificate that it trusts (tls.cert and tls.key)";
+  if (alert === "protocol_version") hint = "it supports none of the client's TLS versions";
+  if (alert === "unrecognized_name") hint = "it does not know the TLS server name";
+  const message = `the broker rejected the connection with the TLS alert ${alert}; ${hint}`;
+  return { reason: "AUTH_FAILED", code, message };
 }
 
 /** The broker closed or reset the socket. */

@@ -3,6 +3,7 @@ import { FrameReader } from "../../protocol/frame/frame_reader.ts";
 import { encodeRequestHeader } from "../../protocol/messages/request-header.ts";
 import { decodeResponseHeader } from "../../protocol/messages/response-header.ts";
 import { type Api, DecodeError, type DecodeOptions, Reader } from "../../protocol/wire/mod.ts";
+import { LENIENT_DECODING } from "./calls.ts";
 import type { RequestFailureReason } from "./effects.ts";
 import type { ConnectionEngine } from "./engine.ts";
 import { type Failure, protocolFailure } from "./failure.ts";
@@ -313,7 +314,7 @@ export class InFlightRequests {
 function decodePrefix<T>(decode: (options: DecodeOptions) => T): { message: T; length: number } {
   let reader: Reader | undefined;
   const message = decode({
-    allowTrailingBytes: true,
+    ...LENIENT_DECODING,
     reader: (bytes, options) => reader = new Reader(bytes, options),
   });
   return { message, length: reader!.position };

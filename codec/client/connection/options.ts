@@ -34,7 +34,7 @@ export interface ConnectionSettings {
   readonly negotiation?: "required" | "skip";
   /** Which of the resolved addresses to try. Default `"any"`. */
   readonly addressFamily?: AddressFamily;
-  /** Caps the throttle time that a broker can impose (KIP-219). By default there is no cap. */
+  /** Caps the throttle time that a broker can impose (KIP-219). `null` removes the cap. Default 300000. */
   readonly throttleMaxMs?: number | null;
   /** The time that `drain` waits for in-flight requests. Defaults to `requestTimeoutMs`. */
   readonly drainTimeoutMs?: number;

@@ -1,7 +1,9 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { SaslAuthenticate } from "../../protocol/messages/sasl-authenticate.ts";
 import { SaslHandshake } from "../../protocol/messages/sasl-handshake.ts";
-import { findCommonVersion } from "./calls.ts";
+import { DecodeError, Reader } from "../../protocol/wire/mod.ts";
+import { readInt16, readNullableBytes, readNullableString } from "../../protocol/wire/read.ts";
+import { findCommonVersion, LENIENT_DECODING } from "./calls.ts";
 import type { VersionTable } from "./effects.ts";
 import type { ConnectionEngine } from "./engine.ts";
 import { driverFailure, type Failure } from "./failure.ts";
@@ -10,7 +12,14 @@ import type { InputOf } from "./inputs.ts";
 import type { ResolvedSasl } from "./settings.ts";
 import type { StepResult } from "./version_negotiator.ts";
 
-const MAX_BROKER_MESSAGE_LENGTH = 255;
+const MAX_BROKER_MESSAGE_LENGTH = 1_000;
+/** Renewal starts at least this long before the session expires, so that requests arrive in time. */
+const MIN_RENEWAL_MARGIN_MS = 1_000;
+/** With the margin, this leaves the one second that Kafka requires between reauthentications. */
+const MIN_LIFETIME_MS = 2_000;
+const MAX_LIFETIME_MS = 2_147_483_647;
+/** Ends an exchange in which neither side ever finishes. Real mechanisms need fewer than 10. */
+const MAX_ROUNDS = 100;
 
 /** An authentication in progress. */
 interface Exchange {
@@ -20,6 +29,10 @@ interface Exchange {
   readonly version: number | undefined;
   /** The session lifetime that the broker returned, or 0 if the session does not expire. */
   lifetimeMs: number;
+  /** Returns the password or bearer token that was sent. A function hides it from `console.log`. */
+  getSecret?: () => string | undefined;
+  /** The broker's reason for rejecting an OAUTHBEARER token. */
+  rejection?: string;
 }
 
 /** Authenticates with SASL, and tracks when the session must be renewed (KIP-368). */
@@ -51,6 +64,15 @@ export class SaslSession {
     return this.exchange?.waitingFor === "broker" && this.exchange.version === undefined;
   }
 
+  get isWaitingForMechanism(): boolean {
+    return this.exchange?.waitingFor === "mechanism";
+  }
+
+  /** Whether requests have to wait. After a pause of the process, the timer has not fired yet. */
+  get needsRenewal(): boolean {
+    return this.renewal !== "none" || this.engine.nowMs >= this.renewAtMs;
+  }
+
   /** Starts an authentication by sending SaslHandshake. */
   start(versions: VersionTable): void {
     const version = findCommonVersion(SaslAuthenticate, versions);
@@ -68,34 +90,78 @@ export class SaslSession {
     this.requests.sendInternal(SaslHandshake, { mechanism }, handshakeVersion);
   }
 
-  /** @throws {DecodeError} If the response is malformed. */
+  /** @throws {DecodeError} If the response is malformed and has no error code. */
   handleResponse({ request: { apiKey, apiVersion }, body }: InternalResponse): StepResult {
-    if (apiKey === SaslHandshake.key) {
-      const { errorCode, mechanisms } = this.requests.decodeInternal(
-        SaslHandshake,
-        body,
-        apiVersion,
-      );
-      if (errorCode === ErrorCode.NONE) return this.evaluateChallenge(null);
-      const enabled = mechanisms.join(", ") || "none";
-      return saslFailure(
-        errorCode,
-        `the broker rejected SASL mechanism ${
-          this.options!.mechanism
-        }; enabled mechanisms: ${enabled}`,
-      );
+    try {
+      return apiKey === SaslHandshake.key
+        ? this.handleHandshake(body, apiVersion)
+        : this.handleAuthenticate(body, apiVersion);
+    } catch (error) {
+      // Both responses start with the error code, and a rejection counts whatever follows it.
+      const errorCode = body.length < 2 ? ErrorCode.NONE : readInt16(new Reader(body), "errorCode");
+      if (!(error instanceof DecodeError) || errorCode === ErrorCode.NONE) throw error;
+      return this.toFailure(errorCode, null);
     }
-    const response = this.requests.decodeInternal(SaslAuthenticate, body, apiVersion);
-    if (response.errorCode !== ErrorCode.NONE) {
-      return saslFailure(response.errorCode, response.errorMessage ?? "authentication failed");
-    }
-    this.exchange!.lifetimeMs = Number(response.sessionLifetimeMs);
-    return this.handleBrokerToken(response.authBytes);
+  }
+
+  private handleHandshake(body: Uint8Array, version: number): StepResult {
+    const { errorCode, mechanisms } = this.requests.decodeInternal(SaslHandshake, body, version);
+    if (errorCode === ErrorCode.NONE) return this.evaluateChallenge(null);
+    const { mechanism } = this.options!;
+    const enabled = `enabled mechanisms: ${mechanisms.join(", ") || "none"}`;
+    const text = errorCode === ErrorCode.ILLEGAL_SASL_STATE && this.renewal === "none"
+      ? "the listener does not use SASL; remove the sasl option or use another port"
+      : `the broker rejected SASL mechanism ${mechanism}; ${enabled}`;
+    return this.toFailure(errorCode, text);
+  }
+
+  private handleAuthenticate(body: Uint8Array, version: number): StepResult {
+    const { errorCode, errorMessage, authBytes, sessionLifetimeMs } = this.requests.decodeInternal(
+      SaslAuthenticate,
+      replaceNullToken(body, version),
+      version,
+    );
+    if (errorCode !== ErrorCode.NONE) return this.toFailure(errorCode, errorMessage);
+    // As in the Java client, the lifetime may be in any response of the exchange.
+    if (sessionLifetimeMs > 0) this.exchange!.lifetimeMs = Number(sessionLifetimeMs);
+    return this.handleBrokerToken(authBytes);
   }
 
   handleBrokerToken(token: Uint8Array): StepResult {
-    this.exchange!.round++;
-    return this.evaluateChallenge(token);
+    const exchange = this.exchange!;
+    if (exchange.rejection !== undefined) return this.toFailure(undefined, null);
+    if (++exchange.round > MAX_ROUNDS) {
+      return this.toFailure(undefined, `the SASL exchange has more than ${MAX_ROUNDS} rounds`);
+    }
+    if (this.options!.mechanism !== "OAUTHBEARER" || token.length === 0) {
+      return this.evaluateChallenge(token);
+    }
+    // This is an error challenge, which the client acknowledges (RFC 7628, section 3.2.3).
+    exchange.rejection = `the broker rejected the token: ${new TextDecoder().decode(token)}`;
+    return this.sendToken(Uint8Array.of(1));
+  }
+
+  /** Returns the broker's rejection if that is why it has disconnected or stopped responding. */
+  explain(failure: Failure): Failure {
+    const isConsequence = this.exchange?.rejection !== undefined &&
+      failure.reason !== "AUTH_FAILED" && failure.reason !== "INVALIDATED";
+    return isConsequence ? { ...failure, ...this.toFailure(undefined, null) } : failure;
+  }
+
+  private toFailure(errorCode: number | undefined, brokerText: string | null): Failure {
+    const { rejection, getSecret } = this.exchange!;
+    let text = rejection ?? (brokerText || "authentication failed");
+    if (rejection && brokerText && !rejection.includes(brokerText)) text += `; ${brokerText}`;
+    const secret = getSecret?.();
+    if (secret) text = text.replaceAll(secret, "[redacted]");
+    text = text.slice(0, MAX_BROKER_MESSAGE_LENGTH);
+    if (errorCode === undefined) return { reason: "AUTH_FAILED", code: "MECHANISM", message: text };
+    const isUnsupported = errorCode === ErrorCode.UNSUPPORTED_SASL_MECHANISM;
+    return {
+      reason: isUnsupported ? "SASL_UNSUPPORTED" : "AUTH_FAILED",
+      code: `ERROR_${errorCode}`,
+      message: `${text} (error ${errorCode})`,
+    };
   }
 
   /** Handles the driver's reply to an `evaluateChallenge` action. */
@@ -106,8 +172,7 @@ export class SaslSession {
     if (report.type === "saslToken") {
       return report.done ? this.finish() : this.sendToken(report.token);
     }
-    const message = `authentication failed: ${report.message}`;
-    return { reason: "AUTH_FAILED", code: "MECHANISM", message };
+    return this.toFailure(undefined, `authentication failed: ${report.message}`);
   }
 
   private evaluateChallenge(challenge: Uint8Array | null): StepResult {
@@ -127,6 +192,8 @@ export class SaslSession {
   private sendToken(token: Uint8Array): "pending" {
     const exchange = this.exchange!;
     exchange.waitingFor = "broker";
+    // Some brokers quote invalid credentials in their error message.
+    if (exchange.round === 0) exchange.getSecret = () => findSecret(token);
     if (exchange.version === undefined) this.requests.sendRawToken(token);
     else this.requests.sendInternal(SaslAuthenticate, { authBytes: token }, exchange.version);
     return "pending";
@@ -136,10 +203,12 @@ export class SaslSession {
     const { lifetimeMs } = this.exchange!;
     this.clear();
     if (lifetimeMs > 0) {
-      // Like the Java client, renew after 85 to 95 % of the lifetime.
       const { nowMs, random } = this.engine;
-      this.renewAtMs = nowMs + Math.trunc(lifetimeMs * (0.85 + 0.1 * random.draw()));
-      this.expiresAtMs = nowMs + lifetimeMs;
+      const clampedMs = Math.min(Math.max(lifetimeMs, MIN_LIFETIME_MS), MAX_LIFETIME_MS);
+      // Like the Java client, renew after 85 to 95 % of the lifetime.
+      const delayMs = Math.trunc(clampedMs * (0.85 + 0.1 * random.draw()));
+      this.renewAtMs = nowMs + Math.min(delayMs, clampedMs - MIN_RENEWAL_MARGIN_MS);
+      this.expiresAtMs = nowMs + clampedMs;
     }
     return "done";
   }
@@ -174,13 +243,21 @@ export class SaslSession {
   }
 }
 
-function saslFailure(errorCode: number, text: string): Failure {
-  // The text comes from the broker and ends up in logs, so limit it and remove control characters.
-  const safeText = text.slice(0, MAX_BROKER_MESSAGE_LENGTH).replace(/\p{Cc}/gu, "?");
-  const isUnsupported = errorCode === ErrorCode.UNSUPPORTED_SASL_MECHANISM;
-  return {
-    reason: isUnsupported ? "SASL_UNSUPPORTED" : "AUTH_FAILED",
-    code: `ERROR_${errorCode}`,
-    message: `${safeText} (error ${errorCode})`,
-  };
+/** Returns the password of a PLAIN token, or the bearer token of an OAUTHBEARER token. */
+function findSecret(token: Uint8Array): string | undefined {
+  const text = new TextDecoder().decode(token);
+  return text.split("\0")[2] ?? /auth=Bearer ([!-~]+)/.exec(text)?.[1];
+}
+
+/** Returns a SaslAuthenticate response with empty `authBytes` in place of null, which is invalid. */
+function replaceNullToken(body: Uint8Array, version: number): Uint8Array {
+  const isCompact = version >= SaslAuthenticate.flexibleFrom!;
+  const reader = new Reader(body, LENIENT_DECODING, "SaslAuthenticateResponse");
+  readInt16(reader, "errorCode");
+  readNullableString(reader, "errorMessage", isCompact);
+  const { position } = reader;
+  if (readNullableBytes(reader, "authBytes", isCompact) !== null) return body;
+  const copy = new Uint8Array(body);
+  copy.set(isCompact ? [1] : [0, 0, 0, 0], position);
+  return copy;
 }

@@ -111,7 +111,7 @@ export const CONNECTION_SETTINGS: SettingsTable<ConnectionSettings> = /* @__PURE
   receiveMaxFrameBytes: setting("receive.max.frame.bytes", anInteger(4), 104_857_600),
   negotiation: setting("negotiation", oneOf("required", "skip"), "required"),
   addressFamily: setting("address.family", oneOf("any", "first", 4, 6), "any"),
-  throttleMaxMs: setting("throttle.max.ms", nullable(anInteger(1)), null),
+  throttleMaxMs: setting("throttle.max.ms", nullable(anInteger(1)), 300_000),
   drainTimeoutMs: setting(
     "drain.timeout.ms",
     anInteger(1),

@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ApiVersions } from "../../protocol/messages/api-versions.ts";
+import { ApiVersions, type ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
 import type { VersionTable } from "./effects.ts";
 import type { Failure } from "./failure.ts";
 import type { InFlightRequests, InternalResponse } from "./in_flight_requests.ts";
@@ -52,16 +52,27 @@ export class VersionNegotiator {
     this.requests.sendInternal(ApiVersions, message, version, timeoutMs);
   }
 
+  /** Like the Java client, falls back to version 0, in which some brokers always respond. */
+  private decode(body: Uint8Array, version: number): ApiVersionsResponse & { version: number } {
+    try {
+      return { version, ...this.requests.decodeInternal(ApiVersions, body, version) };
+    } catch (error) {
+      try {
+        return { version: 0, ...ApiVersions.decodeResponse(body, 0) };
+      } catch {
+        throw error;
+      }
+    }
+  }
+
   /** @throws {DecodeError} If the response is malformed. */
   handleResponse({ request, body }: InternalResponse): StepResult {
     // A broker that does not know the request's version responds with version 0 (KIP-511).
     const isUnsupported = body.length >= 2 &&
       (body[0]! << 8 | body[1]!) === ErrorCode.UNSUPPORTED_VERSION;
-    const version = isUnsupported ? 0 : request.apiVersion;
-    const { errorCode, apiKeys, throttleTimeMs } = this.requests.decodeInternal(
-      ApiVersions,
+    const { version, errorCode, apiKeys, throttleTimeMs } = this.decode(
       body,
-      version,
+      isUnsupported ? 0 : request.apiVersion,
     );
     // Before version 2, the broker delays the response instead (KIP-219).
     if (version >= 2) this.requests.throttle(throttleTimeMs);

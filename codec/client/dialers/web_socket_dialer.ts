@@ -1,4 +1,5 @@
 import { ClientError } from "../client_error.ts";
+import { bracketIPv6 } from "../machine/address.ts";
 import { abortable } from "./abortable.ts";
 import type { Dialer, DialTarget, Duplex } from "./dialer.ts";
 import { BUFFER_BYTES, pushDuplex } from "./push_duplex.ts";
@@ -45,7 +46,7 @@ const DRAIN_POLL_MS = 5;
  * Failures have the code `NOT_ENCRYPTED`, `TEXT_FRAME`, or the close code, such as `CLOSE_1006`.
  *
  * @param WebSocket The runtime's `WebSocket` class, or a compatible one.
- * @param getUrl Returns the URL of the tunnel to a broker.
+ * @param getUrl Returns the URL of the tunnel to a broker. An IPv6 `host` is in brackets.
  * @example
  * ```ts ignore
  * import { connectCluster, webSocketDialer } from "kafka-wire/client";
@@ -66,7 +67,7 @@ export function webSocketDialer(
   return {
     capabilities: { tlsNames: false },
     async open(target, signal) {
-      const url = getUrl(target);
+      const url = getUrl({ ...target, host: bracketIPv6(target.host) });
       if (target.tls && !/^wss:/i.test(url)) {
         throw new ClientError(
           "The tls option is set. Use a wss: URL for the tunnel.",

@@ -1,4 +1,5 @@
 import { ClientError } from "../client_error.ts";
+import { bracketIPv6, formatAddress } from "../machine/address.ts";
 import { abortable } from "./abortable.ts";
 import type { Dialer, Duplex } from "./dialer.ts";
 import { untrustedCertificate } from "./tls.ts";
@@ -43,10 +44,11 @@ export function workersDialer(
   return {
     async open({ host, address, port }, signal) {
       const options = { secureTransport: "starttls", allowHalfOpen: true } as const;
-      const socket = connect({ hostname: address ?? host, port }, options);
+      // The runtime joins the host and the port with a colon, so IPv6 needs brackets.
+      const socket = connect({ hostname: bracketIPv6(address ?? host), port }, options);
       return await waitUntilOpen(socket, signal, (cause) => {
         const details = { reason: "UNREACHABLE", code: "CONNECT_FAILED", cause } as const;
-        return new ClientError(`Cannot connect to ${host}:${port}.`, details);
+        return new ClientError(`Cannot connect to ${formatAddress({ host, port })}.`, details);
       });
     },
     async secure(duplex, { serverName, verifyName }, signal) {

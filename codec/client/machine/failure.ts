@@ -12,7 +12,7 @@
  * | `TLS_HANDSHAKE` | The TLS handshake failed. |
  * | `TLS_IDENTITY` | The broker's certificate is untrusted or is for another host. |
  * | `SASL_UNSUPPORTED` | The broker has not enabled the SASL mechanism. |
- * | `AUTH_FAILED` | SASL authentication failed. |
+ * | `AUTH_FAILED` | SASL authentication failed, or the broker rejected the client with a TLS alert. |
  * | `NEGOTIATION_FAILED` | The broker returned an error for ApiVersions. |
  * | `CLUSTER_MISMATCH` | The address leads to another cluster or node (KIP-1242). |
  * | `REQUEST_TIMEOUT` | A request received no response in time. |

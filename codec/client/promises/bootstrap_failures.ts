@@ -28,16 +28,23 @@ export class BootstrapFailures {
     return !retry || ![...this.#failures.values()].some(({ reason }) => isRetriable(reason));
   }
 
-  /** Returns `failure` with each server's error in its message and the last one's details. */
+  /**
+   * Returns `failure` with each server's error in its message and the last one's details. If all
+   * servers are down and one has failed in a way that is not retriable, that is the reason.
+   */
   addTo(failure: Failure): Failure {
     const all = [...this.#failures.values()];
-    const last = all.at(-1);
+    const fatal = all.filter(({ reason }) => !isRetriable(reason)).at(-1);
+    const last = fatal ?? all.at(-1);
     if (!last) return failure;
     const lines = all.slice(-MAX_SERVERS_IN_MESSAGE)
       .map(({ detail }) => detail.message.replace(/\.$/, ""));
     if (all.length > lines.length) lines.push(`and ${all.length - lines.length} more`);
     const { code, advertised, dialled } = last.detail;
     const why = `${failure.why}. Connection failures: ${lines.join("; ")}`;
-    return { ...failure, why, lastFailure: last.reason, code, advertised, dialled };
+    const isReason = fatal &&
+      (failure.reason === "ALL_NODES_DOWN" || failure.reason === fatal.reason);
+    const reasons = isReason ? { reason: fatal.reason } : { lastFailure: last.reason };
+    return { ...failure, why, ...reasons, code, advertised, dialled };
   }
 }

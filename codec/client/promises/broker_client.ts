@@ -14,6 +14,7 @@ import type { ConnectionOptions } from "../connection/options.ts";
 import { CONNECTION_OPTIONS, CONNECTION_SETTINGS } from "../connection/settings.ts";
 import { addTopicIds, addTopicNames, listRequiredLookups } from "../connection/topic_ids.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
+import { formatAddress } from "../machine/address.ts";
 import { applyDefaults } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/decision.ts";
 import { CallQueue } from "./call_queue.ts";
@@ -321,7 +322,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
       ...failure,
       why: detail
         ? withLastFailure(failure.why, detail.message)
-        : `broker ${host}:${port}: ${failure.why}`,
+        : `broker ${formatAddress(this.#advertised)}: ${failure.why}`,
     });
   }
 }

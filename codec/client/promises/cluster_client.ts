@@ -14,6 +14,7 @@ import type { ClusterOptions } from "../cluster/options.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
+import { isRetriable } from "../connection/failure.ts";
 import { aRedirector } from "../connection/settings.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
@@ -188,6 +189,9 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
     if (this.isClosing) failure = CLOSED;
     else if (this.#bootstrapFailures?.shouldGiveUp(this.config.retry ?? false)) {
       failure = { reason: "ALL_NODES_DOWN", why: "no bootstrap server is usable" };
+    } else if (this.#refreshes.size > 0 && this.#machine.rejection) {
+      const { reason, detail: { message, ...details } } = this.#machine.rejection;
+      failure = { reason, why: message, ...details };
     }
     if (failure) { for (const operation of this.#refreshes) this.fail(operation, failure); }
     return Infinity;
@@ -224,8 +228,14 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
     } else {
       const { code, advertised, dialled, message } = connectionFailure ?? {};
       const why = withLastFailure(detail, message);
-      const details = { nodeId, errorCode, lastFailure: cause, code, advertised, dialled };
-      this.fail(call, { reason, sent, why, ...details });
+      const details = { sent, why, nodeId, errorCode, code, advertised, dialled };
+      // A failure that is never retried has the same reason as in a broker client.
+      const isFatal = reason === "RETRIES_EXHAUSTED" && cause !== undefined &&
+        cause !== "CONNECTION_LOST" && cause !== "DECODE" && !isRetriable(cause);
+      this.fail(call, {
+        ...details,
+        ...(isFatal ? { reason: cause } : { reason, lastFailure: cause }),
+      });
     }
   }
 

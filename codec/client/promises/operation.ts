@@ -1,7 +1,7 @@
 // The promises that a client has returned, with their timeouts and abort signals.
 
 import { type Api, isBytes } from "../../protocol/wire/mod.ts";
-import { hasResponse } from "../connection/calls.ts";
+import { hasResponse, LENIENT_DECODING } from "../connection/calls.ts";
 import { STALL_GRACE_MS, STALL_THRESHOLD_MS } from "../machine/engine.ts";
 import type { CallOptions } from "./options.ts";
 
@@ -80,7 +80,7 @@ export class Call extends Operation {
       ...(api.topicIds && { topicIds: api.topicIds }),
       // Only a message with topic IDs can differ from the caller's, which need not be an object.
       encodeRequest: (sent, version) => this.#encode(api, api.topicIds ? sent : message, version),
-      decodeResponse: (body, version) => api.decodeResponse(body, version),
+      decodeResponse: (body, version) => api.decodeResponse(body, version, LENIENT_DECODING),
     };
   }
 

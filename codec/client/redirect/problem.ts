@@ -1,4 +1,5 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 
 const MAX_QUOTED_LENGTH = 100;
 
@@ -24,7 +25,7 @@ export function quote(value: unknown): string {
   if (typeof value === "function") return "a function";
   if (typeof value !== "string") return String(value);
   const isLong = value.length > MAX_QUOTED_LENGTH;
-  return JSON.stringify(isLong ? `${value.slice(0, MAX_QUOTED_LENGTH)}…` : value);
+  return escapeControls(JSON.stringify(isLong ? `${value.slice(0, MAX_QUOTED_LENGTH)}…` : value));
 }
 
 /** A part of a rule: a selector's key, a target's index, `"tls"`, or `"rule"` for all of it. */

@@ -11,6 +11,7 @@ import type {
   IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit,
 } from "../../protocol/messages/incremental-alter-configs.ts";
 import { anInteger, validateOptions } from "../../protocol/options/validate.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 import {
   CONFIG_KEYS,
   HEARTBEAT_INTERVAL,
@@ -167,7 +168,7 @@ export class ClientConfigStore {
    */
   #checkChange(change: IncrementalAlterConfigsRequestAlterableConfig): string | undefined {
     const { name, configOperation, value } = change;
-    if (!isConfigKey(name)) return `Unknown client config ${name.slice(0, 99)}`;
+    if (!isConfigKey(name)) return `Unknown client config ${escapeControls(name.slice(0, 99))}`;
     if (configOperation === ConfigOperation.DELETE) return undefined;
     if (configOperation !== ConfigOperation.SET) {
       return `Unsupported operation ${configOperation} for ${name}. Use SET or DELETE.`;

@@ -1,4 +1,5 @@
 import type { Engine } from "../../client/machine/engine.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { DynamicConfigEffect, EventOf } from "./effects.ts";
 import type { ConfigEntry, StartCommand } from "./inputs.ts";
 import {
@@ -205,7 +206,10 @@ function parseAcks(text: string): number | undefined {
   return ["-1", "0", "1"].includes(normalized) ? Number(normalized) : undefined;
 }
 
-/** Keeps only 12 characters, because in V8 a longer slice retains the whole original string. */
+/**
+ * Returns a broker's text for an event. Of a long text it keeps only 12 characters, because in V8 a
+ * longer slice retains the whole original string.
+ */
 function truncate(text: string): string {
-  return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, 12)}…` : text;
+  return escapeControls(text.length > MAX_TEXT_LENGTH ? `${text.slice(0, 12)}…` : text);
 }

@@ -6,6 +6,7 @@ import { randomSeed } from "../../client/promises/options.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
 import { validateOptions } from "../../protocol/options/validate.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 import { EncodeError } from "../../protocol/wire/mod.ts";
 import { DynamicConfig } from "./dynamic_config.ts";
 import type { DynamicConfigEffect, DynamicConfigEvent } from "./effects.ts";
@@ -180,7 +181,9 @@ class Follower implements ConfigFollower {
       const response = await this.#client.call(DescribeConfigs, request, { idempotent: true });
       return toDescribedReport(response);
     } catch (error) {
-      if (!(error instanceof EncodeError)) return { type: "describeFailed", reason: `${error}` };
+      if (!(error instanceof EncodeError)) {
+        return { type: "describeFailed", reason: escapeControls(`${error}`) };
+      }
       // Encoding fails only if the broker supports no version of DescribeConfigs.
       const { resourceType, resourceName } = action;
       const errorCode = ErrorCode.UNSUPPORTED_VERSION;

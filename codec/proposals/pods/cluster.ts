@@ -2,6 +2,7 @@
 
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { anInteger, type Check, invalidOption, required } from "../../protocol/options/validate.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 
 /** A registered broker. */
 export interface PodBroker {
@@ -83,7 +84,7 @@ export function rejectDuplicates(setting: string, keys: readonly (number | strin
   const seen = new Set<number | string>();
   for (const key of keys) {
     if (seen.has(key)) {
-      const message = `${JSON.stringify(key)} is listed twice`;
+      const message = `${escapeControls(JSON.stringify(key))} is listed twice`;
       throw new OptionsError([{ level: "error", code: "DUPLICATE", setting, message }]);
     }
     seen.add(key);

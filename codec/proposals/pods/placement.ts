@@ -1,4 +1,5 @@
 import { aBoolean, anInteger, required, validateOptions } from "../../protocol/options/validate.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 import {
   anArray,
   indexBrokers,
@@ -108,7 +109,7 @@ export class PlacementError extends RangeError {
     details: PlacementError["details"],
     message: string,
   ) {
-    super(message);
+    super(escapeControls(message));
     this.reason = reason;
     this.details = details;
   }

@@ -1,6 +1,7 @@
 // The library's one option validator. Callers may write plain JavaScript, so every public function
 // that takes options declares a check for each of them and rejects names that it does not know.
 
+import { escapeControls } from "../wire/escape.ts";
 import { type OptionIssue, OptionsError } from "./options_error.ts";
 import { suggestNames } from "./suggest.ts";
 
@@ -94,7 +95,9 @@ function describeValue(value: unknown, secret: boolean): string {
   if (value instanceof Promise) return "a promise";
   if (typeof value === "object") return "an object";
   if (secret || typeof value === "function") return `a ${typeof value}`;
-  if (typeof value === "string") return JSON.stringify(value.slice(0, MAX_SHOWN_LENGTH));
+  if (typeof value === "string") {
+    return escapeControls(JSON.stringify(value.slice(0, MAX_SHOWN_LENGTH)));
+  }
   return typeof value === "bigint" ? `${value}n` : String(value);
 }
 

@@ -187,10 +187,12 @@ describe("Connection SASL failures", () => {
     conn.replyToken({ errorCode: 58, errorMessage: "no" });
     expect(JSON.stringify(conn.allOf("disconnected"))).not.toMatch(/alice-secret/);
   });
-  it("truncate the broker's message and replace its control characters", () => {
+  it("truncate the broker's message and escape its control characters", () => {
     const conn = saslConnection(PLAIN);
     conn.replyToken({ errorCode: 58, errorMessage: `a\nb\x1b${"x".repeat(999)}` });
-    expect(conn.lastEvent("disconnected").detail.message).toMatch(/: a\?b\?x{251} \(error 58\)$/);
+    expect(conn.lastEvent("disconnected").detail.message).toMatch(
+      /: a\\u000ab\\u001bx{996} \(error 58\)$/,
+    );
   });
   it("count as setup failures if the broker closes the connection", () => {
     const conn = inHandshake(PLAIN);
@@ -211,6 +213,121 @@ describe("Connection SASL failures", () => {
       phase: "sasl",
       detail: { code: "DECODE" },
     });
+  });
+});
+
+describe("Connection with a broker other than Apache Kafka", () => {
+  const V1 = { ...BROKER_VERSIONS, 36: { min: 0, max: 1 } };
+  const respond = (hex: string, versions = BROKER_VERSIONS) => {
+    const conn = inHandshake(PLAIN, versions);
+    conn.replyHandshake();
+    const body = fromHex(`00000002 ${hex}`);
+    conn.receive(concat(sizePrefix(body.length), body));
+    return conn;
+  };
+  it("accepts null auth bytes and trailing bytes", () => {
+    expect(respond("00 0000 00 00 0000000000000000 00").state).toBe("negotiating");
+    expect(respond("0000 ffff ffffffff 0000000000000000 abcd", V1).state).toBe("negotiating");
+  });
+  it("reports a rejection whose message is missing, empty, truncated or not UTF-8", () => {
+    const rest = "ffffffff 0000000000000000";
+    for (
+      const [hex, text] of [
+        [`ffff ${rest}`, "authentication failed"],
+        [`0000 ${rest}`, "authentication failed"],
+        ["", "authentication failed"],
+        [`0003 6e6fff ${rest}`, "no\ufffd"],
+      ]
+    ) {
+      expect(respond(`003a ${hex}`, V1).lastEvent("disconnected")).toMatchObject({
+        reason: "AUTH_FAILED",
+        detail: { message: expect.stringContaining(`: ${text} (error 58)`) },
+      });
+    }
+  });
+  it("accepts ApiVersions version 0 in response to a newer version", () => {
+    const conn = openingConnection();
+    conn.opened();
+    conn.replyVersions(BROKER_VERSIONS, 0, 0);
+    expect(conn.lastEvent("ready").versions).toEqual(BROKER_VERSIONS);
+  });
+  it("removes the password from a message that quotes it", () => {
+    const conn = saslConnection(PLAIN);
+    conn.replyToken({ errorCode: 58, errorMessage: "alice-secret is wrong" });
+    expect(conn.lastEvent("disconnected").detail.message).toContain(": [redacted] is wrong");
+  });
+  it("keeps a session lifetime from an earlier round", () => {
+    const conn = saslConnection(NO_JITTER);
+    for (const [round, sessionLifetimeMs] of [10_000n, 0n].entries()) {
+      conn.report("saslToken", { round, token: text("t") });
+      conn.replyToken({ sessionLifetimeMs });
+    }
+    conn.report("saslToken", { round: 2, token: text(""), done: true });
+    conn.replyVersions();
+    expect(conn.nextTimer.timer).toBe("reauthentication");
+  });
+  it("ends an exchange that never finishes", () => {
+    const conn = saslConnection();
+    for (let round = 0; round <= 100; round++) {
+      conn.report("saslToken", { round, token: text("t") });
+      conn.replyToken();
+    }
+    expect(conn.lastEvent("disconnected").detail.message).toContain("more than 100 rounds");
+  });
+});
+
+describe("Connection after an OAUTHBEARER error challenge", () => {
+  const endings: Record<string, (conn: Harness) => unknown> = {
+    "returns an error": (conn) => conn.replyToken({ errorCode: 58 }),
+    "reports success": (conn) => conn.replyToken(),
+    "disconnects": (conn) => conn.report("peerClosed", {}),
+    "stops responding": (conn) => conn.tickAtDeadline(),
+  };
+  for (const [ending, end] of Object.entries(endings)) {
+    it(`reports the challenge without the token if the broker ${ending}`, () => {
+      const conn = saslConnection({ sasl: { mechanism: "OAUTHBEARER" } });
+      conn.report("saslToken", { round: 0, token: text("n,,\x01auth=Bearer a.b.c\x01\x01") });
+      conn.replyToken({ authBytes: text('{"status":"invalid_token","token":"a.b.c"}') });
+      expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(Uint8Array.of(1));
+      end(conn);
+      const { reason, detail } = conn.lastEvent("disconnected");
+      expect(reason).toBe("AUTH_FAILED");
+      expect(detail.message).toContain('{"status":"invalid_token","token":"[redacted]"}');
+    });
+  }
+});
+
+describe("Connection after a TLS alert", () => {
+  const secured = () => {
+    const conn = openingConnection({ tls: true });
+    conn.opened();
+    return conn;
+  };
+  for (
+    const [code, alert] of [
+      ["ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED", "certificate_required"],
+      ["ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE", "bad_certificate"],
+      ["ERR_SSL_SSL/TLS_ALERT_HANDSHAKE_FAILURE", "handshake_failure"],
+      ["ERR_SSL_TLSV1_UNRECOGNIZED_NAME", "unrecognized_name"],
+    ] as const
+  ) {
+    it(`reports ${alert} as AUTH_FAILED during and after the handshake`, () => {
+      const [during, after] = [secured(), secured()];
+      during.report("secureFailed", { code });
+      after.report("secured", {});
+      after.report("peerClosed", { code });
+      for (const conn of [during, after]) {
+        expect(conn.lastEvent("disconnected")).toMatchObject({
+          reason: "AUTH_FAILED",
+          detail: { code, message: expect.stringContaining(`TLS alert ${alert};`) },
+        });
+      }
+    });
+  }
+  it("does not report internal_error as a rejection", () => {
+    const conn = secured();
+    conn.report("secureFailed", { code: "ERR_SSL_TLSV1_ALERT_INTERNAL_ERROR" });
+    expect(conn.lastEvent("disconnected").reason).toBe("TLS_HANDSHAKE");
   });
 });
 
@@ -375,6 +492,18 @@ describe("Connection reauthentication (KIP-368)", () => {
     expect(next).toBeGreaterThanOrEqual(conn.now + 8_500);
     expect(next).toBeLessThan(conn.now + 9_500);
   });
+  it("starts no sooner than after a second and no later than a timer allows", () => {
+    for (const lifetimeMs of [1n, 999n, 2_000n]) {
+      expect(due(plainConnection(NO_JITTER, lifetimeMs))).toBe(1_000);
+    }
+    const conn = plainConnection({ connectionsMaxIdleMs: -1 }, 2n ** 63n - 1n);
+    expect(due(conn)).toBeLessThan(2 ** 31);
+  });
+  it("rejects a request after a pause in which the session has expired", () => {
+    const conn = plainConnection(NO_JITTER, 10_000n);
+    conn.now = 20_000;
+    expect(conn.send(1)).toEqual({ ok: false, reason: "REAUTHENTICATING" });
+  });
   it("rejects requests from when it is due until it completes", () => {
     const conn = plainConnection({ ...NO_JITTER }, 10_000n);
     conn.sendAndFlush(1);
@@ -531,7 +660,7 @@ describe("Connection reauthentication (KIP-368)", () => {
   it("starts as soon as the connection is ready if it became due earlier", () => {
     const conn = saslConnection({ ...NO_JITTER, ...PLAIN });
     conn.replyToken({ sessionLifetimeMs: 1_000n });
-    expect(conn.tickAt(960)).toEqual([]);
+    expect(conn.tickAt(1_960)).toEqual([]);
     expect(conn.state).toBe("negotiating");
     expect(effectTypes(conn.replyVersions())).toEqual(["negotiating>ready", "ready", "write"]);
     expect(conn.lastRequest(SaslHandshakeServer).body.mechanism).toBe("PLAIN");

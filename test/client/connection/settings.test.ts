@@ -43,7 +43,7 @@ const SETTINGS: readonly (readonly [string, unknown, readonly unknown[], readonl
   ["receive.max.frame.bytes", 104_857_600, [4, MAX_INT32], [null, 3, ...NOT_POSITIVE]],
   ["negotiation", "required", ["required", "skip"], ["never", null]],
   ["address.family", "any", ["first", 4, 6], [5, "4", null]],
-  ["throttle.max.ms", null, [null, 1, MAX_INT32], NOT_POSITIVE],
+  ["throttle.max.ms", 300_000, [null, 1, MAX_INT32], NOT_POSITIVE],
   ["drain.timeout.ms", 30_000, [1, MAX_INT32], [null, ...NOT_POSITIVE]],
   ["expect.cluster.id", null, [null, "c", "", "123"], [1, true]],
   ["expect.node.id", null, [null, 0, MAX_INT32], [-1, "1", 1.5]],

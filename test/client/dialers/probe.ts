@@ -209,7 +209,8 @@ export class Probe {
   /** Returns the reason and code with which `connectBroker` fails. */
   async connectFailure(server: Server, options: Partial<BrokerOptions> = {}): Promise<unknown[]> {
     const port = this.#ports[server];
-    const error = await connectBroker(this.#dialer, { host: "localhost", port, ...options })
+    const dialer = { ...this.#dialer, requiresTls: false }; // Some of the servers have no TLS.
+    const error = await connectBroker(dialer, { host: "localhost", port, ...options })
       .then((client) => client.close(), (error) => error);
     if (!(error instanceof ClientError)) throw new Error(`Expected a ClientError, got ${error}.`);
     return [error.reason, error.code];

@@ -73,6 +73,13 @@ async function opened() {
 }
 
 describe("webSocketDialer.open", () => {
+  it("puts an IPv6 host in brackets", async () => {
+    const opening = dialer.open({ ...target, host: "::1" }, signal);
+    sockets.at(-1)!.open();
+    await opening;
+    expect(sockets.at(-1)!.url).toBe("ws://tunnel.example/[::1]/9092");
+  });
+
   it("connects to the tunnel URL and requests binary messages", async () => {
     const { socket } = await opened();
     expect([socket.url, socket.binaryType]).toEqual([

@@ -67,6 +67,14 @@ const names = { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] }
 const { signal } = new AbortController();
 
 describe("workersDialer.open", () => {
+  it("puts an IPv6 address in brackets", async () => {
+    const platform = new Platform();
+    const opening = workersDialer(platform.connect).open({ ...target, address: "::1" }, signal);
+    platform.socket.open();
+    await opening;
+    expect(platform.calls).toMatchObject([[{ hostname: "[::1]", port: 9093 }, {}]]);
+  });
+
   it("opens a STARTTLS socket to a host name or address", async () => {
     const platform = new Platform();
     const dialer = workersDialer(platform.connect);

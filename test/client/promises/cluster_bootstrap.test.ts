@@ -50,7 +50,7 @@ it("BootstrapFailures lists each server's latest failure in chronological order"
   const failure = { reason: "ALL_NODES_DOWN", why: "down" } as const;
   expect(failures.addTo(failure)).toMatchObject({
     why: "down. Connection failures: b: CONNECT_TIMEOUT; a: AUTH_FAILED",
-    lastFailure: "AUTH_FAILED",
+    reason: "AUTH_FAILED",
   });
   expect(after().addTo(failure)).toBe(failure);
 });

@@ -180,8 +180,7 @@ describe("connectCluster with SASL", () => {
       const world = withSasl({}, {}, {});
       const failure = await world.failure(world.connecting({ ...plain("wrong"), retry }));
       expect(world.clock.nowMs()).toBeLessThan(2_000);
-      expect(failure["reason"]).toBe("ALL_NODES_DOWN");
-      expect(failure["lastFailure"]).toBe("AUTH_FAILED");
+      expect(failure).toMatchObject({ reason: "AUTH_FAILED", code: "ERROR_58" });
       expect(JSON.stringify(failure)).not.toMatch(/wrong|secret/);
       expect(world.dialled.length).toBe(3);
       world.expectNothingLeft();
@@ -234,7 +233,7 @@ describe("connectCluster with SASL", () => {
       sasl: { mechanism: "PLAIN", start },
     };
     const connecting = world.connecting(options);
-    expect((await world.failure(connecting))["lastFailure"]).toBe("AUTH_FAILED");
+    expect((await world.failure(connecting))["reason"]).toBe("AUTH_FAILED");
     expect(String(await getRejection(connecting))).toContain("no ticket");
     world.expectNothingLeft();
   });

@@ -127,9 +127,9 @@ it("a redirector that throws fails only the calls to that node", async () => {
     route: { node: 2 },
     timeoutMs: 3_000,
   });
-  const { lastFailure } = await world.failure(call);
+  const { reason } = await world.failure(call);
   expect(String(await getRejection(call))).toContain("redirector failed");
-  expect(lastFailure).toBe("REDIRECT_INVALID");
+  expect(reason).toBe("REDIRECT_INVALID");
   await world.run(world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 } }));
   await world.end();
 });

@@ -1,0 +1,175 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { inspect } from "node:util";
+import { describe, expect, it } from "vitest";
+import { parseClusterProperties } from "../../codec/client/mod.ts";
+import { parsePropertiesFile } from "../../codec/client/properties/file.ts";
+import { parseJaasConfig } from "../../codec/client/properties/jaas.ts";
+import { OptionsError, readClientProperties } from "../../codec/node.ts";
+import { readPem } from "./dialers/loopback.ts";
+
+const directory = "build/properties";
+mkdirSync(directory, { recursive: true });
+
+function write(name: string, contents: string | Uint8Array): string {
+  writeFileSync(join(directory, name), contents);
+  return join(directory, name);
+}
+
+const read = (...lines: string[]) => readClientProperties(write("c.properties", lines.join("\n")));
+
+const [ca, cert, key] = ["ca", "client", "key"].map(readPem) as [string, string, string];
+const inline = (pem: string) => pem.trim().replaceAll("\n", " \\\n  ");
+const SSL = "security.protocol=SSL";
+const SASL = "security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-512";
+const JAAS = "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required";
+const USER = `${JAAS} username="alice" password="secret";`;
+
+// The expected values in these two groups are those of java.util.Properties and Kafka's JaasConfig.
+describe("parsePropertiesFile", () => {
+  it("reads separators, comments, escapes and continued lines like Java", () => {
+    const text = "a=1\r\n b : 2 \rc 3\n#d=4\\\ne\n!f=5\ng\\ h\\:=\\u00e4\\t\\q\\\\\n" +
+      "i=x\\\n   #y\\\n\nj==k\na=last\\";
+    expect(parsePropertiesFile(text))
+      .toEqual({ a: "last", b: "2 ", c: "3", e: "", "g h:": "ä\tq\\", i: "x#y", j: "=k" });
+  });
+
+  it("rejects an invalid Unicode escape with its line number", () => {
+    expect(() => parsePropertiesFile("a=1\nb=C:\\users")).toThrow("line 2 has an invalid \\u");
+  });
+});
+
+describe("parseJaasConfig", () => {
+  it("reads quotes, escapes, bare words and comments like Kafka", () => {
+    const text = String.raw`a.B /* c */ Required u = x-1.y p="a\"b\\c\101\n;//" q='"'; // end`;
+    expect(parseJaasConfig(text)).toEqual({
+      loginModule: "a.B",
+      options: new Map([["u", "x-1.y"], ["p", 'a"b\\cA\n;//'], ["q", '"']]),
+    });
+  });
+
+  it("rejects anything but one complete entry", () => {
+    const texts = [
+      "",
+      "a.B;",
+      "a.B required",
+      "a.B required u;",
+      'a.B required u="x;',
+      "a.B required u=;",
+    ];
+    for (const text of [...texts, "a.B required; a.C required;"]) {
+      expect([text, parseJaasConfig(text)]).toEqual([text, undefined]);
+    }
+  });
+});
+
+describe("readClientProperties", () => {
+  const sasl = { mechanism: "SCRAM-SHA-512", username: "alice", password: "secret" };
+
+  it("reads addresses, timeouts and credentials, and ignores producer settings", () => {
+    expect(read("\ufeffbootstrap.servers=b:1", "request.timeout.ms=5", "acks=all", SASL, USER))
+      .toEqual({ bootstrapServers: "b:1", requestTimeoutMs: 5, tls: true, sasl });
+  });
+
+  it("reads a delegation token", () => {
+    expect(read(SASL, USER.replace(";", ' tokenauth="true";')).sasl)
+      .toEqual({ ...sasl, delegationToken: true });
+  });
+
+  it("ignores the layers that security.protocol excludes, as the Java client does", () => {
+    const rest = ["sasl.mechanism=SCRAM-SHA-512", USER, "ssl.truststore.location=missing.jks"];
+    expect(read("security.protocol=PLAINTEXT", ...rest)).toEqual({ tls: false });
+    expect(read("security.protocol=sasl_plaintext", ...rest)).toEqual({ tls: false, sasl });
+  });
+
+  it("reads PEM stores inline, by location and by librdkafka's names", () => {
+    for (
+      const lines of [[
+        `ssl.truststore.certificates=${inline(ca + cert)}`,
+        `ssl.keystore.certificate.chain=${inline(cert)}`,
+        `ssl.keystore.key=${inline(key)}`,
+      ], [
+        `ssl.truststore.location=${write("trust.pem", `Alias name: a\n${ca}\n***\n${cert}`)}`,
+        `ssl.keystore.location=${write("store.pem", (key + cert).replaceAll("\n", "\r\n"))}`,
+        "ssl.keystore.type=PEM",
+      ], [
+        `ssl.ca.location=${write("ca.pem", ca + cert)}`,
+        `ssl.certificate.location=${write("cert.pem", cert)}`,
+        `ssl.key.location=${write("key.pem", key)}`,
+      ]]
+    ) {
+      expect(read(SSL, "ssl.key.password=p", ...lines).tls)
+        .toEqual({ ca: ca + cert, cert, key, passphrase: "p" });
+    }
+  });
+
+  it("reads the host name check and the TLS versions", () => {
+    const only = (version: string) => ({ minVersion: version, maxVersion: version });
+    expect([
+      "ssl.endpoint.identification.algorithm=",
+      "ssl.endpoint.identification.algorithm=HTTPS",
+      "ssl.protocol=TLSv1.2",
+      "ssl.enabled.protocols=TLSv1.3",
+      "ssl.enabled.protocols=TLSv1.2, TLSv1.3",
+    ].map((line) => read(SSL, line).tls))
+      .toEqual([{ verifyHostname: false }, true, only("TLSv1.2"), only("TLSv1.3"), true]);
+  });
+
+  it("uses the sasl option instead of the file's sasl properties", () => {
+    const path = write("oauth", "security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER");
+    const sasl = { mechanism: "OAUTHBEARER", token: () => "t" } as const;
+    expect(readClientProperties(path, { sasl })).toEqual({ tls: true, sasl });
+  });
+
+  const jks = write("a.jks", Uint8Array.of(0xfe, 0xed, 0xfe, 0xed, 0, 0, 0, 2));
+  const pkcs12 = write("a.p12", Uint8Array.of(0x30, 0x82, 0x04, 0x00));
+  const ERRORS: [lines: string[], setting: string, text: string][] = [
+    [["securty.protocol=SASL_SSL", USER], "security.protocol", "because sasl.jaas.config is set"],
+    [["security.protocol=TLS"], "security.protocol", 'found "TLS"'],
+    [["security.protocol=SASL_SSL"], "sasl.mechanism", "Kerberos"],
+    [[SASL, "sasl.mechanism=OAUTHBEARER"], "sasl.mechanism", "token provider"],
+    [[SASL], "sasl.jaas.config", "requires a username and a password"],
+    [[SASL, USER.slice(0, -1)], "sasl.jaas.config", "expected one entry"],
+    [[SASL, USER.replace("org.apache", "com.example")], "sasl.jaas.config", "expected one entry"],
+    [[SASL, USER, "sasl.login.class=a.B"], "sasl.login.class", "not supported"],
+    [
+      [SASL, USER.replace("secret", "${file:/secret:p}"), "config.providers=file"],
+      "sasl.jaas.config",
+      "config providers",
+    ],
+    [[SSL, "ssl.cipher.suites=TLS_AES_256_GCM_SHA384"], "ssl.cipher.suites", "not supported"],
+    [[SSL, "ssl.keystore.pasword=secret"], "ssl.keystore.pasword", "not supported"],
+    [[SSL, "security.providers=a.B"], "security.providers", "not supported"],
+    [[SSL, "ssl.enabled.protocols=TLSv1.1"], "ssl.enabled.protocols", "TLSv1.2 or TLSv1.3"],
+    [[SSL, "ssl.truststore.location=missing"], "ssl.truststore.location", '"missing": ENOENT'],
+    [
+      [SSL, `ssl.keystore.location=${inline(key)}`],
+      "ssl.keystore.location",
+      "cannot read the file",
+    ],
+    [[SSL, "ssl.keystore.key=secret"], "ssl.keystore.key", "no private key"],
+    [[SSL, `ssl.truststore.location=${jks}`], "ssl.truststore.location", "keytool -list -rfc"],
+    [[SSL, `ssl.keystore.location=${jks}`], "ssl.keystore.location", "keytool -importkeystore"],
+    [[SSL, `ssl.keystore.location=${pkcs12}`], "ssl.keystore.location", "Run `openssl pkcs12"],
+    [["a\0=\0b\0"], "properties file", "UTF-16"],
+  ];
+  for (const [lines, setting, text] of ERRORS) {
+    it(`rejects ${setting} with "${text}" and shows no credential`, async () => {
+      const error = await Promise.resolve().then(() => read(...lines)).catch((error) => error);
+      expect(error).toBeInstanceOf(OptionsError);
+      expect(error.issues).toMatchObject([{ setting, message: expect.stringContaining(text) }]);
+      expect(inspect(error)).not.toMatch(/secret|BEGIN/);
+    });
+  }
+});
+
+describe("parseClusterProperties", () => {
+  it("rejects TLS settings instead of ignoring them", () => {
+    for (
+      const [name, value] of [["ssl.truststore.location", "ca.pem"], ["ssl.ca.pem", ca]] as const
+    ) {
+      expect(() => parseClusterProperties({ "security.protocol": "SSL", [name]: value }))
+        .toThrow("readClientProperties()");
+    }
+  });
+});

@@ -1,0 +1,141 @@
+// Tests every way of logging in against a real broker, from Node and Deno.
+
+import { createPrivateKey } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import * as node from "../../codec/node.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { readPem } from "../client/dialers/loopback.ts";
+import { runDeno } from "../client/dialers/run.ts";
+import { Broker } from "./broker.ts";
+import { PASSPHRASE, type Report, runLogins, type Setup } from "./security/logins.ts";
+
+const broker = await Broker.start({
+  KAFKA_EXTRA: "listener.name.sasl_plaintext.scram-sha-256.connections.max.reauth.ms=3000",
+});
+
+const encryption = { cipher: "aes-256-cbc", passphrase: PASSPHRASE };
+const setup: Setup = {
+  ports: broker.ports,
+  ca: broker.ca,
+  cert: readPem("client"),
+  untrustedCert: readPem("cert"),
+  key: `${
+    createPrivateKey(readPem("key")).export({ type: "pkcs8", format: "pem", ...encryption })
+  }`,
+};
+
+const LOGINS = [
+  "PLAIN",
+  "SCRAM-SHA-256",
+  "SCRAM-SHA-512",
+  "OAUTHBEARER",
+  "a delegation token",
+  "a client certificate over TLSv1.2",
+  "a client certificate over TLSv1.3",
+  "a redirect from a name in the certificate",
+  "another name without verifyHostname",
+];
+
+const REJECTIONS: [name: string, reason: string, message: string][] = [
+  ["PLAIN with a wrong password", "AUTH_FAILED", "Invalid username or password"],
+  ["SCRAM-SHA-256 with a wrong password", "AUTH_FAILED", "invalid credentials"],
+  ["SCRAM-SHA-512 with a wrong password", "AUTH_FAILED", "invalid credentials"],
+  ["an expired token", "AUTH_FAILED", '{"status":"invalid_token"}'],
+  ["a wrong delegation token", "AUTH_FAILED", "invalid credentials"],
+  ["no client certificate over TLSv1.2", "AUTH_FAILED", "TLS alert"],
+  ["no client certificate over TLSv1.3", "AUTH_FAILED", "TLS alert"],
+  ["an untrusted client certificate over TLSv1.2", "AUTH_FAILED", "TLS alert"],
+  ["an untrusted client certificate over TLSv1.3", "AUTH_FAILED", "TLS alert"],
+  ["a redirect from another name", "TLS_IDENTITY", "not valid for other.example"],
+];
+
+// runDeno also checks that the program prints nothing else.
+const RUNTIMES: Record<string, () => Promise<Report>> = {
+  Node: () => runLogins(node, setup),
+  Deno: async () =>
+    JSON.parse(await runDeno("test/interop/security/logins_deno.ts", JSON.stringify(setup))),
+};
+
+for (const [runtime, run] of Object.entries(RUNTIMES)) {
+  describe(`broker and cluster clients on ${runtime}`, () => {
+    let report: Promise<Report> | undefined;
+    const getReport = () => report ??= run();
+
+    for (const name of LOGINS) {
+      it(`log in with ${name}`, async () => {
+        const expected = { reason: "OK", message: "", leaks: [] };
+        expect((await getReport()).logins[name]).toMatchObject([expected, expected]);
+      });
+    }
+
+    for (const [name, reason, text] of REJECTIONS) {
+      it(`fail once with ${reason} for ${name}`, async () => {
+        const expected = { reason, message: expect.stringContaining(text), attempts: 1, leaks: [] };
+        expect((await getReport()).logins[name]).toEqual([expected, expected]);
+      });
+    }
+
+    it("renew expiring tokens and sessions under load without losing a call", async () => {
+      for (const { calls, ...problems } of Object.values((await getReport()).renewals)) {
+        expect(problems).toEqual({ errors: [], disconnects: [] });
+        expect(calls).toBeGreaterThan(10);
+      }
+    });
+  });
+}
+
+describe("a client.properties file that Kafka's tools accept", () => {
+  const write = (name: string, text: string) => {
+    writeFileSync(join(broker.directory, name), text);
+    return join(broker.directory, name);
+  };
+  const inline = (pem: string) => pem.trim().replaceAll("\n", " \\\n  ");
+  const files = {
+    "SCRAM and an inline trust store": [
+      broker.ports.saslSsl,
+      "security.protocol=SASL_SSL",
+      "sasl.mechanism: SCRAM-SHA-512",
+      "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required \\",
+      "  username=alice password='alice\\u002dsecret';",
+      "ssl.truststore.type=PEM",
+      `ssl.truststore.certificates=${inline(setup.ca)}`,
+    ],
+    "a key store file": [
+      broker.ports.mutualTls,
+      "security.protocol=SSL",
+      "ssl.truststore.type=PEM",
+      `ssl.truststore.location=${write("ca.pem", setup.ca)}`,
+      "ssl.keystore.type=PEM",
+      `ssl.keystore.location=${write("client.pem", readPem("key") + setup.cert)}`,
+    ],
+  } as const;
+  for (const [name, [port, ...lines]] of Object.entries(files)) {
+    it(`logs in with ${name}`, async () => {
+      const address = `127.0.0.1:${port}`;
+      const path = write(
+        "client.properties",
+        [`bootstrap.servers=${address}`, ...lines].join("\n"),
+      );
+      const args = ["cluster-id", "--bootstrap-server", address, "--command-config", path];
+      const output = await broker.tool("cluster", ...args);
+      const options = node.readClientProperties(path);
+      for (
+        const client of [
+          await node.connectCluster(options),
+          await node.connectBroker({ host: "127.0.0.1", port, ...options }),
+        ]
+      ) {
+        expect(output).toContain((await client.call(Metadata, { topics: [] })).clusterId);
+        await client.close();
+      }
+    });
+  }
+});
+
+it("the test broker shuts down and stops listening", async () => {
+  await broker.stop();
+  await expect(node.connectBroker({ host: "127.0.0.1", port: broker.port }))
+    .rejects.toThrow("ECONNREFUSED");
+});
