@@ -130,7 +130,7 @@ const TRANSIENT_ALERTS = ["close_notify", "user_cancelled", "internal_error", "b
 
 /** Returns the failure for a code that stands for a TLS alert with which the broker rejects a client. */
 export function tlsAlertFailure(code: string | undefined): Failure | undefined {
-  const alert = TLS_ALERT_CODE.exec(code ?? "")?.[1]!.toLowerCase();
+  const alert = TLS_ALERT_CODE.exec(code ?? "")?.[1]?.toLowerCase();
   if (alert === undefined || TRANSIENT_ALERTS.includes(alert)) return undefined;
   let hint = "it may require a client certificate that it trusts (tls.cert and tls.key)";
   if (alert === "protocol_version") hint = "it supports none of the client's TLS versions";
