@@ -1,6 +1,12 @@
 // Finds errors, topics, partitions and groups in a decoded message of any API, by field name.
 
-import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../capture/event.ts";
+import type {
+  CaptureEvent,
+  MessageEvent,
+  RecordBatch,
+  UndecodableEvent,
+} from "../capture/event.ts";
+import { expandConsumerProtocol } from "../capture/kafka/consumer_protocol.ts";
 import {
   getTopicId,
   getTopicName,
@@ -10,6 +16,7 @@ import {
   visitTopics,
 } from "../capture/kafka/resources.ts";
 import { ApiKey } from "../protocol/catalog/constants.ts";
+import type { CoordinatorRecord } from "../protocol/records/mod.ts";
 import {
   findErrors as findResponseErrors,
   isErrorCodeField,
@@ -31,6 +38,33 @@ export function getFrameBody(event: FrameEvent): Struct | undefined {
   return (event.kind === "message" ? event.message : event.partial) as Struct | undefined;
 }
 
+/** Returns the message of a frame with its subscriptions and assignments decoded. */
+export function getExpandedBody(event: FrameEvent): Struct | undefined {
+  const body = getFrameBody(event);
+  return body && expandConsumerProtocol(event.apiName, body, event.request?.protocolType);
+}
+
+/** Returns a coordinator record with its subscriptions and assignments decoded. */
+export function expandCoordinatorRecord(record: CoordinatorRecord): CoordinatorRecord {
+  const { name, value } = record;
+  return { ...record, value: value && expandConsumerProtocol(name, value as Struct) };
+}
+
+/**
+ * Returns whether a frame lists finalized features without a valid epoch. Their levels are then
+ * meaningless (KIP-584).
+ */
+export function hasUnknownFeatureLevels(event: FrameEvent): boolean {
+  if (event.apiKey !== ApiKey.ApiVersions) return false;
+  const { finalizedFeatures: features, finalizedFeaturesEpoch: epoch } = getFrameBody(event) ?? {};
+  return Array.isArray(features) && features.length > 0 && Number(epoch) < 0;
+}
+
+/** Returns the number of records in batches. A legacy message set counts only if it was opened. */
+export function countRecords(batches: readonly RecordBatch[]): number {
+  return batches.reduce((sum, batch) => sum + (batch.count ?? batch.records?.length ?? 0), 0);
+}
+
 /** Returns the client software that an ApiVersions request reports (KIP-511), if any. */
 export function getClientSoftware(
   event: FrameEvent,
@@ -46,7 +80,7 @@ export function getClientSoftware(
  */
 export function getBodies(event: CaptureEvent): readonly object[] {
   if (event.kind === "message" || event.kind === "undecodable") {
-    const body = getFrameBody(event);
+    const body = getExpandedBody(event);
     return body ? [body] : [];
   }
   if (event.kind !== "record") return [];
@@ -54,7 +88,16 @@ export function getBodies(event: CaptureEvent): readonly object[] {
   if (metadata && "data" in metadata) return [metadata.data];
   if (control) return [control.data];
   if (!coordinator) return [];
-  return coordinator.value ? [coordinator.key, coordinator.value] : [coordinator.key];
+  const { key, value } = expandCoordinatorRecord(coordinator);
+  return value ? [key, value] : [key];
+}
+
+/** Returns the coordinator records in a Produce or Fetch message, as events of their own. */
+export function listRecordEvents(event: CaptureEvent): CaptureEvent[] {
+  if (event.kind !== "message") return [];
+  return (event.records ?? []).flatMap(({ batches }) => batches)
+    .flatMap(({ records = [] }) => records.filter(({ coordinator }) => coordinator))
+    .map((record) => ({ ...record, kind: "record", id: event.id, batch: event.id }));
 }
 
 /**

@@ -14,14 +14,15 @@ export {
   type ExportConnectionOptions,
 } from "./export/pcapng.ts";
 export { type FilterField, filterFields, filterKeywords } from "./filter/fields.ts";
-export { parseFilter } from "./filter/filter.ts";
+export { type FilterOptions, parseFilter } from "./filter/filter.ts";
 export type {
   GroupGeneration,
   GroupMember,
   GroupSummary,
   MembershipChange,
 } from "./groups/types.ts";
-export { formatEventAsJson } from "./ndjson.ts";
+export { formatEventAsJson, NdjsonFormatter } from "./ndjson.ts";
+export { type Payload, recognizePayload } from "./payload.ts";
 export { formatRequestLog } from "./request_log.ts";
 export { formatSummary } from "./summary/format_summary.ts";
 export { Summary } from "./summary/summary.ts";

@@ -1,7 +1,22 @@
 import type { CaptureEvent } from "../capture/event.ts";
+import { formatEndpoint } from "../capture/format.ts";
 import type { CaptureTime } from "../capture/packet.ts";
 import { formatBase64 } from "../protocol/wire/base64.ts";
+import type { CoordinatorRecord } from "../protocol/records/mod.ts";
 import { isBytes } from "../protocol/wire/mod.ts";
+import { ConnectionTable, type KnownConnection } from "./connection_table.ts";
+import {
+  countRecords,
+  expandCoordinatorRecord,
+  findErrors,
+  findGroups,
+  findTopics,
+  type FrameEvent,
+  getExpandedBody,
+  getThrottleTimeMs,
+  type Struct,
+} from "./event_fields.ts";
+import { recognizePayload } from "./payload.ts";
 import { toAscii } from "./text/bytes.ts";
 import { escapeControls } from "./text/strings.ts";
 
@@ -18,14 +33,61 @@ const ELEMENTS_PER_JOIN = 64;
 const PLAIN_STRING = /^[ !#-[\]-~]*$/;
 
 /**
- * Returns an event as one line of JSON, without a trailing newline. This is the format of
- * `kafka-wire decode --ndjson`.
+ * Formats the events of one capture as the lines of `kafka-wire decode --ndjson`.
+ *
+ * A line is that of {@linkcode formatEventAsJson}. For queries, every request and response also has
+ * these fields, each with one type or `null`:
+ *
+ * - `clientId`, and `clientAddress` and `serverAddress` as `address:port`;
+ * - `topics` and `groupIds`, which a response inherits from its request if it has none;
+ * - `error`, the name of the first error, and `errors`, a list of
+ *   `{ name, message, topic, partition, groupId, resource }`;
+ * - `throttleTimeMs`, `recordCount`, and the frame's `size` in bytes.
+ *
+ * If you skip events, still pass every `connection` event, because only those have the addresses.
+ */
+export class NdjsonFormatter {
+  readonly #connections = new ConnectionTable();
+
+  /** Returns an event as one line of JSON, without a trailing newline. */
+  format(event: CaptureEvent): string {
+    const connection = this.#connections.update(event);
+    const json = formatEventAsJson(event);
+    if (event.kind !== "message" && event.kind !== "undecodable") return json;
+    return `${json.slice(0, -1)},${formatStruct(getFlatFields(event, connection)).slice(1)}`;
+  }
+}
+
+function getFlatFields(event: FrameEvent, { client, server }: KnownConnection): object {
+  const errors = findErrors(event).map((error) => {
+    const { name, message, topic = null, partition = null, group = null, resource = null } = error;
+    return { name, message, topic, partition, groupId: group, resource };
+  });
+  const recordSets = event.kind === "message" ? event.records ?? [] : [];
+  return {
+    clientId: event.header.clientId ?? null,
+    clientAddress: client ? formatEndpoint(client) : null,
+    serverAddress: server ? formatEndpoint(server) : null,
+    topics: [...findTopics(event)],
+    groupIds: [...findGroups(event)],
+    error: errors[0]?.name ?? null,
+    errors,
+    throttleTimeMs: getThrottleTimeMs(event),
+    recordCount: recordSets.reduce((sum, { batches }) => sum + countRecords(batches), 0),
+    size: event.range.length,
+  };
+}
+
+/**
+ * Returns an event as one line of JSON, without a trailing newline.
  *
  * - `time` is a string of Unix seconds with nine decimals, or `null` for a record without a
  *   timestamp.
  * - An int64 is a number if it is a safe integer, and otherwise a string. `NaN` and infinities are
  *   strings.
- * - Bytes are base64.
+ * - Bytes are base64. Those of the consumer protocol are followed by a `consumerSubscription` or
+ *   `consumerAssignment`. A record's `key` or `value` is followed by a `decodedKey` or
+ *   `decodedValue` with `{ format, text, schemaId }` if {@linkcode recognizePayload} recognises it.
  * - An unknown tagged field is `{ tag, data, text }`. `text` is present if `data` is mostly ASCII.
  * - An error is an object with its own properties and its `message`.
  * - Control characters are escaped as `\uXXXX`, so the line is safe to print to a terminal.
@@ -40,23 +102,40 @@ const PLAIN_STRING = /^[ !#-[\]-~]*$/;
  * ```
  */
 export function formatEventAsJson(event: CaptureEvent): string {
-  return formatStruct(event);
+  if (event.kind !== "message") return formatStruct(event);
+  const message = getExpandedBody(event);
+  return formatStruct(message === event.message ? event : { ...event, message });
 }
 
 function formatStruct(struct: object): string {
   let json = "";
   // Events are plain objects, and `for...in` avoids allocating an array of keys for each one.
   for (const key in struct) {
-    const value = (struct as Readonly<Record<string, unknown>>)[key];
-    if (value !== undefined) json += `${json === "" ? "" : ","}"${key}":${formatField(key, value)}`;
+    const value = (struct as Struct)[key];
+    if (value === undefined) continue;
+    json += `${json === "" ? "" : ","}"${key}":${formatField(key, value)}`;
+    if ((key === "key" || key === "value") && isBytes(value)) {
+      json += formatDecodedPayload(struct, key === "key" ? "decodedKey" : "decodedValue", value);
+    }
   }
   return `{${json}}`;
+}
+
+/** Returns the field that follows the key or value of a record or header, or `""`. */
+function formatDecodedPayload(record: object, name: string, bytes: Uint8Array): string {
+  // Kafka's own records start with a version, which can look like a schema ID.
+  if ("coordinator" in record || "control" in record || "metadata" in record) return "";
+  const { format, text, schemaId } = recognizePayload(bytes);
+  if (text === undefined && schemaId === undefined) return "";
+  return `,"${name}":${formatStruct({ format, text, schemaId })}`;
 }
 
 function formatField(key: string, value: unknown): string {
   switch (key) {
     case "time": // No Kafka message has a field named `time`, so this is always a timestamp.
       return value === -1n ? "null" : `"${formatUnixTime(value as CaptureTime | bigint)}"`;
+    case "coordinator":
+      return formatValue(expandCoordinatorRecord(value as CoordinatorRecord));
     case "unknownTaggedFields":
       return formatArray(value as readonly unknown[], formatTaggedField);
     case "topicNames": {

@@ -12,6 +12,7 @@ import {
   request,
   response,
   sasl,
+  timeAt,
   undecodable,
 } from "./events.ts";
 
@@ -95,7 +96,17 @@ describe("parseFilter", () => {
       ["message.clusterId", [failed], [query]],
       ["message.controllerId==1", [failed], [query]],
       ["message.brokers.host~B2", [failed], [query]],
-      ["message.constructor || message.__proto__ || message.brokers.length", [], [failed]],
+      ["MESSAGE.clusterid==c && message.Brokers[1].HOST==b2", [failed], [query]],
+      ["message.topics.errorCode==unknown_topic_or_partition", [failed], [succeeded]],
+      ["message.allowAutoTopicCreation==FALSE", [query], [failed]],
+      ["message.groupid==billing && group==billing", [request({ groupId: "billing" })], [query]],
+      ["group==billing", [response({}, { request: { topics: [], groups: ["billing"] } })], [
+        failed,
+      ]],
+      ["throttled", [response({ throttleTimeMs: 5 })], [failed, query, gap()]],
+      ["throttled==0", [failed], [response({ throttleTimeMs: 5 }), query]],
+      ["time>2023-11-14T22:13:20.0001Z", [failed, gap()], [query, record()]],
+      ["time==2023-11-14T23:13:20+01:00", [connectionEvent(), record()], [query]],
       [`client=='etl' && !(client=="ETL") && client~"E"`, [failed], [gap()]],
       ["client==null", [request({}, { header: { ...query.header, clientId: null } })], [query]],
       ["client", [query], [gap(), request({}, { header: { ...query.header, clientId: null } })]],
@@ -118,6 +129,18 @@ describe("parseFilter", () => {
       );
     const byId = parseFilter("client==etl");
     expect([sasl(), query, sasl()].map(byId)).toEqual([false, true, true]);
+  });
+
+  it("counts time from the first packet, or else from the first event", () => {
+    const events = [connectionEvent(), query, failed, gap()];
+    expect(events.map(parseFilter("time>=0.0004 && time<2"))).toEqual([false, false, true, false]);
+    const statistics = { start: timeAt(1_699_999_999) };
+    expect(events.map(parseFilter("time==3", { statistics }))).toEqual([false, false, false, true]);
+  });
+
+  it("accepts the paths of custom schemas", () => {
+    const shapes = [{ fields: [{ name: "colour", type: "string", versions: [0, 0] }] }] as const;
+    expect(parseFilter("message.colour==red", { shapes })(request({ colour: "red" }))).toBe(true);
   });
 
   it("forgets a closed connection even when || short-circuits", () => {
@@ -156,19 +179,26 @@ describe("parseFilter", () => {
   });
 
   it("compares int64 values without rounding", () => {
-    const event = response({ offset: 9_007_199_254_740_993n, big: 9_223_372_036_854_775_807n });
+    const event = response({
+      offset: 9_007_199_254_740_993n,
+      highWatermark: 9_223_372_036_854_775_807n,
+    });
     const texts = [
       "message.offset==9007199254740993",
       "message.offset==9007199254740992",
-      "message.big<=9223372036854775807",
-      "message.big<9223372036854775807",
+      "message.highWatermark<=9223372036854775807",
+      "message.highWatermark<9223372036854775807",
     ];
     expect(texts.map((text) => parseFilter(text)(event))).toEqual([true, false, true, false]);
   });
 
   it("compares bytes by their length only", () => {
-    const event = response({ metrics: Uint8Array.of(1, 2, 3), tag: "«17 bytes»" });
-    const texts = ["message.metrics~1", `message.metrics=="«3 bytes»"`, `message.tag~"17 bytes"`];
+    const event = response({ metrics: Uint8Array.of(1, 2, 3), authBytes: "«17 bytes»" });
+    const texts = [
+      "message.metrics~1",
+      `message.metrics=="«3 bytes»"`,
+      `message.authBytes~"17 bytes"`,
+    ];
     expect(texts.map((text) => parseFilter(text)(event))).toEqual([false, true, true]);
   });
 });
@@ -181,6 +211,27 @@ describe("parseFilter with an invalid expression", () => {
     ["api==Metdata", 6, `unknown api "Metdata". Did you mean "Metadata"?`],
     ["error==NOT_CONTROLER", 8, `unknown error "NOT_CONTROLER". Did you mean "NOT_CONTROLLER"?`],
     ["kind==mesage", 7, `unknown kind "mesage". Did you mean "message"?`],
+    [
+      "message.grupId==a",
+      9,
+      `unknown message field "grupId". Did you mean "groupId" or "groupIds"?`,
+    ],
+    ["message.brokers.prot==1", 17, `unknown message field "prot". Did you mean "port"?`],
+    ["message.__proto__", 9, `unknown message field "__proto__"`],
+    ["message.acks[0]", 9, `"acks" is not an array`],
+    ["message.acks==all", 15, `expected a number, found "all"`],
+    ["message.groupId>1", 16, `expected "==", "!=" or "~" after groupId, found ">"`],
+    ["message.validateOnly==1", 23, `unknown boolean "1"`],
+    ["message.apiKeys==1", 16, `"apiKeys" has fields. Compare one of them, such as apiKeys.apiKey`],
+    ["record==TopicRecrd", 9, `unknown record "TopicRecrd". Did you mean "TopicRecord"?`],
+    ["kind==3", 7, `unknown kind "3"`],
+    ["error~zzz", 7, `no error contains "zzz"`],
+    [
+      "server==kafka:9092",
+      9,
+      `expected an IP address or address:port, because packets have no host names, found "kafka:9092"`,
+    ],
+    ["time>12:00", 6, `expected seconds, or a time such as 2026-01-31T12:00:00Z, found "12:00"`],
     ["version>abc", 9, `expected a number, found "abc"`],
     ["version==", 10, "expected a value, found the end of the filter"],
     ["version=12", 8, `expected "==", found "="`],
@@ -236,9 +287,9 @@ describe("parseFilter with hostile input", () => {
   it("evaluates every field on events that lack it without throwing", () => {
     const nulls = response({ topics: null, brokers: [null, 1, "x", [null]], errorCode: null });
     const bare = [{ kind: "warning", id: 1, code: "a", text: "b", count: 1 }] as CaptureEvent[];
-    for (const { name, type } of filterFields) {
+    for (const { name, type, values } of filterFields) {
       const filter = parseFilter(
-        type === "string" ? `${name}~x || ${name}` : `${name}==1 || ${name}`,
+        type === "string" ? `${name}~${values?.[0] ?? "x"} || ${name}` : `${name}==1 || ${name}`,
       );
       for (const event of [...ALL_KINDS, ...bare, nulls, response(undefined as never)]) {
         expect(typeof filter(event)).toBe("boolean");

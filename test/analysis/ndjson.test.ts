@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { formatEventAsJson } from "../../codec/analysis/ndjson.ts";
+import { formatEventAsJson, NdjsonFormatter } from "../../codec/analysis/ndjson.ts";
 import type { FieldShape } from "../../codec/protocol/json/mod.ts";
 import { shapes } from "../../codec/protocol/catalog/shapes.ts";
 import { DecodeError } from "../../codec/protocol/wire/mod.ts";
@@ -193,6 +193,47 @@ describe("formatEventAsJson strings", () => {
         expect([event.message.list, event.header.clientId]).toEqual([list, clientId]);
       }),
       { numRuns: 200 },
+    );
+  });
+});
+
+describe("NdjsonFormatter", () => {
+  it("adds the same flat fields to every frame, and none to other events", () => {
+    const formatter = new NdjsonFormatter();
+    const topics = [{ name: "a", partitions: [{ partitionIndex: 1, errorCode: 22 }] }];
+    const failed = response({ throttleTimeMs: 5, topics }, {
+      request: { topics: [], groups: ["g"] },
+    });
+    expect(formatter.format(connectionEvent())).toBe(formatEventAsJson(connectionEvent()));
+    expect(JSON.parse(formatter.format(failed))).toEqual({
+      ...JSON.parse(formatEventAsJson(failed)),
+      clientId: "etl",
+      clientAddress: "10.0.0.1:40000",
+      serverAddress: "10.0.0.2:9092",
+      topics: ["a"],
+      groupIds: ["g"],
+      error: "ILLEGAL_GENERATION",
+      errors: [{
+        name: "ILLEGAL_GENERATION",
+        message: null,
+        topic: "a",
+        partition: 1,
+        groupId: "g",
+        resource: null,
+      }],
+      throttleTimeMs: 5,
+      recordCount: 0,
+      size: 344,
+    });
+    expect(JSON.parse(formatter.format(undecodable({ connection: 1, header: {} })))).toMatchObject(
+      {
+        clientId: null,
+        serverAddress: null,
+        topics: [],
+        error: null,
+        errors: [],
+        throttleTimeMs: 0,
+      },
     );
   });
 });

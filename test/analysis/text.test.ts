@@ -122,10 +122,12 @@ describe("EventFormatter", () => {
     ]);
   });
 
-  it("prints absolute times on request, and no time for events without one", () => {
-    expect(formatEvents([metadataResponse], { time: "absolute" })[0]).toMatch(
-      /^ {3}3 1700000000\.000400 {2}c0 ← /,
-    );
+  it("prints wall-clock times on request, and no time for events without one", () => {
+    const readTime = (time: "utc" | "local") =>
+      formatEvents([metadataResponse], { time })[0]!.split(/ +/)[2]!;
+    expect(readTime("utc")).toBe("2023-11-14T22:13:20.000400Z");
+    expect(readTime("local")).toMatch(/:20\.000400$/);
+    expect(Date.parse(readTime("local"))).toBe(1_700_000_000_000);
     const { time: _time, ...withoutTime } = metadataRequest;
     expect(formatEvents([withoutTime, sasl(), withoutTime]).map((line) => line.slice(0, 24)))
       .toEqual([
@@ -585,6 +587,6 @@ function formatEvents(
   events: readonly CaptureEvent[],
   options: EventFormatterOptions = {},
 ): string[] {
-  const formatter = new EventFormatter({ findShape: () => undefined, ...options });
+  const formatter = new EventFormatter({ findShape: () => undefined, width: 120, ...options });
   return [...events.flatMap((event) => formatter.format(event)), ...formatter.flush()];
 }

@@ -9,18 +9,22 @@ import type {
   UndecodableEvent,
 } from "../../capture/event.ts";
 import { formatEndpoint } from "../../capture/format.ts";
-import type { TcpEndpoint } from "../../capture/packet.ts";
+import type { CaptureTime, TcpEndpoint } from "../../capture/packet.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
+import { messages } from "../../protocol/catalog/registry.ts";
+import { CONTROL_RECORD_TYPES } from "../../protocol/records/control_record.ts";
 import type { KnownConnection } from "../connection_table.ts";
 import {
   countErrorCodes,
+  findGroups,
   findPartitions,
   findTopicIds,
   findTopics,
-  getBodies,
-  isStruct,
+  getFrameBody,
+  listRecordEvents,
 } from "../event_fields.ts";
+import { getMicrosecondsSince } from "../text/time.ts";
 
 /** A field that a filter expression can compare, such as `api` or `latency`. */
 export interface FilterField {
@@ -34,10 +38,16 @@ export interface FilterField {
   readonly values?: readonly string[];
 }
 
+/** What is known about an event from the rest of the capture. */
+export interface EventContext extends KnownConnection {
+  /** The time that relative times count from. */
+  readonly start: CaptureTime | undefined;
+}
+
 /** A filter field with the function that reads it from an event. */
 export interface FieldDefinition extends FilterField {
   /** Returns the values of the field, or an empty array if the event does not have it. */
-  readonly read: (event: CaptureEvent, connection: KnownConnection) => readonly unknown[];
+  readonly read: (event: CaptureEvent, context: EventContext) => readonly unknown[];
   /** For a `code`, returns the names of the values. `~` searches these instead of the numbers. */
   readonly readNames?: (event: CaptureEvent) => readonly unknown[];
   /** For a `code`, the number that each name stands for. */
@@ -97,6 +107,14 @@ const REASONS = listMembers<UndecodableEvent["reason"] | GapEvent["cause"]>({
   "stream-end": true,
   discarded: true,
 });
+
+const RECORD_TYPES = [
+  ...messages.filter(({ type }) => type === "metadata").map(({ name }) => name),
+  ...messages.filter(({ type }) => type === "coordinator-key").map(({ name }) =>
+    name.replace(/Key$/, "")
+  ),
+  ...CONTROL_RECORD_TYPES.map(([name]) => name),
+];
 
 /**
  * The keywords that a filter can use without an operator, such as `gap` or `truncated`. Each
@@ -183,9 +201,15 @@ export const FIELDS: readonly FieldDefinition[] = [
   },
   {
     name: "topic",
-    description: "name or ID of any topic in the message",
+    description: "name or ID of any topic in the message, or else in its request",
     type: "string",
-    read: (event) => [...findTopics(event), ...findTopicIds(event)],
+    read: (event) => [...readWithRecords(event, findTopics), ...findTopicIds(event)],
+  },
+  {
+    name: "group",
+    description: "ID of any group in the message, or else in its request",
+    type: "string",
+    read: (event) => readWithRecords(event, findGroups),
   },
   {
     name: "partition",
@@ -206,6 +230,21 @@ export const FIELDS: readonly FieldDefinition[] = [
     description: "time from request to response, in milliseconds",
     type: "number",
     read: (event) => "latencyMs" in event ? toList(event.latencyMs) : [],
+  },
+  {
+    name: "throttled",
+    description: "time for which a quota throttled the client, in milliseconds",
+    type: "number",
+    read: (event) => "header" in event ? toList(getFrameBody(event)?.["throttleTimeMs"]) : [],
+  },
+  {
+    name: "time",
+    description: "seconds into the capture, or a time such as 2026-01-31T12:00:00Z",
+    type: "number",
+    read: (event, { start }) => {
+      const time = "time" in event ? event.time : undefined;
+      return typeof time === "object" && start ? [getMicrosecondsSince(start, time) / 1e6] : [];
+    },
   },
   {
     name: "size",
@@ -259,13 +298,16 @@ export const FIELDS: readonly FieldDefinition[] = [
     description: "SASL mechanism",
     type: "string",
     ignoreCase: true,
-    read: (event) => event.kind === "sasl" ? toList(event.mechanism) : [],
+    read: (event) => {
+      if (event.kind === "sasl") return toList(event.mechanism);
+      return "header" in event ? toList(getFrameBody(event)?.["mechanism"]) : [];
+    },
   },
   {
     name: "record",
     description: "type name of a metadata, control or coordinator record",
     type: "string",
-    ignoreCase: true,
+    values: RECORD_TYPES,
     read: (event) => {
       if (event.kind !== "record") return [];
       const { metadata, control, coordinator } = event;
@@ -305,17 +347,19 @@ function readErrorCodes(event: CaptureEvent): readonly number[] {
   return counts.size === 0 ? [ErrorCode.NONE] : [...counts.keys()];
 }
 
-/**
- * Returns the values at a path in the event's message. An array without an index matches every
- * element.
- */
-export function readPath(event: CaptureEvent, path: readonly (string | number)[]): unknown[] {
-  let values: readonly unknown[] = getBodies(event);
-  for (const step of path) {
-    values = typeof step === "number"
-      ? values.flatMap((value) => Array.isArray(value) ? value.slice(step, step + 1) : [])
-      : values.flat().filter(isStruct).filter((struct) => Object.hasOwn(struct, step))
-        .map((struct) => struct[step]);
-  }
-  return values.flat();
+/** Returns the time of a packet or the timestamp of a record, in microseconds since 1970. */
+export function readUnixMicroseconds(
+  { time }: { id: number; time?: CaptureTime | bigint },
+): readonly bigint[] {
+  if (time === undefined || time === -1n) return [];
+  if (typeof time === "bigint") return [time * 1_000n];
+  return [BigInt(time.seconds) * 1_000_000n + BigInt(Math.floor(time.nanoseconds / 1_000))];
+}
+
+/** Returns the values in an event and in the coordinator records that it carries. */
+function readWithRecords(
+  event: CaptureEvent,
+  find: (event: CaptureEvent) => Iterable<string>,
+): readonly string[] {
+  return [event, ...listRecordEvents(event)].flatMap((event) => [...find(event)]);
 }

@@ -1,25 +1,47 @@
 import type { CaptureEvent } from "../../capture/event.ts";
 import { apis } from "../../protocol/frame/mod.ts";
-import type { OptionsError } from "../../protocol/options/options_error.ts";
-import { suggestNames } from "../../protocol/options/suggest.ts";
-import type { KnownConnection } from "../connection_table.ts";
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { FieldShape, StructShape } from "../../protocol/json/shape.ts";
+import { isErrorCodeField } from "../event_fields.ts";
 import { type Comparison, compileComparison, parseNumber } from "./comparison.ts";
-import { type FieldDefinition, FIELDS, filterKeywords, hasKeyword, readPath } from "./fields.ts";
-import { describeToken, filterError, type Token, tokenize } from "./tokenizer.ts";
+import {
+  type EventContext,
+  type FieldDefinition,
+  FIELDS,
+  filterKeywords,
+  hasKeyword,
+  readUnixMicroseconds,
+} from "./fields.ts";
+import { type FieldPath, parsePath, readPath } from "./paths.ts";
+import {
+  describeToken,
+  filterError,
+  resolveName,
+  type Token,
+  tokenize,
+  unexpected,
+} from "./tokenizer.ts";
 
-type Predicate = (event: CaptureEvent, connection: KnownConnection) => boolean;
+type Predicate = (event: CaptureEvent, context: EventContext) => boolean;
 
 /** Bounds the recursion that `(` and `!` cause. */
 const MAX_NESTING = 50;
 const COMPARISON_OPERATORS = ["==", "!=", "<", "<=", ">", ">=", "~"];
 const ORDERING_OPERATOR = /[<>]/;
+const NUMERIC_TYPE = /int|float/;
+/** A date and time in ISO 8601: the part up to the seconds, their fraction, and the time zone. */
+const DATE_TIME = /^(\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d)?)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d)?$/;
+/** An IPv4 or IPv6 address with an optional port. */
+const ADDRESS = /^(?:[\d.]+(?::\d+)?|\[?[\da-f]*:[\da-f]*:[\da-f:.]*(?:\]:\d+)?)$/i;
 
 /** A recursive descent parser for the grammar that `parseFilter` documents. */
 export class FilterParser {
   readonly #tokens: readonly Token[];
+  readonly #shapes: readonly StructShape[];
   #position = 0;
 
-  constructor(expression: string) {
+  constructor(expression: string, shapes: readonly StructShape[]) {
+    this.#shapes = shapes;
     this.#tokens = tokenize(expression);
   }
 
@@ -39,14 +61,14 @@ export class FilterParser {
     const terms = [this.#parseAnd(depth)];
     while (this.#accept("||")) terms.push(this.#parseAnd(depth));
     if (terms.length === 1) return terms[0]!;
-    return (event, connection) => terms.some((term) => term(event, connection));
+    return (event, context) => terms.some((term) => term(event, context));
   }
 
   #parseAnd(depth: number): Predicate {
     const terms = [this.#parseTerm(depth)];
     while (this.#accept("&&")) terms.push(this.#parseTerm(depth));
     if (terms.length === 1) return terms[0]!;
-    return (event, connection) => terms.every((term) => term(event, connection));
+    return (event, context) => terms.every((term) => term(event, context));
   }
 
   #parseTerm(depth: number): Predicate {
@@ -56,7 +78,7 @@ export class FilterParser {
     }
     if (this.#accept("!")) {
       const term = this.#parseTerm(depth + 1);
-      return (event, connection) => !term(event, connection);
+      return (event, context) => !term(event, context);
     }
     if (this.#accept("(")) {
       const group = this.#parseOr(depth + 1);
@@ -71,36 +93,87 @@ export class FilterParser {
     if (operand.kind !== "word") throw unexpected(operand, "a field, keyword or API name");
     const { kind, text } = this.#peek();
     const isComparison = kind === "operator" && COMPARISON_OPERATORS.includes(text);
-    const path = parsePath(operand);
+    const path = parsePath(operand, this.#shapes);
     if (path === undefined) {
       if (!isComparison) return compileBareName(operand);
       const name = resolveName(operand, "field", FIELDS.map(({ name }) => name));
       return this.#parseFieldComparison(FIELDS.find((field) => field.name === name)!);
     }
     if (!isComparison) return (event) => readPath(event, path).some(isSet);
-    const matches = compileComparison(this.#parseComparison(false));
+    const matches = compileComparison(this.#parsePathComparison(path));
     return (event) => matches(readPath(event, path));
+  }
+
+  /** Rejects a comparison that no field at the path could satisfy. */
+  #parsePathComparison({ fields }: FieldPath): Comparison {
+    const operator = this.#peek();
+    const value = this.#tokens[this.#position + 1]!;
+    const comparison = this.#parseComparison(false);
+    if (value.kind === "word" && value.text === "null") return comparison;
+    const { name } = fields[0]!;
+    const types = fields.map(({ type }) => type).filter((type) => type !== "struct");
+    const isNumeric = (type: FieldShape["type"]) => NUMERIC_TYPE.test(type);
+    if (types.length === 0) {
+      const example = `${name}.${fields[0]!.struct!.fields[0]!.name}`;
+      throw filterError(
+        operator.column,
+        `"${name}" has fields. Compare one of them, such as ${example}`,
+      );
+    }
+    if (ORDERING_OPERATOR.test(operator.text) && !types.some(isNumeric)) {
+      throw unexpected(operator, `"==", "!=" or "~" after ${name}`);
+    }
+    if (operator.text === "~") return comparison;
+    if (types.every((type) => type === "bool")) {
+      return { ...comparison, text: resolveName(value, "boolean", ["true", "false"]) };
+    }
+    if (!types.every(isNumeric) || parseNumber(value.text) !== undefined) return comparison;
+    if (!isErrorCodeField(name)) throw unexpected(value, "a number");
+    const code = resolveName(value, "error", Object.keys(ErrorCode)) as keyof typeof ErrorCode;
+    return { ...comparison, number: ErrorCode[code] };
   }
 
   #parseFieldComparison(field: FieldDefinition): Predicate {
     const { name, type, values, codes, read } = field;
-    if (type === "string" && ORDERING_OPERATOR.test(this.#peek().text)) {
-      throw unexpected(this.#peek(), `"==", "!=" or "~" after ${name}`);
-    }
+    const operator = this.#peek();
     const value = this.#tokens[this.#position + 1]!;
+    if (type === "string" && ORDERING_OPERATOR.test(operator.text)) {
+      throw unexpected(operator, `"==", "!=" or "~" after ${name}`);
+    }
+    if (name === "time" && parseNumber(value.text) === undefined) return this.#parseWallClock();
     let comparison = this.#parseComparison(type === "number");
     if (comparison.operator === "~") {
       const matches = compileComparison(comparison);
+      const names = values ?? (codes && Object.keys(codes));
+      if (names && !matches(names) && comparison.number === undefined) {
+        throw filterError(value.column, `no ${name} contains ${describeToken(value)}`);
+      }
       const readText = field.readNames ?? read;
-      return (event, connection) => matches(readText(event, connection));
+      return (event, context) => matches(readText(event, context));
     }
-    if (comparison.number === undefined && values) {
+    if (values) {
       comparison = { ...comparison, text: resolveName(value, name, values) };
     } else if (comparison.number === undefined && codes) {
       comparison = { ...comparison, number: codes[resolveName(value, name, Object.keys(codes))] };
+    } else if (name === "server" && !ADDRESS.test(value.text)) {
+      throw unexpected(value, "an IP address or address:port, because packets have no host names");
     }
     const matches = compileComparison(comparison, field.ignoreCase);
-    return (event, connection) => matches(read(event, connection));
+    return (event, context) => matches(read(event, context));
+  }
+
+  /** Parses the rest of a comparison such as `time>=2026-01-31T12:00:00Z`. */
+  #parseWallClock(): Predicate {
+    const operator = this.#next().text;
+    const value = this.#next();
+    const [, dateTime, fraction = "", zone = ""] = DATE_TIME.exec(value.text) ?? [];
+    const ms = dateTime === undefined ? NaN : Date.parse(dateTime + zone);
+    if (Number.isNaN(ms) || operator === "~") {
+      throw unexpected(value, "seconds, or a time such as 2026-01-31T12:00:00Z");
+    }
+    const number = BigInt(ms) * 1_000n + BigInt(fraction.padEnd(6, "0").slice(0, 6));
+    const matches = compileComparison({ operator, text: value.text, isQuoted: false, number });
+    return (event) => matches(readUnixMicroseconds(event));
   }
 
   #parseComparison(isNumericField: boolean): Comparison {
@@ -141,39 +214,13 @@ function compileBareName(token: Token): Predicate {
   if (filterKeywords.includes(name)) return (event) => hasKeyword(event, name);
   const field = FIELDS.find((field) => field.name === name);
   if (field === undefined) return (event) => "apiName" in event && event.apiName === name;
-  const isPresent = name === "error" ? isSet : (value: unknown) => value !== null;
-  return (event, connection) => field.read(event, connection).some(isPresent);
-}
-
-/** Returns the entry of `names` that matches the token, ignoring case. */
-function resolveName(token: Token, category: string, names: readonly string[]): string {
-  const lowerCase = token.text.toLowerCase();
-  const name = names.find((name) => name.toLowerCase() === lowerCase);
-  if (name !== undefined) return name;
-  const similar = suggestNames(token.text, new Set(names)).map((name) => `"${name}"`);
-  const hint = similar.length > 0 ? `. Did you mean ${similar.join(" or ")}?` : "";
-  throw filterError(token.column, `unknown ${category} ${describeToken(token)}${hint}`);
-}
-
-/**
- * Parses `message.topics[0].name` into `["topics", 0, "name"]`. Returns `undefined` for other
- * words.
- */
-function parsePath(token: Token): (string | number)[] | undefined {
-  const [root, ...segments] = token.text.split(".");
-  if (segments.length === 0 || root!.toLowerCase() !== "message") return undefined;
-  return segments.flatMap((segment) => {
-    const [, name, indexes = ""] = /^(\w+)((?:\[\d{1,9}\])*)$/.exec(segment) ?? [];
-    if (name === undefined) throw unexpected(token, "a path such as message.topics[0].name");
-    return [name, ...Array.from(indexes.matchAll(/\d+/g), ([index]) => Number(index))];
-  });
+  const isPresent = name === "error" || name === "throttled"
+    ? isSet
+    : (value: unknown) => value !== null;
+  return (event, context) => field.read(event, context).some(isPresent);
 }
 
 /** Returns whether a value is something other than `null`, `false`, 0 or empty. */
 function isSet(value: unknown): boolean {
   return value instanceof Uint8Array ? value.length > 0 : Boolean(value);
-}
-
-function unexpected(token: Token, expected: string): OptionsError {
-  return filterError(token.column, `expected ${expected}, found ${describeToken(token)}`);
 }

@@ -1,4 +1,5 @@
 import { OptionsError } from "../../protocol/options/options_error.ts";
+import { suggestNames } from "../../protocol/options/suggest.ts";
 import { escapeControls } from "../text/strings.ts";
 
 /** A token of a filter expression. */
@@ -74,4 +75,19 @@ export function describeToken({ kind, text }: Token): string {
 /** Returns the error for a problem at `column` of a filter expression. */
 export function filterError(column: number, message: string): OptionsError {
   return new OptionsError([{ level: "error", code: "SYNTAX", setting: "filter", column, message }]);
+}
+
+/** Returns the entry of `names` that matches the token, ignoring case. */
+export function resolveName(token: Token, category: string, names: readonly string[]): string {
+  const lowerCase = token.text.toLowerCase();
+  const name = names.find((name) => name.toLowerCase() === lowerCase);
+  if (name !== undefined) return name;
+  const similar = suggestNames(token.text, new Set(names)).map((name) => `"${name}"`);
+  const hint = similar.length > 0 ? `. Did you mean ${similar.join(" or ")}?` : "";
+  throw filterError(token.column, `unknown ${category} ${describeToken(token)}${hint}`);
+}
+
+/** Returns the error for a token that the grammar does not allow. */
+export function unexpected(token: Token, expected: string): OptionsError {
+  return filterError(token.column, `expected ${expected}, found ${describeToken(token)}`);
 }

@@ -1,7 +1,8 @@
 // Formats bytes as hex, ASCII and hex dumps.
 
 import { formatNumber } from "../../capture/format.ts";
-import { formatString } from "./strings.ts";
+import { recognizePayload } from "../payload.ts";
+import { escapeControls, formatString } from "./strings.ts";
 
 /** The number of bytes in one row of a hex dump. */
 export const ROW_BYTES = 16;
@@ -12,6 +13,7 @@ const MIN_OFFSET_DIGITS = 4;
 const ROWS_BEFORE_CARET = 2;
 const ROWS_AFTER_CARET = 1;
 const MAX_INLINE_BYTES = 24;
+const MAX_PAYLOAD_LENGTH = 200;
 
 /** Returns two hex digits for each byte. */
 export function toHexPairs(bytes: Uint8Array): string[] {
@@ -35,14 +37,27 @@ export function formatBytes(bytes: Uint8Array): string {
   return toHexPairs(shown).join("") + text + total;
 }
 
-/** Formats a record key, record value or SASL token. A string is a redaction placeholder. */
+/** Formats the start of a record key, value or header value. A string is a redaction placeholder. */
 export function formatPayload(payload: Uint8Array | string | null): string {
   if (payload === null) return "null";
   if (typeof payload === "string") return formatString(payload);
+  const { format, text, schemaId, bytes } = recognizePayload(payload);
+  const schema = schemaId === undefined ? "" : `(schema ${schemaId}) `;
+  if (text === undefined) return schema + (bytes.length === 0 ? "" : "0x") + formatBytes(bytes);
+  // Text is always quoted, so that it cannot be mistaken for JSON, bytes or null.
+  const shown = text.slice(0, MAX_PAYLOAD_LENGTH);
+  const start = format === "json" ? shown.replace(/[\t\n\r]\s*/g, " ") : JSON.stringify(shown);
+  const rest = shown === text ? "" : `… (${formatNumber(bytes.length)} bytes)`;
+  return schema + escapeControls(start) + rest;
+}
+
+/** Formats a SASL token. Those of PLAIN and OAUTHBEARER are text with control characters. */
+export function formatToken(token: Uint8Array | string): string {
+  if (typeof token === "string") return formatString(token);
   try {
-    return formatString(new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(payload));
+    return formatString(new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(token));
   } catch {
-    return formatBytes(payload);
+    return formatBytes(token);
   }
 }
 

@@ -7,9 +7,9 @@ import type {
 } from "../../capture/event.ts";
 import { formatEndpoint, formatNumber } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
-import { findShape } from "../../protocol/catalog/shapes.ts";
 import type { StructShape } from "../../protocol/json/shape.ts";
 import {
+  aBoolean,
   aFunction,
   anObject,
   aNumber,
@@ -17,16 +17,21 @@ import {
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import { ConnectionTable, type KnownConnection } from "../connection_table.ts";
-import { formatPayload } from "./bytes.ts";
+import { findErrors, getThrottleTimeMs } from "../event_fields.ts";
+import { formatToken } from "./bytes.ts";
 import { formatFrame } from "./frames.ts";
-import { DETAIL_INDENT, type TextSettings, wrapWords } from "./layout.ts";
+import { DEFAULT_WIDTH, DETAIL_INDENT, findShape, type TextSettings, wrapWords } from "./layout.ts";
 import { formatEventId, LogFormatter } from "./log_formatter.ts";
 import { formatMaskingHint } from "./masking.ts";
 import { escapeControls, formatCount, formatString } from "./strings.ts";
+import { formatRelativeTime, formatWallClock } from "./time.ts";
 
 /** Options for {@linkcode EventFormatter}. */
 export interface EventFormatterOptions {
-  /** The line width in characters that message fields are fitted into. Defaults to 120. */
+  /**
+   * The line width in characters that message fields are fitted into. Errors, groups, topics and
+   * addresses are printed even if they exceed it. Defaults to 160.
+   */
   readonly width?: number;
   /**
    * What to print below an event's line. `"errors"`, the default, explains decode failures and
@@ -34,8 +39,13 @@ export interface EventFormatterOptions {
    * frames.
    */
   readonly details?: "none" | "errors" | "all";
-  /** Whether times are seconds since the first event (the default) or since the Unix epoch. */
-  readonly time?: "relative" | "absolute";
+  /**
+   * Whether times are seconds since the first event (the default), or the date and time in UTC or
+   * in the local time zone.
+   */
+  readonly time?: "relative" | "utc" | "local";
+  /** Whether to colour the lines with ANSI escape sequences. Defaults to `false`. */
+  readonly color?: boolean;
   /**
    * The `statistics` of the capture. Relative times then count from its first packet, as in
    * Wireshark, instead of from the first event.
@@ -49,7 +59,10 @@ export interface EventFormatterOptions {
   readonly findShape?: (messageName: string) => StructShape | undefined;
 }
 
-const TIME_COLUMN_WIDTH = 11;
+const TIME_COLUMN_WIDTHS = { relative: 11, utc: 27, local: 26 } as const;
+
+/** The parameters of ANSI's "select graphic rendition" sequence. */
+const Style = { RESET: 0, DIM: 2, RED: 31, YELLOW: 33, CYAN: 36 } as const;
 
 const GAP_CAUSES: Readonly<Record<GapEvent["cause"], string>> = {
   "lost-segment": "a TCP segment is missing from the capture",
@@ -77,7 +90,8 @@ export const CONNECTION_STATES: Readonly<Record<TcpConnectionEvent["state"], str
  * Formats capture events as the lines of text that `kafka-wire decode` prints.
  *
  * The line of a request or response shows the event number, time, connection, direction, API and
- * version, correlation ID, size, client ID or latency, error codes, and as many fields as fit.
+ * version, correlation ID, size, client ID and latency. Then come its errors and throttle time, its
+ * group, topics and partitions, and as many other fields as fit.
  * Control characters are escaped as `\uXXXX`, so the lines are safe to print to a terminal.
  *
  * Pass the events in order, then call {@linkcode EventFormatter.flush}. If you skip events, still
@@ -97,7 +111,8 @@ export class EventFormatter {
   readonly #settings: TextSettings;
   readonly #log: LogFormatter;
   readonly #connections = new ConnectionTable();
-  readonly #isAbsoluteTime: boolean;
+  readonly #time: keyof typeof TIME_COLUMN_WIDTHS;
+  readonly #hasColor: boolean;
   readonly #statistics: EventFormatterOptions["statistics"];
   #firstTime: CaptureTime | undefined;
   readonly #printedAdvice = new Set<string>();
@@ -111,15 +126,17 @@ export class EventFormatter {
     validateOptions(options, {
       width: aNumber(1),
       details: oneOf("none", "errors", "all"),
-      time: oneOf("relative", "absolute"),
+      time: oneOf("relative", "utc", "local"),
+      color: aBoolean,
       findShape: aFunction,
       statistics: anObject(),
     });
-    const { width = 120, details = "errors" } = options;
+    const { width = DEFAULT_WIDTH, details = "errors" } = options;
     this.#settings = { width, details, findShape: options.findShape ?? findShape };
     this.#log = new LogFormatter(this.#settings);
     this.#statistics = options.statistics;
-    this.#isAbsoluteTime = options.time === "absolute";
+    this.#time = options.time ?? "relative";
+    this.#hasColor = options.color ?? false;
   }
 
   /**
@@ -129,7 +146,10 @@ export class EventFormatter {
   format(event: CaptureEvent): string[] {
     if (event.kind === "batch") return this.#log.formatBatch(event).map(escapeControls);
     if (event.kind === "record") return this.#log.formatRecord(event).map(escapeControls);
-    return [...this.#log.flush(), ...this.#formatEvent(event)].map(escapeControls);
+    const lines = this.#formatEvent(event).map(escapeControls);
+    const style = this.#hasColor ? chooseStyle(event) : undefined;
+    if (style !== undefined) lines[0] = `\x1b[${style}m${lines[0]}\x1b[${Style.RESET}m`;
+    return [...this.flush(), ...lines];
   }
 
   /** Returns the lines that are still buffered. Call it after the last event. */
@@ -150,7 +170,7 @@ export class EventFormatter {
         const name = event.mechanism === undefined
           ? "SASL"
           : `SASL ${formatString(event.mechanism)}`;
-        const token = `token ${event.step}  ${formatPayload(event.bytes)}`;
+        const token = `token ${event.step}  ${formatToken(event.bytes)}`;
         return [`${this.#formatPrefix(event)} ${name} ${token}`];
       }
       case "gap":
@@ -190,18 +210,26 @@ export class EventFormatter {
     return `${formatEventId(id)}${this.#formatTime(time)} ${label.padStart(3)} ${arrow}`;
   }
 
-  /** Returns the time column in seconds, truncated to microseconds. Some sources have no times. */
+  /** Returns the time column, truncated to microseconds. Some sources have no times. */
   #formatTime(time: CaptureTime | undefined): string {
     this.#firstTime ??= this.#statistics?.start ?? time;
     if (this.#firstTime === undefined) return "";
-    if (time === undefined) return " ".repeat(1 + TIME_COLUMN_WIDTH);
-    const origin = this.#isAbsoluteTime ? { seconds: 0, nanoseconds: 0 } : this.#firstTime;
-    const micros = (time.seconds - origin.seconds) * 1_000_000 +
-      Math.floor((time.nanoseconds - origin.nanoseconds) / 1_000);
-    const whole = Math.floor(Math.abs(micros) / 1_000_000);
-    const fraction = `${Math.abs(micros) % 1_000_000}`.padStart(6, "0");
-    return ` ${`${micros < 0 ? "-" : ""}${whole}.${fraction}`.padStart(TIME_COLUMN_WIDTH)}`;
+    let text = "";
+    if (time && this.#time === "relative") text = formatRelativeTime(this.#firstTime, time);
+    else if (time && this.#time !== "relative") text = formatWallClock(time, this.#time);
+    return ` ${text.padStart(TIME_COLUMN_WIDTHS[this.#time])}`;
   }
+}
+
+/** Failures are red and warnings are yellow. Requests are cyan, to set them off from responses. */
+function chooseStyle(event: CaptureEvent): number | undefined {
+  if (event.kind === "undecodable" || findErrors(event).length > 0) return Style.RED;
+  if (event.kind === "connection") {
+    return ["open", "midstream", "closed"].includes(event.state) ? Style.DIM : Style.YELLOW;
+  }
+  if (event.kind !== "message" && event.kind !== "sasl") return Style.YELLOW;
+  if (getThrottleTimeMs(event) > 0) return Style.YELLOW;
+  return event.direction === "request" ? Style.CYAN : undefined;
 }
 
 /** Returns the size and cause of a gap, and whether decoding resumed after it. */

@@ -1,12 +1,13 @@
 // Converts a decoded message into a tree of the fields to print.
 
 import { formatNumber } from "../../capture/format.ts";
+import { CONSUMER_PROTOCOL_FIELDS } from "../../capture/kafka/consumer_protocol.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import type { FieldShape, StructShape } from "../../protocol/json/shape.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { isErrorCodeField, isStruct, MAX_DEPTH, type Struct } from "../event_fields.ts";
 import { formatBytes } from "./bytes.ts";
-import { formatString } from "./strings.ts";
+import { formatName, formatString } from "./strings.ts";
 
 /** The fields of a struct, in schema order. */
 export type FieldTree = readonly (Leaf | Branch)[];
@@ -48,6 +49,10 @@ const DECODER_PROPERTIES = ["unknownTaggedFields", "invalidText"];
 /** The value of an authorized operations field that the client did not request. */
 const AUTHORIZED_OPERATIONS_OMITTED = -2_147_483_648;
 
+/** The fields that are printed in full, because they often differ only at the end. */
+const NAME_FIELD =
+  /^(?:name|host|key|leader|reason|groups?|(?:group|member|transactional)Ids?)$|[tT]opic(?:Names?|s)?$|Name$/;
+
 // Used when there is no shape: arrays for which null means "all", and a message's main array.
 const NULL_MEANS_ALL = /^(?:topics|users|owners)$/;
 const MAIN_ARRAY =
@@ -64,16 +69,8 @@ function buildStruct(
   context: MessageContext,
   depth: number,
 ): FieldTree {
-  const { version = 0 } = context;
-  const fields: readonly (readonly [string, FieldShape?])[] = shape
-    ? shape.fields.filter(({ versions: [min, max] }) => min <= version && version <= max)
-      .map((field) => [field.name, field])
-    : Object.keys(struct).filter((name) => !DECODER_PROPERTIES.includes(name)).map((
-      name,
-    ) => [name]);
-
   const tree: (Leaf | Branch)[] = [];
-  for (const [name, field] of fields) {
+  for (const [name, field] of listFields(struct, shape, context.version)) {
     const value = struct[name];
     if (!isWorthPrinting(name, value, field, depth)) continue;
     const buildChild = (child: Struct) => buildStruct(child, field?.struct, context, depth + 1);
@@ -93,15 +90,42 @@ function buildStruct(
     }
   }
 
-  const tags = struct["unknownTaggedFields"];
-  if (Array.isArray(tags) && tags.length > 0) {
-    const texts = tags.slice(0, MAX_ELEMENTS).map(formatTaggedField);
-    tree.push({ name: "unknownTaggedFields", text: formatList(texts, tags.length, ", ") });
-  }
+  const tags = formatTaggedFields(struct);
+  if (tags !== undefined) tree.push({ name: "unknownTaggedFields", text: tags });
   return tree;
 }
 
-function isWorthPrinting(
+/** Returns the fields that a struct has in a version. Decoded contents replace their bytes. */
+export function listFields(
+  struct: Struct,
+  shape: StructShape | undefined,
+  version = 0,
+): (readonly [name: string, field?: FieldShape])[] {
+  const fields: (readonly [string, FieldShape?])[] = [];
+  const add = (name: string, field?: FieldShape) => {
+    const decoded = CONSUMER_PROTOCOL_FIELDS.get(name)?.name;
+    if (decoded === undefined || !(decoded in struct)) fields.push(field ? [name, field] : [name]);
+  };
+  if (shape === undefined) {
+    for (const name in struct) if (!DECODER_PROPERTIES.includes(name)) add(name);
+    return fields;
+  }
+  for (const field of shape.fields) {
+    if (field.versions[0] <= version && version <= field.versions[1]) add(field.name, field);
+  }
+  if ("consumerSubscription" in struct) add("consumerSubscription");
+  if ("consumerAssignment" in struct) add("consumerAssignment");
+  return fields;
+}
+
+/** Returns the unknown tagged fields of a struct, or `undefined` if it has none. */
+export function formatTaggedFields({ unknownTaggedFields: tags }: Struct): string | undefined {
+  if (!Array.isArray(tags) || tags.length === 0) return undefined;
+  return formatList(tags.slice(0, MAX_ELEMENTS).map(formatTaggedField), tags.length, ", ");
+}
+
+/** Returns whether a field differs from its default, or is empty in a way that carries meaning. */
+export function isWorthPrinting(
   name: string,
   value: unknown,
   field: FieldShape | undefined,
@@ -122,19 +146,27 @@ function isWorthPrinting(
   if (isErrorCodeField(name) || name === "throttleTimeMs") return value !== 0;
   if (field?.default !== undefined) return String(value) !== String(field.default);
   if (!field && value === AUTHORIZED_OPERATIONS_OMITTED) return false;
-  if (!field && /epoch$/i.test(name) && (value === -1 || value === -1n)) return false;
+  if (!field && /epoch$|^generationId$/i.test(name) && (value === -1 || value === -1n)) {
+    return false;
+  }
   if (value instanceof Uint8Array) return value.length > 0;
   // 0 is printed, because it is a valid ID, index or offset.
   return value !== false && value !== "" && value !== ZERO_UUID;
 }
 
-function formatPrimitive(name: string, value: unknown, { topicNames }: MessageContext): string {
+/** Returns the value of a field that is not a struct or an array. */
+export function formatPrimitive(
+  name: string,
+  value: unknown,
+  { topicNames }: MessageContext,
+): string {
   if (typeof value === "number" && isErrorCodeField(name)) {
     return findErrorCode(value)?.name ?? `${value}`;
   }
   if (value instanceof Uint8Array) return `(${formatNumber(value.length)} bytes)`;
   if (typeof value === "object" && value !== null) return "{…}";
   if (typeof value !== "string") return `${value}`;
+  if (NAME_FIELD.test(name)) return formatName(value);
   const hasName = topicNames && /^topicIds?$/.test(name) && Object.hasOwn(topicNames, value);
   return hasName ? `${value}(${formatString(topicNames[value]!)})` : formatString(value);
 }

@@ -5,17 +5,18 @@ import { formatNumber } from "../../capture/format.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
 import type { KnownConnection } from "../connection_table.ts";
-import { countErrorCodes, type FrameEvent } from "../event_fields.ts";
+import type { FrameEvent } from "../event_fields.ts";
 import { dumpBytes, ROW_BYTES } from "./bytes.ts";
 import { formatDecodeFailure } from "./decode_failure.ts";
 import { buildFieldTree } from "./field_tree.ts";
-import { DETAIL_INDENT, fitOnLine, layOutFields, type TextSettings } from "./layout.ts";
+import { DETAIL_INDENT, layOutFields, type TextSettings } from "./layout.ts";
+import { describeContents, describeProblems, prepareMessage } from "./message_text.ts";
 import { formatIssues, formatRecordSet } from "./records.ts";
 import { formatCount, formatString } from "./strings.ts";
 
 /** API names are 4 to 37 characters long, so the name and the correlation ID share one column. */
 const API_COLUMN_WIDTH = 28;
-const MAX_ERROR_CODES = 3;
+const MAX_CLIENT_ID_LENGTH = 80;
 const MAX_DUMPED_BYTES = 4 * ROW_BYTES;
 
 /** Returns the line of a frame, which starts with `prefix`, followed by its details. */
@@ -26,7 +27,8 @@ export function formatFrame(
   settings: TextSettings,
 ): string[] {
   const { width, details, findShape } = settings;
-  const heading = [`${prefix} ${formatColumns(event)}`, ...listNotes(event)].join("  ");
+  const columns = `${prefix} ${formatColumns(event)}  `;
+  const heading = (columns + describeFrame(event, findShape, width - columns.length)).trimEnd();
 
   if (event.kind === "undecodable") {
     const { failedAt, rawBytes } = event;
@@ -40,21 +42,19 @@ export function formatFrame(
     return [heading, ...dump.map((line) => DETAIL_INDENT + line)];
   }
 
-  const { message, apiName, direction, version, topicNames, records = [] } = event;
-  const suffix = direction === "request" ? "Request" : "Response";
-  const shape = apiName === undefined ? undefined : findShape(apiName + suffix);
-  const fields = message ? buildFieldTree(message, { shape, version, topicNames }) : [];
   const issues = details === "none" ? [] : formatIssues(event.issues, DETAIL_INDENT);
-  if (details !== "all") return [fitOnLine(`${heading}  `, fields, width).trimEnd(), ...issues];
+  if (details !== "all") return [heading, ...issues];
+  const { message, context } = prepareMessage(event, findShape);
+  const { records = [] } = event;
   return [
-    heading.trimEnd(),
-    ...layOutFields(fields, DETAIL_INDENT, width),
+    heading,
+    ...layOutFields(buildFieldTree(message, context), DETAIL_INDENT, width),
     ...records.flatMap((recordSet) => formatRecordSet(recordSet, settings)),
     ...issues,
   ];
 }
 
-/** Returns the API and version, correlation ID, size, and the client ID or latency. */
+/** Returns the API and version, correlation ID, size, client ID and latency. */
 function formatColumns(event: FrameEvent): string {
   const { header, range, direction, latencyMs, requestedVersion } = event;
   const apiKey = event.apiKey ?? header.apiKey;
@@ -65,48 +65,47 @@ function formatColumns(event: FrameEvent): string {
   const correlationId = header.correlationId === undefined ? "" : `#${header.correlationId}`;
   const size = `${formatNumber(range.length)} B`;
 
-  let clientOrLatency = "";
-  if (direction === "request" && header.clientId !== undefined) {
-    clientOrLatency = header.clientId === null
-      ? "no client ID"
-      : `client ${formatString(header.clientId)}`;
-  } else if (direction === "response" && latencyMs !== undefined) {
-    const [whole, fraction] = latencyMs.toFixed(3).split(".");
-    clientOrLatency = `${formatNumber(Number(whole))}.${fraction} ms`;
+  let columns = `${api} ${correlationId.padStart(API_COLUMN_WIDTH - 1 - api.length)} ${
+    size.padStart(9)
+  }`;
+  if (header.clientId === null) columns += "  no client ID";
+  else if (header.clientId !== undefined) {
+    columns += `  client ${formatString(header.clientId, MAX_CLIENT_ID_LENGTH)}`;
   }
-  return `${api} ${correlationId.padStart(API_COLUMN_WIDTH - 1 - api.length)} ` +
-    `${size.padStart(9)}  ${clientOrLatency.padEnd(10)}`;
+  if (direction === "response" && latencyMs !== undefined) {
+    const [whole, fraction] = latencyMs.toFixed(3).split(".");
+    columns += `  ${formatNumber(Number(whole))}.${fraction} ms`;
+  }
+  return columns;
 }
 
-/** Returns the remarks that follow the columns: flags, problems, record counts and error codes. */
-function listNotes(event: FrameEvent): string[] {
+/**
+ * Returns the text that follows the columns of a frame: what is unusual about it, its errors, and
+ * its contents. Minor fields are left out if the text would be longer than `width`.
+ */
+export function describeFrame(
+  event: FrameEvent,
+  findShape: TextSettings["findShape"],
+  width: number,
+): string {
   const { flags, enclosedBy, range, header } = event;
-  return [
+  const notes = [
     enclosedBy === undefined ? "" : `forwarded in event ${enclosedBy}`,
     flags.length === 0 ? "" : `[${flags.join(", ")}]`,
     range.missing > 0 ? `${formatCount(range.missing, "byte")} missing` : "",
-    "guessed" in header && header.guessed ? "header version guessed" : "",
+    header.guessed ? "header version guessed" : "",
     ...(event.kind === "message" ? listMessageNotes(event) : [`✗ ${describeReason(event)}`]),
-    formatErrorCodes(event),
-  ].filter((note) => note !== "");
+    ...describeProblems(event),
+  ].filter((note) => note !== "").map((note) => `${note}  `).join("");
+  if (event.kind === "undecodable") return notes.trimEnd();
+  return (notes + describeContents(event, findShape, width - notes.length)).trimEnd();
 }
 
-function listMessageNotes({ trailingBytes, issues, records }: MessageEvent): string[] {
-  const notes: string[] = [];
-  if (trailingBytes) notes.push(`${formatCount(trailingBytes, "byte")} after the last field`);
-  if (issues.length > 0) notes.push(`! ${formatCount(issues.length, "issue")}`);
-  if (records) {
-    const batches = records.flatMap((recordSet) => recordSet.batches);
-    const total = batches.reduce(
-      (sum, batch) => sum + (batch.records?.length ?? batch.count ?? 0),
-      0,
-    );
-    const counts = `${formatCount(total, "record")} in ${
-      formatCount(batches.length, "batch", "es")
-    }`;
-    notes.push(batches.length === 0 ? "no records" : counts);
-  }
-  return notes;
+function listMessageNotes({ trailingBytes, issues }: MessageEvent): string[] {
+  return [
+    trailingBytes ? `${formatCount(trailingBytes, "byte")} after the last field` : "",
+    issues.length > 0 ? `! ${formatCount(issues.length, "issue")}` : "",
+  ];
 }
 
 /** Returns why a frame could not be decoded. */
@@ -136,15 +135,6 @@ export function describeReason(
     case "discarded":
       return "discarded to save memory (limits.totalPendingBytes)";
   }
-}
-
-/** Returns the most frequent error codes, such as `UNKNOWN_TOPIC_OR_PARTITION ×2`. */
-function formatErrorCodes(event: FrameEvent): string {
-  const counts = [...countErrorCodes(event) ?? []].sort(([, a], [, b]) => b - a);
-  const shown = counts.slice(0, MAX_ERROR_CODES).map(([code, count]) =>
-    formatErrorCode(code) + (count === 1 ? "" : ` ×${formatNumber(count)}`)
-  );
-  return shown.join(", ") + (counts.length > MAX_ERROR_CODES ? " …" : "");
 }
 
 /** Returns Kafka's name for an error code, or `error 999` for an unknown one. */

@@ -1,6 +1,7 @@
 // Fits field trees into lines of a given width. A single word is never split.
 
 import { formatNumber } from "../../capture/format.ts";
+import { shapes } from "../../protocol/catalog/shapes.ts";
 import type { StructShape } from "../../protocol/json/shape.ts";
 import { type Branch, type FieldTree, formatList, type Leaf } from "./field_tree.ts";
 import { formatCount } from "./strings.ts";
@@ -10,6 +11,16 @@ export interface TextSettings {
   readonly width: number;
   readonly details: "none" | "errors" | "all";
   readonly findShape: (messageName: string) => StructShape | undefined;
+}
+
+export const DEFAULT_WIDTH = 160;
+
+let shapesByName: ReadonlyMap<string, StructShape> | undefined;
+
+/** Returns the shape of a built-in message. It runs for every frame, so it does not search a list. */
+export function findShape(messageName: string): StructShape | undefined {
+  shapesByName ??= new Map(shapes.map((shape) => [shape.name, shape]));
+  return shapesByName.get(messageName);
 }
 
 /** The indentation of the details below an event's line. It is wider than the event number. */

@@ -1,7 +1,8 @@
 import type { LogBatchEvent, LogRecordEvent } from "../../capture/event.ts";
 import { formatNumber } from "../../capture/format.ts";
 import { DETAIL_INDENT, type TextSettings } from "./layout.ts";
-import { formatBatchHeader, formatIssues, formatOffsetRange, formatRecord } from "./records.ts";
+import { formatBatchHeader, formatIssues, formatRecord } from "./records.ts";
+import { formatOffsetRange } from "./strings.ts";
 
 /**
  * Formats the batches and records of a log segment.

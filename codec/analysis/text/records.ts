@@ -2,16 +2,12 @@
 
 import type { LogRecordEvent, MessageEvent, RecordBatch, RecordSet } from "../../capture/event.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
+import { expandCoordinatorRecord, type Struct } from "../event_fields.ts";
 import { formatBytes, formatPayload } from "./bytes.ts";
 import { buildFieldTree } from "./field_tree.ts";
-import {
-  DETAIL_INDENT,
-  fitOnLine,
-  formatInline,
-  layOutFields,
-  type TextSettings,
-} from "./layout.ts";
-import { formatCount, formatString } from "./strings.ts";
+import { DETAIL_INDENT, formatInline, layOutFields, type TextSettings } from "./layout.ts";
+import { formatOutline } from "./outline.ts";
+import { formatCount, formatName, formatOffsetRange, formatString } from "./strings.ts";
 
 type RecordData = Omit<LogRecordEvent, "kind" | "id" | "batch">;
 
@@ -22,9 +18,7 @@ const MAX_DATE_MS = 8_640_000_000_000_000n;
 /** Returns the lines for the batches of one partition in a message, with their first records. */
 export function formatRecordSet(recordSet: RecordSet, settings: TextSettings): string[] {
   const { topic, partition, path, batches } = recordSet;
-  const title = topic === undefined
-    ? formatPath(path)
-    : `${formatString(topic)}-${partition ?? "?"}`;
+  const title = topic === undefined ? formatPath(path) : `${formatName(topic)}-${partition ?? "?"}`;
   if (batches.length === 0) return [`${DETAIL_INDENT}${title}: no records`];
   const lines = [DETAIL_INDENT + title];
   const indent = `${DETAIL_INDENT}    `;
@@ -59,11 +53,6 @@ export function formatBatchHeader(batch: RecordBatch): string {
   return `${formatOffsetRange(baseOffset, lastOffset)}  ${properties.filter(Boolean).join(", ")}`;
 }
 
-/** Returns `offset 4` or `offsets 4-9`. */
-export function formatOffsetRange(first: bigint, last: bigint): string {
-  return first === last ? `offset ${first}` : `offsets ${first}-${last}`;
-}
-
 /** Returns a record timestamp in ISO 8601, or as a number if it is not a valid date. */
 export function formatTimestamp(ms: bigint): string {
   if (ms === -1n) return "no timestamp";
@@ -79,23 +68,21 @@ export function formatRecord(
   indent: string,
   { width, details, findShape }: TextSettings,
 ): string[] {
-  const buildTree = (data: object, messageName: string, version: number) =>
-    buildFieldTree(data, { shape: findShape(messageName), version });
   const { metadata, control, coordinator } = record;
   let title: string;
-  let fields: ReturnType<typeof buildTree> = [];
+  let body: { data: object; name: string; version: number } | undefined;
   if (control) {
     title = control.name;
-    fields = buildTree(control.data, control.message, 0);
+    body = { data: control.data, name: control.message, version: 0 };
   } else if (coordinator) {
-    const { name, version, value } = coordinator;
-    const key = formatInline(buildTree(coordinator.key, `${name}Key`, 0));
+    const { name, version, value } = expandCoordinatorRecord(coordinator);
+    const key = formatInline(buildFieldTree(coordinator.key, { shape: findShape(`${name}Key`) }));
     const isTombstone = value === null || version === null;
     title = isTombstone ? `${name}  ${key} deleted` : `${name} v${version}  ${key} →`;
-    if (!isTombstone) fields = buildTree(value, `${name}Value`, version);
+    if (!isTombstone) body = { data: value, name: `${name}Value`, version };
   } else if (metadata && "name" in metadata) {
     title = `${metadata.name} v${metadata.version}`;
-    fields = buildTree(metadata.data, metadata.name, metadata.version);
+    body = metadata;
   } else if (metadata) {
     title = `type ${metadata.type} v${metadata.version}  ${formatBytes(metadata.body)}`;
   } else {
@@ -108,11 +95,14 @@ export function formatRecord(
 
   const heading = `${prefix}#${record.offset}  ${title}`;
   const issues = details === "none" ? [] : formatIssues(record.issues, indent);
-  if (fields.length === 0) return [heading, ...issues];
-  if (details === "all" && `${heading}  ${formatInline(fields)}`.length > width) {
-    return [heading, ...layOutFields(fields, indent, width), ...issues];
-  }
-  return [fitOnLine(`${heading}  `, fields, width), ...issues];
+  if (body === undefined) return [heading, ...issues];
+  const context = { shape: findShape(body.name), version: body.version };
+  const fields = buildFieldTree(body.data, context);
+  const line = `${heading}  ${formatInline(fields)}`.trimEnd();
+  if (line.length <= width) return [line, ...issues];
+  if (details === "all") return [heading, ...layOutFields(fields, indent, width), ...issues];
+  const outline = formatOutline(body.data as Struct, context, width - heading.length - 2);
+  return [`${heading}  ${outline}`, ...issues];
 }
 
 /** Returns one line for each of the first problems found in a message, batch or record. */

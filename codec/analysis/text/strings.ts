@@ -8,17 +8,29 @@ export { escapeControls };
 const PLAIN_WORD = /^[\w.:/@+*-]+$/;
 const REDACTION_PLACEHOLDER = /^«\d{1,15} bytes»$/;
 const MAX_STRING_LENGTH = 40;
+/** The longest topic name that Kafka allows. */
+const MAX_NAME_LENGTH = 249;
 
 /**
- * Returns an untrusted string escaped, limited to 40 characters, and quoted unless it is one word.
+ * Returns an untrusted string escaped, limited in length, and quoted unless it is one word.
  */
-export function formatString(text: string): string {
-  const isPlain = text.length <= MAX_STRING_LENGTH && PLAIN_WORD.test(text);
+export function formatString(text: string, maxLength: number = MAX_STRING_LENGTH): string {
+  const isPlain = text.length <= maxLength && PLAIN_WORD.test(text);
   if (isPlain || REDACTION_PLACEHOLDER.test(text)) return text;
   // A character takes at most two UTF-16 code units.
-  const characters = [...text.slice(0, 2 * (MAX_STRING_LENGTH + 1))];
-  const quoted = escapeControls(JSON.stringify(characters.slice(0, MAX_STRING_LENGTH).join("")));
-  return characters.length > MAX_STRING_LENGTH ? `${quoted}…` : quoted;
+  const characters = [...text.slice(0, 2 * (maxLength + 1))];
+  const quoted = escapeControls(JSON.stringify(characters.slice(0, maxLength).join("")));
+  return characters.length > maxLength ? `${quoted}…` : quoted;
+}
+
+/** Formats the name of a topic, group or host, whose end may be what distinguishes it. */
+export function formatName(name: string): string {
+  return formatString(name, MAX_NAME_LENGTH);
+}
+
+/** Returns `offset 4` or `offsets 4-9`. */
+export function formatOffsetRange(first: bigint, last: bigint): string {
+  return first === last ? `offset ${first}` : `offsets ${first}-${last}`;
 }
 
 /** Returns a number with its noun, such as `1 batch` or `2,000 records`. */

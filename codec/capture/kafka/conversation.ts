@@ -2,6 +2,7 @@
 // its request.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { findApi } from "../../protocol/frame/mod.ts";
 import { readInt32 } from "../bytes.ts";
 import type { ByteRange, Direction, TcpConnectionEvent } from "../event.ts";
 import { formatEndpoint } from "../format.ts";
@@ -154,6 +155,7 @@ export class Conversation {
     const [oldest] = pending;
     if (!oldest) return;
     const { apiKey, apiVersion, correlationId } = oldest.header;
+    const api = findApi(apiKey)?.name ?? `API ${apiKey}`;
     const waitedMs = elapsedMsIfKnown(oldest.t, t);
     const waited = waitedMs === undefined ? "" : ` after ${formatSeconds(Math.max(0, waitedMs))}`;
     events.add({
@@ -163,8 +165,8 @@ export class Conversation {
         ...(t && { time: t }),
         connection,
         code: "unanswered",
-        text: `No response${waited} (API key ${apiKey}, version ${apiVersion}, ` +
-          `correlation ID ${correlationId}). The connection ${reason}`,
+        text: `No response${waited} to ${api} v${apiVersion} (correlation ID ${correlationId}). ` +
+          `The connection ${reason}`,
         count: pending.length,
       },
     });

@@ -104,9 +104,7 @@ export class FrameDecoder {
       flags: [],
       latencyMs: undefined,
     });
-    if (event.kind === "message" && event.message) {
-      this.#subjects.add(header, event.message as Struct, event.topicNames);
-    }
+    if (event.kind === "message" && !event.masked) this.#subjects.add(header, event);
     return { event, body, header };
   }
 

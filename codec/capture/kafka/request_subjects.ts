@@ -2,6 +2,7 @@
 // Heartbeat and SyncGroup, do not name their group or topics.
 
 import type { MessageEvent, RequestSubject } from "../event.ts";
+import { expandConsumerProtocol } from "./consumer_protocol.ts";
 import type { Struct } from "./fields.ts";
 import type { Mutable } from "./header.ts";
 import { CoordinatorType, listGroups, toName, visitTopics } from "./resources.ts";
@@ -26,8 +27,13 @@ export class RequestSubjects {
   #bytes = 0;
 
   /** Stores the subject of a request under its header. The message must already be redacted. */
-  add(header: object, message: Struct, topicNames: MessageEvent["topicNames"]): void {
-    const subject = message["acks"] === 0 ? undefined : readSubject(message, topicNames);
+  add(header: object, request: Pick<MessageEvent, "apiName" | "message" | "topicNames">): void {
+    const message = request.message as Struct | undefined;
+    if (message === undefined || message["acks"] === 0) return;
+    const subject = readSubject(
+      expandConsumerProtocol(request.apiName, message),
+      request.topicNames,
+    );
     if (subject === undefined) return;
     const { topics, groups, transactionalId = "", protocolType = "" } = subject;
     let bytes = 8 * OVERHEAD_BYTES + 2 * (transactionalId.length + protocolType.length);
@@ -56,8 +62,9 @@ function readSubject(
   message: Struct,
   topicNames: MessageEvent["topicNames"],
 ): RequestSubject | undefined {
-  const topics: string[] = [];
-  visitTopics(message, (name, id) => topics.push(name ?? topicNames?.[id!] ?? id!));
+  const names = new Set<string>();
+  visitTopics(message, (name, id) => names.add(name ?? topicNames?.[id!] ?? id!));
+  const topics = [...names];
   const groups = listGroups(message);
   const transactionalId = getTransactionalId(message);
   if (topics.length + groups.length === 0 && transactionalId === undefined) return undefined;

@@ -19,7 +19,7 @@ export interface ControlRecord {
 }
 
 /** The name and value schema of each control record type, indexed by ID. */
-const TYPES: readonly (readonly [name: string, message: string])[] = [
+export const CONTROL_RECORD_TYPES: readonly (readonly [name: string, message: string])[] = [
   ["ABORT", "EndTxnMarker"],
   ["COMMIT", "EndTxnMarker"],
   ["LEADER_CHANGE", "LeaderChangeMessage"],
@@ -57,7 +57,7 @@ export function decodeControlRecord(
   options?: DecodeOptions,
 ): ControlRecord {
   const type = readControlType(record);
-  const [name, message] = TYPES[type] ?? ["", ""];
+  const [name, message] = CONTROL_RECORD_TYPES[type] ?? ["", ""];
   const codec = registry.data(message);
   if (codec === undefined) throw unknownTypeError(SUBJECT, "type", 2, type);
   const version = readInt16Prefix(

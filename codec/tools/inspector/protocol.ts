@@ -107,8 +107,8 @@ export interface EventRow {
   readonly title: string;
   readonly correlationId: string;
   readonly size: string;
-  /** The client ID of a request or the latency of a response. */
-  readonly clientOrLatency: string;
+  readonly client: string;
+  readonly latency: string;
   readonly notes: string;
   readonly severity: Severity;
   /** Whether the row represents a run of NoOp records. */

@@ -152,25 +152,24 @@ describe("The warning about requests without a response", () => {
     );
     const [warning] = (await decodeAll(pcapFile(late))).filter(({ kind }) => kind === "warning");
     expect((warning as { text: string }).text).toMatch(
-      /^No response after 10\.\d{3} s \(API key 18, version 3, correlation ID 1\)\. The connection was closed by the client$/,
+      /^No response after 10\.\d{3} s to ApiVersions v3 \(correlation ID 1\)\. The connection was closed by the client$/,
     );
   });
 
   it("states how long an idle connection was idle", async () => {
     expect(await collectUnanswered(appendLatePacket(silent))).toEqual([
-      "1700002000 No response after 2000.000 s (API key 3, version 12, correlation ID 1). " +
+      "1700002000 No response after 2000.000 s to Metadata v12 (correlation ID 1). " +
       "The connection was idle for 2000.000 s",
     ]);
     const ack = { ...silent[2]!, t: later(silent[2]!.t, 500e6) };
     expect(await collectUnanswered(appendLatePacket([...silent, ack]))).toEqual([
-      "1700002000 No response after 2000.000 s (API key 3, version 12, correlation ID 1). " +
+      "1700002000 No response after 2000.000 s to Metadata v12 (correlation ID 1). " +
       "The connection was idle for 1500.000 s",
     ]);
   });
 
   it("explains that the ports were reused or the connection was evicted", async () => {
-    const prefix =
-      "1700002000 No response after 2000.000 s (API key 3, version 12, correlation ID 1). ";
+    const prefix = "1700002000 No response after 2000.000 s to Metadata v12 (correlation ID 1). ";
     const limits = { idleMs: 1e9 };
     const reused = appendLatePacket(silent, { address: "10.0.0.1", port: 40_000 });
     expect(await collectUnanswered(reused, { limits })).toEqual([
@@ -199,9 +198,9 @@ describe("The warning about requests without a response", () => {
       return (warning as { text: string }).text;
     });
     expect(texts).toEqual([
-      "No response after 5.000 s (API key 3, version 12, correlation ID 1). " +
+      "No response after 5.000 s to Metadata v12 (correlation ID 1). " +
       "The connection was idle for 2.500 s",
-      "No response (API key 3, version 12, correlation ID 1). The connection was idle",
+      "No response to Metadata v12 (correlation ID 1). The connection was idle",
     ]);
   });
 });

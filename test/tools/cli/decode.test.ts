@@ -11,28 +11,43 @@ async function decodeExample(...args: string[]): Promise<string[]> {
 }
 
 describe("kafka-wire decode text output", () => {
-  it("prints one line for each event, at most 120 characters wide", async () => {
+  it("prints one line for each event", async () => {
     const lines = await decodeExample();
     expect(lines.length).toBe(58);
-    expect(lines.slice(0, 5).map((line) => line.slice(0, 74).trimEnd())).toEqual([
+    expect([lines[0], lines[4]]).toEqual([
       "   1    0.000866  c0   127.0.0.1:56172 → 127.0.0.1:19103  opened",
-      "   2    0.000866  c0 → ApiVersions v5           #13      46 B  client 1",
-      "   3    0.002674  c0 ← ApiVersions v5           #13     477 B  1.808 ms",
-      "   4    0.004188  c0 → BrokerRegistration v4    #12     279 B  client 1",
-      "   5    0.204238  c0 ← BrokerRegistration v4    #12      24 B  200.050 ms",
+      "   5    0.204238  c0 ← BrokerRegistration v4    #12      24 B  client 1  200.050 ms  brokerEpoch=12",
     ]);
-    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(120);
   });
-  it("adapts to the terminal width, down to 80 columns", async () => {
+  it("fits other than key fields into the terminal width, down to 80 columns", async () => {
     const files = { a: await readExample() };
     const isTerminal = { output: true, error: false };
-    const widest = async (columns: number) => {
-      const { out } = await runCli(["decode", "a"], files, { isTerminal, columns });
-      return Math.max(...splitLines(out).map((line) => line.length));
+    const formatLine = async (columns: number) => {
+      const args = ["decode", "--filter", "id==4", "a"];
+      return (await runCli(args, files, { isTerminal, columns })).out.trimEnd();
     };
-    expect(await widest(110)).toBeLessThanOrEqual(110);
-    expect(await widest(200)).toBeGreaterThan(120);
-    expect(await widest(20)).toBe(await widest(80));
+    expect((await formatLine(200)).length).toBeLessThanOrEqual(200);
+    expect(await formatLine(200)).toContain("clusterId=");
+    expect(await formatLine(80)).toMatch(/brokerId=1 listeners=\[PLAINTEXT at [^=]*$/);
+    expect(await formatLine(20)).toBe(await formatLine(80));
+  });
+  it("prints the date with --time, and selects the same instant with a filter", async () => {
+    const [line] = await decodeExample("--time", "utc", "--filter", "time==0.204238");
+    const [, id, time] = line!.split(/ +/);
+    expect([id, time]).toEqual(["5", expect.stringMatching(/^2026-11-\d\dT[\d:.]{15}Z$/)]);
+    expect(await decodeExample("--time", "utc", "--filter", `time==${time}`)).toEqual([line]);
+  });
+  it("colours text but not NDJSON", async () => {
+    const files = { a: await readExample() };
+    const hasColor = async (...args: string[]) =>
+      (await runCli(["decode", ...args, "a"], files, { hasColor: true })).out.includes("\u001b[");
+    expect([await hasColor(), await hasColor("--ndjson")]).toEqual([true, false]);
+  });
+  it("reports that a filter matched nothing", async () => {
+    const result = await runCli(["decode", "--filter", "group==x", "a"], {
+      a: await readExample(),
+    });
+    expect(result).toMatchObject({ status: 0, out: "", err: "No event matches the filter.\n" });
   });
   it("prints message fields and records with --details all", async () => {
     const lines = await decodeExample("--details", "all", "--filter", "id==24");
@@ -212,7 +227,7 @@ describe("kafka-wire decode input formats", () => {
     )
       .toEqual([
         "2  c0 → ApiVersions v0            #7      15 B  client a",
-        "3  c0 ← ApiVersions v0            #7      14 B              apiKeys=[]",
+        "3  c0 ← ApiVersions v0            #7      14 B  client a  apiKeys=[]",
       ]);
   });
   it("reads hex, and reports the detected format as a warning", async () => {

@@ -18,7 +18,7 @@ describe("kafka-wire registrations", () => {
     expect([status, err, lines[0]]).toEqual([0, "", `${SINGLE}: 4 brokers`]);
     const expected = [
       "Broker 1, epoch 16, registered at offset 16 (2026-11-29T23:33:33.615Z)",
-      "  pod=none rack=r1 incarnationId=X2VaVNvOS4KBcEiEStf6FA fenced=true",
+      "  pod=none rack=r1 incarnationId=X2VaVNvOS4KBcEiEStf6FA",
       "    SASL_SSL://127.0.0.1:19096 (SASL_SSL)",
       "    metadata.version 7-33",
       "  offset 18 (2026-11-29T23:33:33.704Z): BrokerRegistrationChangeRecord v3  cordonedLogDirs=[]",

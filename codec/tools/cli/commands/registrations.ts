@@ -93,7 +93,7 @@ function formatRegistration(brokerId: number, registration: Registration): strin
 }
 
 function formatRegisterRecord(record: RegisterBrokerRecord): string[] {
-  const { pod, rack, incarnationId, endPoints, features, logDirs, fenced } = record;
+  const { pod, rack, incarnationId, endPoints, features, logDirs } = record;
   const listeners = endPoints.map(({ name, host, port, securityProtocol }) =>
     `${name}://${host}:${port} (${SECURITY_PROTOCOLS[securityProtocol] ?? securityProtocol})`
   );
@@ -101,7 +101,7 @@ function formatRegisterRecord(record: RegisterBrokerRecord): string[] {
     `${name} ${minSupportedVersion}-${maxSupportedVersion}`
   );
   return [
-    `pod=${pod ?? "none"} rack=${rack ?? "none"} incarnationId=${incarnationId} fenced=${fenced}`,
+    `pod=${pod ?? "none"} rack=${rack ?? "none"} incarnationId=${incarnationId}`,
     ...formatValues("listeners", listeners),
     ...formatValues("features", featureRanges),
     ...formatValues("logDirs", logDirs),

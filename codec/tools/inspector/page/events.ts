@@ -34,7 +34,8 @@ const COLUMNS: readonly GridColumn<EventRow>[] = [
     format: (row) => row.correlationId,
   },
   { title: "Bytes", class: "number size", format: (row) => row.size },
-  { title: "Client ID / latency", class: "client", format: (row) => row.clientOrLatency },
+  { title: "Client ID", class: "client", format: (row) => row.client },
+  { title: "Latency", class: "number latency", format: (row) => row.latency },
   { title: "Notes", class: "notes", format: (row) => row.notes },
 ];
 

@@ -1,7 +1,10 @@
 // The index of a source. It has one row per event, with enough data to list and filter the events
 // and to find their bytes in the file again.
 
-import { countErrorCodes, type FrameEvent } from "../../../analysis/event_fields.ts";
+import { findErrors, type FrameEvent, getThrottleTimeMs } from "../../../analysis/event_fields.ts";
+import { describeFrame } from "../../../analysis/text/frames.ts";
+import { findShape } from "../../../analysis/text/layout.ts";
+import { escapeControls } from "../../../analysis/text/strings.ts";
 import type {
   ByteRange,
   CaptureEvent,
@@ -16,6 +19,7 @@ import { getUnmaskedFrame } from "../../../capture/kafka/redaction.ts";
 import type { CaptureTime } from "../../../capture/packet.ts";
 import { ABSENT, Float64Column, Int32Column, Int8Column } from "./columns.ts";
 import { getRecordTypeName } from "./format.ts";
+import { TextColumn } from "./text_column.ts";
 
 const KINDS = [
   "message",
@@ -50,11 +54,14 @@ const REASONS = [
   "discarded",
 ] as const;
 
+/** The width in characters that the notes of a frame are fitted into. */
+const NOTES_WIDTH = 80;
+
 /** Bits of the `flags` column. The low 16 bits are reserved for the frame flags. */
 export const RowFlag = {
   HAS_ISSUES: 1 << 16,
   HAS_TOPIC_NAMES: 1 << 17,
-  HEADER_GUESSED: 1 << 18,
+  THROTTLED: 1 << 18,
   CONTROL_BATCH: 1 << 19,
   /** A valid NoOpRecord, or a valid batch that contains nothing else. */
   NO_OP: 1 << 20,
@@ -98,8 +105,9 @@ class Columns {
   /** The row of the enclosing Envelope or batch. */
   readonly parentRow = new Int32Column(ABSENT);
   readonly firstErrorCode = new Int32Column();
-  /** The number of distinct non-zero error codes. */
-  readonly errorCodeCount = new Int32Column();
+  /** The errors and contents of a frame, as the CLI prints them. */
+  readonly notes = new TextColumn();
+  /** The number of records in a batch. */
   readonly recordCount = new Int32Column();
 }
 
@@ -260,31 +268,23 @@ export class EventIndex {
       columns.pairedRow.set(pairedRow, row);
     }
 
-    let flags = header.guessed ? RowFlag.HEADER_GUESSED : 0;
+    let flags = getThrottleTimeMs(event) > 0 ? RowFlag.THROTTLED : 0;
     for (const flag of event.flags) flags |= 1 << FRAME_FLAGS.indexOf(flag);
     if (event.kind === "undecodable") columns.reason.set(row, REASONS.indexOf(event.reason));
-    else flags |= this.#addMessage(row, event);
+    else flags |= this.#addMessage(event);
     columns.flags.set(row, flags);
 
-    const errorCodes = event.direction === "response" ? countErrorCodes(event) : undefined;
-    if (errorCodes?.size) {
-      columns.firstErrorCode.set(row, errorCodes.keys().next().value);
-      columns.errorCodeCount.set(row, errorCodes.size);
-    }
+    if (event.direction === "response") columns.firstErrorCode.set(row, findErrors(event)[0]?.code);
+    columns.notes.set(row, escapeControls(describeFrame(event, findShape, NOTES_WIDTH)));
     if (rawBytes && event.range.missing > 0) this.prefixLengths.set(row, rawBytes.length);
     if (rawBytes && this.#storesFrames) {
       this.storedFrames.set(row, getUnmaskedFrame(rawBytes).slice());
     }
   }
 
-  /** Stores the topic names and record count of a message, and returns its row flags. */
-  #addMessage(row: number, { records, topicNames, issues }: MessageEvent): number {
+  /** Stores the topic names of a message, and returns its row flags. */
+  #addMessage({ topicNames, issues }: MessageEvent): number {
     for (const id in topicNames) this.topicNames.set(id, topicNames[id]!);
-    let recordCount = 0;
-    for (const { batches } of records ?? []) {
-      for (const batch of batches) recordCount += batch.records?.length ?? batch.count ?? 0;
-    }
-    this.columns.recordCount.set(row, recordCount);
     return (issues.length > 0 ? RowFlag.HAS_ISSUES : 0) |
       (topicNames ? RowFlag.HAS_TOPIC_NAMES : 0);
   }

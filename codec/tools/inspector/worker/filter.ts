@@ -2,6 +2,7 @@
 
 import { parseFilter } from "../../../analysis/filter/filter.ts";
 import type { CaptureEvent, Direction } from "../../../capture/event.ts";
+import type { CaptureTime } from "../../../capture/packet.ts";
 import { findErrorCode } from "../../../protocol/catalog/error_codes.ts";
 import type { Path } from "../../../protocol/wire/errors.ts";
 import { ABSENT } from "./columns.ts";
@@ -14,7 +15,7 @@ import type { NodeSpec } from "./tree.ts";
  * in the index, such as a message body, so that the caller has to read the file again.
  */
 export function filterIndex(index: EventIndex, expression: string): number[] | undefined {
-  const filter = parseFilter(expression);
+  const filter = parseFilter(expression, { statistics: { start: index.startTime } });
   let needsFile = false;
   const onMiss = (): undefined => void (needsFile = true);
   const matches: number[] = [];
@@ -34,6 +35,7 @@ class IndexedFrame {
   readonly id: number;
   readonly connection: number;
   readonly direction: Direction | undefined;
+  readonly time: CaptureTime | undefined;
   readonly header: object;
   readonly apiKey: number | undefined;
   readonly apiName: string | undefined;
@@ -52,6 +54,7 @@ class IndexedFrame {
     this.kind = index.getKind(row);
     this.id = columns.id.get(row);
     this.connection = columns.connection.get(row);
+    this.time = index.getTime(row);
     this.direction = index.getDirection(row);
     this.header = { correlationId: columns.correlationId.get(row), clientId: index.getName(row) };
     this.apiKey = apiKey < 0 ? undefined : apiKey;
@@ -97,6 +100,9 @@ class IndexedLogEvent {
     this.offset = BigInt(index.columns.logOffset.get(row));
   }
 
+  get time() {
+    return this.#onMiss();
+  }
   get metadata() {
     return this.#onMiss();
   }

@@ -5,7 +5,6 @@ import {
   describeGap,
   describeWarning,
 } from "../../../analysis/text/event_formatter.ts";
-import { describeReason, formatErrorCode } from "../../../analysis/text/frames.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
 import { formatEndpoint, formatNumber } from "../../../capture/format.ts";
 import type { EventRow } from "../protocol.ts";
@@ -34,7 +33,8 @@ export function formatRow(index: EventIndex, row: number): EventRow {
     title: kind,
     correlationId: "",
     size: size > 0 || kind === "record" ? formatNumber(size) : "",
-    clientOrLatency: "",
+    client: "",
+    latency: "",
     notes: "",
     severity: "normal",
     isNested: index.isNested(row),
@@ -89,32 +89,16 @@ function formatTime(index: EventIndex, row: number): string {
 
 function describeFrame(index: EventIndex, row: number): Partial<EventRow> {
   const { columns } = index;
-  const reason = index.getReason(row);
-  const flags = index.getFrameFlags(row);
-  const hasIssues = index.hasFlag(row, RowFlag.HAS_ISSUES);
-  const errorCodeCount = columns.errorCodeCount.get(row);
-  const missingBytes = columns.missingBytes.get(row);
-  const recordCount = columns.recordCount.get(row);
-  const api = { apiKey: columns.apiKey.get(row), version: columns.version.get(row) };
-  const notes = [
-    index.isNested(row) && "forwarded in an Envelope",
-    reason && `✗ ${describeReason({ reason, ...api })}`,
-    errorCodeCount > 0 && formatErrorCode(columns.firstErrorCode.get(row)),
-    errorCodeCount > 1 && formatCount(errorCodeCount - 1, "more error code"),
-    hasIssues && "has invalid fields",
-    ...flags,
-    index.hasFlag(row, RowFlag.HEADER_GUESSED) && "header version guessed",
-    missingBytes > 0 && `${formatCount(missingBytes, "byte")} not captured`,
-    recordCount > 0 && formatCount(recordCount, "record"),
-  ];
-  const isRequest = index.getDirection(row) === "request";
-  const isUnusual = errorCodeCount > 0 || hasIssues || flags.length > 0;
+  const isUnusual = columns.firstErrorCode.get(row) !== 0 ||
+    index.hasFlag(row, RowFlag.HAS_ISSUES | RowFlag.THROTTLED) ||
+    index.getFrameFlags(row).length > 0;
   return {
     title: formatFrameTitle(index, row),
     correlationId: `${columns.correlationId.get(row)}`,
-    clientOrLatency: isRequest ? index.getName(row) ?? "" : formatLatency(index, row),
-    notes: notes.filter(Boolean).join("; "),
-    severity: reason ? "error" : isUnusual ? "warning" : "normal",
+    client: index.getName(row) ?? "",
+    latency: formatLatency(index, row),
+    notes: columns.notes.get(row),
+    severity: index.getReason(row) ? "error" : isUnusual ? "warning" : "normal",
   };
 }
 

@@ -1,0 +1,169 @@
+// Describes the contents of a request or response on one line. The CLI and the inspector share it.
+
+import type { MessageEvent } from "../../capture/event.ts";
+import { formatNumber } from "../../capture/format.ts";
+import { CoordinatorType, listGroups, toName, visitTopics } from "../../capture/kafka/resources.ts";
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import type { ResponseError } from "../../protocol/response/find_errors.ts";
+import {
+  countRecords,
+  findErrors,
+  type FrameEvent,
+  getExpandedBody,
+  getThrottleTimeMs,
+  hasUnknownFeatureLevels,
+  isStruct,
+  type Struct,
+} from "../event_fields.ts";
+import type { MessageContext } from "./field_tree.ts";
+import type { TextSettings } from "./layout.ts";
+import { formatOutline, formatPartitions, isEmptyArray } from "./outline.ts";
+import { formatCount, formatName, formatString } from "./strings.ts";
+
+const MAX_ERROR_CODES = 3;
+const MAX_NAMES = 3;
+/** Longer than any message of a Kafka broker, apart from those that quote their input. */
+const MAX_ERROR_MESSAGE_LENGTH = 1_000;
+
+/** The fields that `describeSubject` and `describeProblems` print. */
+const SUBJECT_FIELDS: ReadonlySet<string> = new Set([
+  ...["groupId", "generationId", "generationIdOrMemberEpoch", "throttleTimeMs"],
+  ...["transactionalId", "v3AndBelowTransactionalId"],
+]);
+
+/** Returns the errors of a frame with their subjects and messages, and its throttle time. */
+export function describeProblems(event: FrameEvent): string[] {
+  if (event.direction === "request") return [];
+  const byName = groupBy(findErrors(event), ({ name }) => name);
+  const problems = [...byName].slice(0, MAX_ERROR_CODES).map(([name, errors]) => {
+    const subjects = formatErrorSubjects(event, errors);
+    const message = errors.find(({ message }) => message !== null)?.message;
+    const count = errors.length > 1 ? ` ×${formatNumber(errors.length)}` : "";
+    return name + (subjects === "" ? count : ` for ${subjects}`) +
+      (message ? `: ${formatString(message, MAX_ERROR_MESSAGE_LENGTH)}` : "");
+  });
+  const omitted = byName.size - MAX_ERROR_CODES;
+  if (omitted > 0) problems.push(`… ${formatCount(omitted, "more error code")}`);
+  const throttleTimeMs = getThrottleTimeMs(event);
+  if (throttleTimeMs > 0) problems.push(`throttled ${formatNumber(throttleTimeMs)} ms`);
+  return problems;
+}
+
+function formatErrorSubjects({ request }: FrameEvent, errors: readonly ResponseError[]): string {
+  // What applies to the whole response is printed after the errors.
+  const common = [request?.transactionalId, request?.groups.length === 1 && request.groups[0]];
+  const findName = ({ topic, resource, group, path }: ResponseError) =>
+    topic ?? [resource, group].find((name) => name && path.length > 1 && !common.includes(name));
+  const bySubject = [...groupBy(errors, findName)];
+  const subjects = bySubject.slice(0, MAX_NAMES).map(([name, errors]) => {
+    const partitions = errors.flatMap(({ partition }) => partition ?? []);
+    return partitions.length === 0 ? formatName(name) : formatPartitions(name, partitions);
+  });
+  return subjects.join(", ") + formatMore(bySubject.length);
+}
+
+/** Returns a message as text output shows it, and what is known about it. */
+export function prepareMessage(
+  event: MessageEvent,
+  findShape: TextSettings["findShape"],
+): { message: Struct; context: MessageContext } {
+  const { apiName, direction, version, topicNames } = event;
+  const suffix = direction === "request" ? "Request" : "Response";
+  const shape = apiName === undefined ? undefined : findShape(apiName + suffix);
+  let message = getExpandedBody(event) ?? {};
+  if (hasUnknownFeatureLevels(event)) {
+    const finalizedFeatures = (message["finalizedFeatures"] as readonly Struct[])
+      .map((feature) => ({ ...feature, minVersionLevel: "unknown", maxVersionLevel: "unknown" }));
+    message = { ...message, finalizedFeatures };
+  }
+  return { message, context: { shape, version, topicNames } };
+}
+
+/** Returns the group, topics, brokers and other fields of a message in about `width` characters. */
+export function describeContents(
+  event: MessageEvent,
+  findShape: TextSettings["findShape"],
+  width: number,
+): string {
+  if (event.message === undefined) return "";
+  const { message, context: { shape, version, topicNames } } = prepareMessage(event, findShape);
+  const subject = describeSubject(event, message);
+  const context = { shape, version, topicNames, records: event.records, omit: SUBJECT_FIELDS };
+  const outline = formatOutline(simplify(event, message), context, width - subject.length - 1);
+  return subject === "" || outline === "" ? subject + outline : `${subject} ${outline}`;
+}
+
+/** Returns what the whole message is about. A response takes what it lacks from its request. */
+function describeSubject(event: MessageEvent, message: Struct): string {
+  const { request, records, apiKey, direction } = event;
+  const words: string[] = [];
+
+  let groups = listGroups(message);
+  if (groups.length === 0) groups = [...request?.groups ?? []];
+  // The outline shows a list of groups, such as that of DescribeGroups.
+  else if (!message["groupId"] && apiKey !== ApiKey.FindCoordinator) groups = [];
+  if (groups.length > 0) words.push(`group=${formatNames(groups)}`);
+  const generation = message["generationId"] ?? message["generationIdOrMemberEpoch"] ??
+    request?.generation;
+  if (typeof generation === "number" && generation >= 0) words.push(`generation=${generation}`);
+  const transactionalId = toName(message["transactionalId"]) ??
+    toName(message["v3AndBelowTransactionalId"]) ?? request?.transactionalId;
+  if (transactionalId !== undefined) words.push(`transactionalId=${formatName(transactionalId)}`);
+  if (request?.topics.length && !hasTopics(message)) {
+    words.push(`topic=${formatNames(request.topics)}`);
+  }
+
+  const isFetch = apiKey === ApiKey.Fetch || apiKey === ApiKey.ShareFetch;
+  const batches = records?.flatMap((set) => set.batches) ?? [];
+  if (isFetch && direction === "response" && batches.length === 0) words.push("no records ");
+  else if (records && records.length > 1) {
+    words.push(`${formatCount(countRecords(batches), "record")}:`);
+  }
+  return words.join(" ");
+}
+
+function hasTopics(message: Struct): boolean {
+  let hasTopics = false;
+  visitTopics(message, () => hasTopics = true);
+  return hasTopics;
+}
+
+/** Removes what the most common messages repeat. */
+function simplify({ apiKey }: MessageEvent, message: Struct): Struct {
+  const { protocols } = message;
+  if (apiKey === ApiKey.JoinGroup && Array.isArray(protocols) && protocols.every(isStruct)) {
+    // A consumer sends the same subscription for each of its assignors.
+    const consumerSubscription = protocols[0]?.["consumerSubscription"];
+    if (consumerSubscription === undefined) return message;
+    return { ...message, protocols: protocols.map(({ name }) => ({ name })), consumerSubscription };
+  }
+  if (apiKey === ApiKey.FindCoordinator && message["keyType"] === CoordinatorType.GROUP) {
+    return {};
+  }
+  if (apiKey !== ApiKey.Fetch && apiKey !== ApiKey.ShareFetch) return message;
+  // In a fetch session, these arrays list only the partitions that changed (KIP-227).
+  const emptyList = ["topics", "responses"].find((name) => isEmptyArray(message[name]));
+  return emptyList === undefined ? message : { ...message, [emptyList]: undefined };
+}
+
+function formatNames(names: readonly string[]): string {
+  return names.slice(0, MAX_NAMES).map(formatName).join(",") + formatMore(names.length);
+}
+
+function formatMore(total: number): string {
+  return total > MAX_NAMES ? ` … ${formatNumber(total - MAX_NAMES)} more` : "";
+}
+
+/** Groups items by a key, in order of appearance. Items without a key are dropped. */
+function groupBy<T>(
+  items: readonly T[],
+  getKey: (item: T) => string | undefined,
+): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = getKey(item);
+    if (key === undefined) continue;
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
+  }
+  return groups;
+}

@@ -1,0 +1,373 @@
+// Outlines a message of any API on one line, such as `group=billing orders-0 (committedOffset=12)`.
+//
+// The elements of an array are labelled by what they describe: a partition, a broker, a group. Field
+// names decide what comes first, so a new API needs no code here.
+
+import type { RecordSet } from "../../capture/event.ts";
+import { formatNumber } from "../../capture/format.ts";
+import { getTopicId, getTopicName, toName } from "../../capture/kafka/resources.ts";
+import type { FieldShape, StructShape } from "../../protocol/json/shape.ts";
+import { countRecords, getPartition, isStruct, MAX_DEPTH, type Struct } from "../event_fields.ts";
+import {
+  formatList,
+  formatPrimitive,
+  formatTaggedFields,
+  isWorthPrinting,
+  listFields,
+  type MessageContext,
+} from "./field_tree.ts";
+import { formatCount, formatName, formatOffsetRange } from "./strings.ts";
+
+/** What is known about a message apart from its fields. */
+export interface OutlineContext extends MessageContext {
+  /** The contents of its `records` fields. */
+  readonly records?: readonly RecordSet[] | undefined;
+  /** The fields that the caller prints itself. */
+  readonly omit?: ReadonlySet<string>;
+}
+
+/** An element of an array. The partitions of a topic are items of the array of topics. */
+interface Item {
+  readonly struct: Struct;
+  readonly shape: StructShape | undefined;
+  readonly topic: string | undefined;
+  readonly partition: number | undefined;
+}
+
+/** The characters that a list gets even if the line is full. */
+const MIN_LIST_WIDTH = 70;
+/** Operators compare advertised addresses, so this fits those of a small cluster. */
+const MIN_BROKER_LIST_WIDTH = 200;
+/** By how many characters a line may exceed its width before even key fields are left out. */
+const MAX_OVERFLOW = 400;
+const MAX_RANGES = 6;
+const MAX_LISTED_VALUES = 8;
+
+/** The order of the fields of a message. */
+const Rank = { KEY: 0, STRUCT: 1, OTHER: 2, MINOR: 3 } as const;
+
+/** The fields that are printed even if the line is full, like the arrays of structs. */
+const KEY_FIELDS = splitWords(`
+  acks brokerId clientSoftwareName clientSoftwareVersion committed groupState leaderId mechanism
+  mechanisms memberEpoch protocolName reason subscribedTopicNames subscribedTopicRegex topicNames
+  topics transactionalIds`);
+
+/** The fields that come last at the top level, and are left out of the elements of an array. */
+const MINOR_FIELDS = splitWords(`
+  abortedTransactions clusterId commitTimestamp committedLeaderEpoch committedMetadata configSource
+  configType currentLeaderEpoch documentation features generationId incarnationId isDefault
+  isolationLevel keyType lastFetchedEpoch lastStableOffset leader logDirs logStartOffset maxBytes
+  maxNumOffsets memberId minBytes minVersionLevel partitionMaxBytes protocolType rack readOnly
+  rebalanceTimeoutMs replicaDirectoryId resourceType securityProtocol sessionId supportedFeatures
+  synonyms timeoutMs topicId userData version`);
+
+/** The fields that can be the label of an element, in order of preference. */
+const LABEL_FIELDS = [...splitWords(`
+  groupId transactionalId resourceName name key memberId user feature logDir entityName
+  subtopologyId`)];
+const NODE_ID_FIELDS = ["nodeId", "brokerId", "leaderId"];
+
+/** The fields that a label or the list of errors already shows. */
+const SHOWN_ELSEWHERE = /^(?:topic|topicName|partition|partitionI\w+|index)$/;
+const ERROR_FIELD = /(?:^e|(?<!batchIndex)E)rror(?:Code|Message)$/;
+
+/** The arrays of topics whose name says nothing more than their elements do. */
+const UNNAMED_LIST = /^(?:topics|topicData|responses|results\w*|topicResults|v3AndBelowTopics)$/;
+
+/** A member ID ends with a UUID, whose first eight digits are enough to tell members apart. */
+const UUID_TAIL = /(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
+
+const LIST_OFFSETS_TIMESTAMPS = new Map([[-1n, "latest"], [-2n, "earliest"]]);
+
+/**
+ * Returns the fields of a message in about `width` characters. Topics, addresses and the other key
+ * fields may exceed it by a bounded amount. `…` shows that more than minor fields are left out.
+ */
+export function formatOutline(message: Struct, context: OutlineContext, width: number): string {
+  return new Outline(context).formatMessage(message, width);
+}
+
+class Outline {
+  readonly #context: OutlineContext;
+  readonly #recordSets = new Map<string, RecordSet>();
+  #depth = 0;
+
+  constructor(context: OutlineContext) {
+    this.#context = context;
+    for (const set of context.records ?? []) {
+      if (set.batches.length > 0) this.#recordSets.set(`${set.topic}-${set.partition}`, set);
+    }
+  }
+
+  formatMessage(message: Struct, width: number): string {
+    const address = formatAddress(message);
+    const fields = this.#listPrintedFields(message, this.#context.shape)
+      .filter(([name]) => !this.#context.omit?.has(name) && !address?.fields.includes(name));
+    const ranks: (typeof fields)[] = [[], [], [], []];
+    for (const field of fields) ranks[rankField(field[0], message[field[0]])]!.push(field);
+
+    let line = address?.text ?? "";
+    let hasSkipped = false;
+    for (const [rank, rankedFields] of ranks.entries()) {
+      for (const [name, field] of rankedFields) {
+        const remaining = width - line.length;
+        const isRequired = rank <= Rank.STRUCT && remaining > -MAX_OVERFLOW;
+        if (!isRequired && remaining < name.length + 4) {
+          hasSkipped ||= rank !== Rank.MINOR;
+          continue;
+        }
+        const listWidth = isRequired ? Math.max(remaining, MIN_LIST_WIDTH) : remaining;
+        const text = this.#formatField(name, message, field, listWidth);
+        if (isRequired || text.length + 3 <= remaining) line = join(line, text);
+        else hasSkipped ||= rank !== Rank.MINOR;
+      }
+    }
+    const tags = formatTaggedFields(message);
+    if (tags !== undefined) line = join(line, `unknownTaggedFields=${tags}`);
+    return hasSkipped ? join(line, "…") : line;
+  }
+
+  #listPrintedFields(struct: Struct, shape: StructShape | undefined) {
+    // The offsets and IDs of something that failed are placeholders.
+    const hasFailed = Boolean(struct["errorCode"]);
+    return listFields(struct, shape, this.#context.version).filter(([name, field]) => {
+      const value = struct[name];
+      if (!isWorthPrinting(name, value, field, this.#depth) || field?.type === "records") {
+        return false;
+      }
+      if (hasFailed && (value === -1 || value === -1n || isEmptyArray(value))) return false;
+      return !ERROR_FIELD.test(name);
+    });
+  }
+
+  /** Returns `name=value`, or `""` if the value has nothing to show. */
+  #formatField(name: string, struct: Struct, field: FieldShape | undefined, width: number): string {
+    const value = struct[name];
+    const special = formatSpecialField(name, value, struct);
+    if (special !== undefined) return special;
+    if (isStruct(value)) {
+      const item = { struct: value, shape: field?.struct, topic: undefined, partition: undefined };
+      const address = formatAddress(value);
+      const text = address?.text ?? this.#formatDetails(item, undefined, width);
+      // A subscription or an assignment is shown as if its fields were those of the member.
+      if (name.startsWith("consumer") || text === "") return text;
+      return address ? `${name}=${text}` : `${name}={${text}}`;
+    }
+    if (!Array.isArray(value)) return `${name}=${formatPrimitive(name, value, this.#context)}`;
+    if (!isStruct(value[0])) {
+      const texts = value.slice(0, MAX_LISTED_VALUES)
+        .map((element) => formatPrimitive(name, element, this.#context));
+      return `${name}=${formatList(texts, value.length, ",")}`;
+    }
+    const items = this.#listItems(name, value.filter(isStruct), field?.struct);
+    const text = this.#formatItems(
+      items,
+      Math.max(width - name.length, name === "brokers" ? MIN_BROKER_LIST_WIDTH : 0),
+    );
+    const isUnnamed = items[0]!.topic !== undefined && UNNAMED_LIST.test(name);
+    return isUnnamed || text === "" ? text : `${name}=[${text}]`;
+  }
+
+  #listItems(name: string, structs: readonly Struct[], shape: StructShape | undefined): Item[] {
+    const items: Item[] = [];
+    for (const struct of structs) {
+      const id = getTopicId(struct);
+      const topic = getTopicName(struct, name) ?? (id && (this.#context.topicNames?.[id] ?? id));
+      const child = topic === undefined ? undefined : findPartitionsField(struct);
+      if (child === undefined) {
+        items.push({ struct, shape, topic, partition: getPartition(struct, name) });
+        continue;
+      }
+      const childShape = shape?.fields.find((field) => field.name === child)?.struct;
+      for (const element of struct[child] as readonly (Struct | number)[]) {
+        const isIndex = typeof element === "number";
+        items.push({
+          struct: isIndex ? {} : element,
+          shape: childShape,
+          topic,
+          partition: isIndex ? element : getPartition(element, child),
+        });
+      }
+    }
+    if (this.#recordSets.size === 0 || items.length === 1) return items;
+    const hasRecords = (item: Item) => this.#recordSets.has(`${item.topic}-${item.partition}`);
+    return [...items.filter(hasRecords), ...items.filter((item) => !hasRecords(item))];
+  }
+
+  /** Returns at least one item, and as many more as fit. */
+  #formatItems(items: readonly Item[], width: number): string {
+    let text = "";
+    for (let i = 0; i < items.length;) {
+      const first = i;
+      const item = items[i++]!;
+      const label = findLabel(item);
+      const details = this.#formatDetails(item, label?.fields, width - text.length);
+      // The list of errors already names it.
+      if (details === "" && (item.struct["errorCode"] || label === undefined)) continue;
+
+      let entry = label?.text ?? "";
+      if (details === "" && item.topic !== undefined && item.partition !== undefined) {
+        const partitions = [item.partition];
+        for (; i < items.length && this.#isBarePartition(items[i]!, item.topic); i++) {
+          partitions.push(items[i]!.partition!);
+        }
+        entry = formatPartitions(item.topic, partitions);
+      } else if (details !== "") entry = entry === "" ? `{${details}}` : `${entry} (${details})`;
+
+      if (text !== "" && text.length + entry.length > width) {
+        return `${text} … ${formatNumber(items.length - first)} more`;
+      }
+      text += text === "" ? entry : `, ${entry}`;
+    }
+    return text;
+  }
+
+  #isBarePartition(item: Item, topic: string): boolean {
+    return item.topic === topic && item.partition !== undefined && !item.struct["errorCode"] &&
+      this.#formatDetails(item, undefined, 0) === "";
+  }
+
+  /** Returns the records of an item and its first fields, apart from those in its label. */
+  #formatDetails(item: Item, labelFields: readonly string[] | undefined, width: number): string {
+    if (this.#depth === MAX_DEPTH) return "…";
+    const { struct, shape, topic, partition } = item;
+    const records = this.#recordSets.get(`${topic}-${partition}`);
+    let text = records ? formatRecords(records) : "";
+    this.#depth++;
+    for (const [name, field] of this.#listPrintedFields(struct, shape)) {
+      if (MINOR_FIELDS.has(name) || labelFields?.includes(name)) continue;
+      if (topic !== undefined && (name === "name" || SHOWN_ELSEWHERE.test(name))) continue;
+      const isKey = text === "" || KEY_FIELDS.has(name) || name.startsWith("consumer");
+      if (!isKey && text.length > Math.max(width, MIN_LIST_WIDTH)) {
+        if (!text.endsWith(" …")) text += " …";
+        continue;
+      }
+      const remaining = Math.max(width - text.length, MIN_LIST_WIDTH / 2);
+      text = join(text, this.#formatField(name, struct, field, remaining));
+    }
+    this.#depth--;
+    return text;
+  }
+}
+
+function rankField(name: string, value: unknown): number {
+  if (isStruct(value) || (Array.isArray(value) && isStruct(value[0]))) {
+    return MINOR_FIELDS.has(name) ? Rank.MINOR : Rank.STRUCT;
+  }
+  if (KEY_FIELDS.has(name)) return Rank.KEY;
+  return MINOR_FIELDS.has(name) || isEmptyArray(value) ? Rank.MINOR : Rank.OTHER;
+}
+
+/** Formats the few common fields for which the general rules give a poor result. */
+function formatSpecialField(name: string, value: unknown, struct: Struct): string | undefined {
+  if (value === null) return name === "topics" ? "all topics" : undefined;
+  if (name === "timestamp" && !("offset" in struct)) {
+    return LIST_OFFSETS_TIMESTAMPS.get(value as bigint);
+  }
+  if (!Array.isArray(value) || !isStruct(value[0])) return undefined;
+  if (name === "apiKeys") return formatCount(value.length, "API");
+  return name === "partitions" && isPartitionMetadata(value[0]) ? formatLeaders(value) : undefined;
+}
+
+function isPartitionMetadata(struct: Struct): boolean {
+  return "isrNodes" in struct;
+}
+
+/** Returns the leader of each partition of a topic, such as `leaders=[1,2,1]`. */
+function formatLeaders(partitions: readonly Struct[]): string {
+  const count = (list: unknown) => Array.isArray(list) ? list.length : 0;
+  const underReplicated = partitions.filter((p) => count(p["isrNodes"]) < count(p["replicaNodes"]));
+  const leaders = [...partitions]
+    .sort((a, b) => Number(a["partitionIndex"]) - Number(b["partitionIndex"]))
+    .slice(0, MAX_LISTED_VALUES).map(({ leaderId }) => leaderId === -1 ? "none" : `${leaderId}`);
+  const text = `leaders=${formatList(leaders, partitions.length, ",")}`;
+  return underReplicated.length === 0
+    ? text
+    : `${text} ${formatNumber(underReplicated.length)} under-replicated`;
+}
+
+/** Returns the name of the field that lists a topic's partitions, if each deserves an item. */
+function findPartitionsField(topic: Struct): string | undefined {
+  for (const name in topic) {
+    const value = topic[name];
+    if (!Array.isArray(value) || !/partition/i.test(name)) continue;
+    const [first] = value;
+    if (typeof first === "number" || (isStruct(first) && !isPartitionMetadata(first))) return name;
+  }
+  return undefined;
+}
+
+interface Label {
+  readonly text: string;
+  /** The fields that the text shows. */
+  readonly fields?: readonly string[];
+}
+
+function findLabel({ struct, topic, partition }: Item): Label | undefined {
+  if (topic !== undefined) {
+    const text = partition === undefined ? formatName(topic) : formatPartitions(topic, [partition]);
+    return { text, fields: ["resourceName"] };
+  }
+  const field = LABEL_FIELDS.find((name) => toName(struct[name]) !== undefined);
+  const address = formatAddress(struct);
+  if (field === undefined) return address;
+  const fullName = formatPrimitive(field, struct[field], {});
+  const name = field === "memberId" ? fullName.replace(UUID_TAIL, "…") : fullName;
+  if (address) return { text: `${name} at ${address.text}`, fields: [field, ...address.fields] };
+  // A configuration entry, quota or feature level.
+  const valueField = "maxVersionLevel" in struct ? "maxVersionLevel" : "value";
+  if (struct[valueField] === undefined) return { text: name, fields: [field] };
+  const value = formatPrimitive(valueField, struct[valueField], {});
+  return { text: `${name}=${value}`, fields: [field, valueField] };
+}
+
+/** Returns the address in a struct, with the ID of its node if it has one: `1@kafka-1:9092`. */
+function formatAddress(struct: Struct): Required<Label> | undefined {
+  const host = toName(struct["host"]);
+  const port = struct["port"];
+  if (host === undefined || typeof port !== "number") return undefined;
+  const address = `${host.includes(":") ? `[${formatName(host)}]` : formatName(host)}:${port}`;
+  const idField = NODE_ID_FIELDS.find((name) => typeof struct[name] === "number");
+  return idField === undefined
+    ? { text: address, fields: ["host", "port"] }
+    : { text: `${struct[idField]}@${address}`, fields: ["host", "port", idField] };
+}
+
+/** Returns `orders-3` for one partition, or `orders[0-2,5]` for several. */
+export function formatPartitions(topic: string, partitions: readonly number[]): string {
+  if (partitions.length === 1) return `${formatName(topic)}-${partitions[0]}`;
+  const ranges: [first: number, last: number][] = [];
+  let shown = 0;
+  for (const partition of [...partitions].sort((a, b) => a - b)) {
+    const range = ranges.at(-1);
+    if (range && partition <= range[1] + 1) range[1] = partition;
+    else if (ranges.length === MAX_RANGES) break;
+    else ranges.push([partition, partition]);
+    shown++;
+  }
+  const text = ranges.map(([first, last]) => first === last ? first : `${first}-${last}`).join(",");
+  const more = shown < partitions.length
+    ? ` … ${formatNumber(partitions.length - shown)} more`
+    : "";
+  return `${formatName(topic)}[${text}${more}]`;
+}
+
+function formatRecords({ batches, path }: RecordSet): string {
+  const count = formatCount(countRecords(batches), "record");
+  // The batches of a Produce request do not have their offsets yet.
+  if (path[0] === "topicData") return count;
+  return `${count} at ${formatOffsetRange(batches[0]!.baseOffset, batches.at(-1)!.lastOffset)}`;
+}
+
+function splitWords(text: string): ReadonlySet<string> {
+  return new Set(text.trim().split(/\s+/));
+}
+
+/** Returns whether a value is an array without elements. */
+export function isEmptyArray(value: unknown): boolean {
+  return Array.isArray(value) && value.length === 0;
+}
+
+function join(line: string, text: string): string {
+  return line === "" || text === "" ? line + text : `${line} ${text}`;
+}
