@@ -12,7 +12,7 @@ import { buildFieldTree } from "./field_tree.ts";
 import { DETAIL_INDENT, layOutFields, type TextSettings } from "./layout.ts";
 import { describeContents, describeProblems, prepareMessage } from "./message_text.ts";
 import { formatIssues, formatRecordSet } from "./records.ts";
-import { formatCount, formatString } from "./strings.ts";
+import { formatCount, formatLongString } from "./strings.ts";
 
 /** API names are 4 to 37 characters long, so the name and the correlation ID share one column. */
 const API_COLUMN_WIDTH = 28;
@@ -70,7 +70,7 @@ function formatColumns(event: FrameEvent): string {
   }`;
   if (header.clientId === null) columns += "  no client ID";
   else if (header.clientId !== undefined) {
-    columns += `  client ${formatString(header.clientId, MAX_CLIENT_ID_LENGTH)}`;
+    columns += `  client ${formatLongString(header.clientId, MAX_CLIENT_ID_LENGTH)}`;
   }
   if (direction === "response" && latencyMs !== undefined) {
     const [whole, fraction] = latencyMs.toFixed(3).split(".");

@@ -18,7 +18,7 @@ import {
 import type { MessageContext } from "./field_tree.ts";
 import type { TextSettings } from "./layout.ts";
 import { formatOutline, formatPartitions, isEmptyArray } from "./outline.ts";
-import { formatCount, formatName, formatString } from "./strings.ts";
+import { formatCount, formatName, formatLongString } from "./strings.ts";
 
 const MAX_ERROR_CODES = 3;
 const MAX_NAMES = 3;
@@ -40,7 +40,7 @@ export function describeProblems(event: FrameEvent): string[] {
     const message = errors.find(({ message }) => message !== null)?.message;
     const count = errors.length > 1 ? ` ×${formatNumber(errors.length)}` : "";
     return name + (subjects === "" ? count : ` for ${subjects}`) +
-      (message ? `: ${formatString(message, MAX_ERROR_MESSAGE_LENGTH)}` : "");
+      (message ? `: ${formatLongString(message, MAX_ERROR_MESSAGE_LENGTH)}` : "");
   });
   const omitted = byName.size - MAX_ERROR_CODES;
   if (omitted > 0) problems.push(`… ${formatCount(omitted, "more error code")}`);

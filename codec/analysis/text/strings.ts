@@ -12,9 +12,14 @@ const MAX_STRING_LENGTH = 40;
 const MAX_NAME_LENGTH = 249;
 
 /**
- * Returns an untrusted string escaped, limited in length, and quoted unless it is one word.
+ * Returns an untrusted string escaped, limited to 40 characters, and quoted unless it is one word.
  */
-export function formatString(text: string, maxLength: number = MAX_STRING_LENGTH): string {
+export function formatString(text: string): string {
+  return formatLongString(text, MAX_STRING_LENGTH);
+}
+
+/** Like {@linkcode formatString}, with a limit of `maxLength` characters. */
+export function formatLongString(text: string, maxLength: number): string {
   const isPlain = text.length <= maxLength && PLAIN_WORD.test(text);
   if (isPlain || REDACTION_PLACEHOLDER.test(text)) return text;
   // A character takes at most two UTF-16 code units.
@@ -25,7 +30,7 @@ export function formatString(text: string, maxLength: number = MAX_STRING_LENGTH
 
 /** Formats the name of a topic, group or host, whose end may be what distinguishes it. */
 export function formatName(name: string): string {
-  return formatString(name, MAX_NAME_LENGTH);
+  return formatLongString(name, MAX_NAME_LENGTH);
 }
 
 /** Returns `offset 4` or `offsets 4-9`. */

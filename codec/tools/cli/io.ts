@@ -15,6 +15,8 @@ export interface CliIo {
   readonly isTerminal: { readonly output: boolean; readonly error: boolean };
   /** The width of the terminal, if standard output is one. */
   readonly columns?: number | undefined;
+  /** Whether standard output is a terminal and `NO_COLOR` is unset or empty. */
+  readonly hasColor?: boolean;
   /** Calls `listener` on the first Ctrl-C instead of ending the process. */
   onInterrupt?(listener: () => void): void;
   /** Returns a monotonic time in milliseconds. */

@@ -34,6 +34,7 @@ export function createProcessIo(): CliIo {
     writeError: (text) => void stderr.write(text),
     isTerminal: { output: stdout.isTTY === true, error: stderr.isTTY === true },
     columns: stdout.isTTY && stdout.columns > 0 ? stdout.columns : undefined,
+    hasColor: stdout.isTTY === true && !isColorDisabled(),
     onInterrupt(listener) {
       process.once("SIGINT", () => {
         process.exitCode = ExitStatus.INTERRUPTED;
@@ -42,6 +43,12 @@ export function createProcessIo(): CliIo {
     },
     nowMs: () => performance.now(),
   };
+}
+
+/** Follows https://no-color.org. Deno would ask for permission to read the environment. */
+function isColorDisabled(): boolean {
+  const { Deno } = globalThis as { Deno?: { noColor: boolean } };
+  return Deno ? Deno.noColor : Boolean(process.env["NO_COLOR"]);
 }
 
 async function* readRegularFile(name: string): AsyncGenerator<Uint8Array> {

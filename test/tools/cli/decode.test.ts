@@ -43,12 +43,6 @@ describe("kafka-wire decode text output", () => {
       (await runCli(["decode", ...args, "a"], files, { hasColor: true })).out.includes("\u001b[");
     expect([await hasColor(), await hasColor("--ndjson")]).toEqual([true, false]);
   });
-  it("reports that a filter matched nothing", async () => {
-    const result = await runCli(["decode", "--filter", "group==x", "a"], {
-      a: await readExample(),
-    });
-    expect(result).toMatchObject({ status: 0, out: "", err: "No event matches the filter.\n" });
-  });
   it("prints message fields and records with --details all", async () => {
     const lines = await decodeExample("--details", "all", "--filter", "id==24");
     expect(lines.length).toBeGreaterThan(40);

@@ -1,9 +1,10 @@
 import {
   EventFormatter,
+  type EventFormatterOptions,
   filterFields,
   filterKeywords,
-  formatEventAsJson,
   formatSummary,
+  NdjsonFormatter,
   parseFilter,
   Summary,
 } from "../../../analysis/mod.ts";
@@ -57,6 +58,12 @@ Examples:
         "message fields and records.",
     },
     {
+      name: "time",
+      value: "FORMAT",
+      description: "How to print times: relative (the default) for seconds into the capture, or " +
+        "utc or local for the date and time.",
+    },
+    {
       name: "summary",
       description:
         "Print statistics by API, broker, client, topic and partition, and the history of each " +
@@ -86,8 +93,9 @@ Examples:
   ],
   epilogue: `Output:
   Each line shows the event number, seconds into the capture, connection, direction (→ request,
-  ← response), API and version, correlation ID, size, client ID or latency, and message fields.
-  Fields with default values are omitted. Warnings start with ! and also go to standard error.
+  ← response), API and version, correlation ID, size, client ID and latency. Then come errors, the
+  group, topics and partitions, and other fields. Warnings start with ! and also go to standard
+  error. On a terminal, lines are coloured unless NO_COLOR is set.
 
 Filters:
   Compare a field with ==, !=, <, <=, >, >= or ~ (contains). Use message.PATH to compare a field of
@@ -96,7 +104,8 @@ Filters:
 
   'api==Metadata && version>=12 && error!=0 && client~"etl"'
   'message.brokers.port==9092'
-  'DescribeConfigs || error || latency>100'
+  'DescribeConfigs || error || throttled || latency>100'
+  'group==billing && time>=2026-01-31T12:00:00Z'
   'gap || undecodable || not-kafka'
 
 Filter fields:
@@ -124,7 +133,13 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   if (details !== "none" && details !== "errors" && details !== "all") {
     throw args.invalidValue("details", details, "none, errors or all");
   }
-  const matchesFilter = parseFilter(args.get("filter") ?? "");
+  args.rejectCombination("time", ...NON_TEXT_FORMATS);
+  const time = args.get("time") ?? "relative";
+  if (time !== "relative" && time !== "utc" && time !== "local") {
+    throw args.invalidValue("time", time, "relative, utc or local");
+  }
+  const filter = args.get("filter") ?? "";
+  parseFilter(filter); // Opening a pipe waits for data, so an invalid filter is reported first.
   const topic = args.get("topic") ?? inferTopic(args.files[0]!);
   const options = {
     ...(topic !== undefined && { topic }),
@@ -138,7 +153,9 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   const isText = !NON_TEXT_FORMATS.some((name) => args.has(name));
   const sharesTerminal = isText && io.isTerminal.output && io.isTerminal.error;
   const input = await CaptureInput.open(args, io, output, options);
-  const outputFormat = createOutputFormat(args, details, io.columns, input.reading);
+  const { statistics } = input.reading;
+  const matchesFilter = parseFilter(filter, { statistics });
+  const outputFormat = createOutputFormat(args, io, input.reading, { details, time, statistics });
   let events = 0;
   let matchingEvents = 0;
   await input.print((event) => {
@@ -160,9 +177,9 @@ function printsRecords(args: Arguments): boolean {
 
 function createOutputFormat(
   args: Arguments,
-  details: "none" | "errors" | "all",
-  columns: number | undefined,
+  { columns, hasColor = false }: CliIo,
   reading: CaptureReading,
+  textOptions: EventFormatterOptions,
 ): OutputFormat {
   if (args.has("request-log")) return new RequestLog();
   if (args.has("summary")) {
@@ -174,21 +191,23 @@ function createOutputFormat(
     };
   }
   if (args.has("ndjson")) {
-    return {
-      format: (event, matches) => matches ? [formatEventAsJson(event)] : [],
-      flush: () => [],
-    };
+    const formatter = new NdjsonFormatter();
+    return { format: formatMatches((event) => [formatter.format(event)]), flush: () => [] };
   }
 
   const width = columns === undefined ? {} : { width: Math.max(columns, MIN_TEXT_WIDTH) };
-  const formatter = new EventFormatter({ details, statistics: reading.statistics, ...width });
+  const formatter = new EventFormatter({ ...textOptions, ...width, color: hasColor });
   return {
-    format(event, matches) {
-      // The formatter needs every connection event, even one that is not printed.
-      const lines = matches || event.kind === "connection" ? formatter.format(event) : [];
-      return matches ? lines : [];
-    },
+    format: formatMatches((event) => formatter.format(event)),
     flush: () => formatter.flush(),
+  };
+}
+
+/** The formatters need every connection event, even one that is not printed. */
+function formatMatches(format: (event: CaptureEvent) => readonly string[]): OutputFormat["format"] {
+  return (event, matches) => {
+    const lines = matches || event.kind === "connection" ? format(event) : [];
+    return matches ? lines : [];
   };
 }
 

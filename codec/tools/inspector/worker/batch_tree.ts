@@ -1,7 +1,8 @@
 // Builds the field tree of record batches. Header fields have byte ranges. Records do not, because
 // they may be compressed.
 
-import { isStruct } from "../../../analysis/event_fields.ts";
+import { expandCoordinatorRecord, isStruct } from "../../../analysis/event_fields.ts";
+import { formatPayload } from "../../../analysis/text/bytes.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
 import type {
   LogBatchEvent,
@@ -128,7 +129,7 @@ export function createRecordNode(label: string, record: AnyRecord): NodeSpec {
     headers: headers.length > 0 ? headers : undefined,
     metadata,
     control,
-    coordinator,
+    coordinator: coordinator && expandCoordinatorRecord(coordinator),
     issues: issues.length > 0 ? issues.map(({ what }) => what) : undefined,
   };
   const typeName = getRecordTypeName(record);
@@ -141,7 +142,7 @@ export function createRecordNode(label: string, record: AnyRecord): NodeSpec {
   const findDoc = (path: Path) =>
     findFieldDoc(schemaNames[path.slice(0, 2).join(".")], path.slice(2));
   return {
-    ...createValueNode(fields, [], findDoc),
+    ...createValueNode(fields, [], findDoc, typeName === undefined ? formatPayload : previewBytes),
     label,
     type: "record",
     value: typeName === undefined ? `offset ${offset}` : `offset ${offset}, ${typeName}`,
@@ -150,13 +151,18 @@ export function createRecordNode(label: string, record: AnyRecord): NodeSpec {
 }
 
 /** Returns the node for any decoded value. */
-function createValueNode(value: unknown, path: Path, findDoc: (path: Path) => string): NodeSpec {
+export function createValueNode(
+  value: unknown,
+  path: Path,
+  findDoc: (path: Path) => string,
+  formatBytes: (bytes: Uint8Array) => string = previewBytes,
+): NodeSpec {
   const name = path.at(-1) ?? "";
   const node = { label: typeof name === "number" ? `[${name}]` : name, doc: findDoc(path) };
-  if (value instanceof Uint8Array) return { ...node, type: "bytes", value: previewBytes(value) };
+  if (value instanceof Uint8Array) return { ...node, type: "bytes", value: formatBytes(value) };
   if (Array.isArray(value)) {
     const count = value.length;
-    const get = (i: number) => createValueNode(value[i], [...path, i], findDoc);
+    const get = (i: number) => createValueNode(value[i], [...path, i], findDoc, formatBytes);
     return {
       ...node,
       type: "array",
@@ -170,7 +176,8 @@ function createValueNode(value: unknown, path: Path, findDoc: (path: Path) => st
         ? Array.isArray(value[key]) && value[key].length > 0
         : value[key] !== undefined
     );
-    const get = (i: number) => createValueNode(value[keys[i]!], [...path, keys[i]!], findDoc);
+    const get = (i: number) =>
+      createValueNode(value[keys[i]!], [...path, keys[i]!], findDoc, formatBytes);
     return { ...node, type: "struct", children: { count: keys.length, get } };
   }
   const needsQuotes = typeof value === "string" && !/^«\d+ bytes»$/.test(value);

@@ -13,6 +13,7 @@ import { formatPath } from "../../../protocol/wire/errors.ts";
 import type { Notice } from "../protocol.ts";
 import { createBatchList } from "./batch_tree.ts";
 import type { DecodedFrame } from "./event_reader.ts";
+import { createFieldOverrides } from "./field_overrides.ts";
 import { SpanTree } from "./span_tree.ts";
 import type { LazyChildren } from "./tree.ts";
 
@@ -71,6 +72,7 @@ export function buildSpanTree(
       .filter(({ message }) => message === codec?.name).map(({ path }) => path),
     redactedFrom: event.masked ? event.bodyStart : Infinity,
     batches: otherVersion === undefined ? findBatches(event, spans) : new Map(),
+    overrides: otherVersion === undefined ? createFieldOverrides(event) : undefined,
   });
   return { spanTree, notices };
 }

@@ -296,7 +296,7 @@ export class Session implements SessionApi {
       return isCurrent();
     };
     try {
-      const filter = parseFilter(expression);
+      const filter = parseFilter(expression, { statistics: { start: this.#index.startTime } });
       const options = { ...this.#options, keepRaw: "on-error" } as const;
       let row = 0;
       for await (const event of decodeSource(this.#source, options, onRead)) {

@@ -6,6 +6,7 @@ import { findFieldSpans, findSpanAt } from "../../../protocol/inspect/find_spans
 import type { Span } from "../../../protocol/inspect/span.ts";
 import { formatPath } from "../../../protocol/wire/errors.ts";
 import type { AnnotatedByte } from "../protocol.ts";
+import type { FieldOverrides } from "./field_overrides.ts";
 import { findFieldDoc, formatScalar, previewBytes } from "./format.ts";
 import type { LazyChildren, NodeSpec } from "./tree.ts";
 
@@ -29,6 +30,7 @@ export interface TracedFrame {
   readonly redactedFrom: number;
   /** The batches of each `records` field, by formatted path. */
   readonly batches: ReadonlyMap<string, LazyChildren>;
+  readonly overrides: FieldOverrides | undefined;
   readonly topicNames: ReadonlyMap<string, string>;
 }
 
@@ -135,6 +137,7 @@ export class SpanTree implements ByteAnnotations {
       doc: findFieldDoc(schemaNames[part], path),
       isEmpty: type === "tagged fields" && count === 0,
       children: (isBodyField ? batches.get(formatPath(path)) : undefined) ?? { count, get },
+      ...isBodyField && this.#frame.overrides?.(path),
     };
   }
 
