@@ -181,13 +181,13 @@ describe("parseFilter", () => {
   it("compares int64 values without rounding", () => {
     const event = response({
       offset: 9_007_199_254_740_993n,
-      highWatermark: 9_223_372_036_854_775_807n,
+      producerId: 9_223_372_036_854_775_807n,
     });
     const texts = [
       "message.offset==9007199254740993",
       "message.offset==9007199254740992",
-      "message.highWatermark<=9223372036854775807",
-      "message.highWatermark<9223372036854775807",
+      "message.producerId<=9223372036854775807",
+      "message.producerId<9223372036854775807",
     ];
     expect(texts.map((text) => parseFilter(text)(event))).toEqual([true, false, true, false]);
   });

@@ -4,6 +4,7 @@ import { type CaptureEvent, decodeStreams } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { shapes } from "../../codec/protocol/catalog/shapes.ts";
 import type { StructShape } from "../../codec/protocol/json/shape.ts";
+import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { connectionEvent, decodeRecording, request, response } from "./events.ts";
 
 /** Returns the text of a line after its columns. */
@@ -18,7 +19,7 @@ describe("The line of a recorded frame", () => {
       ["FindCoordinator && request", "group=billing"],
       ["FindCoordinator && error==0", "group=billing coordinators=[billing at 3@127.0.0.1:19122]"],
       ["Metadata && response", "brokers=[1@127.0.0.1:19102, 2@127.0.0.1:19112, 3@127.0.0.1:19122]"],
-      ["JoinGroup && error", "MEMBER_ID_REQUIRED  group=billing topic=orders-gzip,orders-none"],
+      ["JoinGroup && error", "NOT_COORDINATOR  group=billing topic=orders-gzip,orders-none"],
       ["Heartbeat && error", "REBALANCE_IN_PROGRESS  group=billing generation=1"],
       ["OffsetCommit && request", "group=billing generation=1 orders-none-0 (committedOffset="],
     ],
@@ -50,6 +51,7 @@ describe("The line of a frame", () => {
   it("starts with the errors of a huge response, and stays short", () => {
     const responses = Array.from({ length: 200 }, (_, topic) => ({
       name: `t${topic}`,
+      topicId: ZERO_UUID,
       partitionResponses: Array.from({ length: 50 }, (_, index) => {
         const errorCode = topic >= 195 && index !== 2 ? 6 : 0;
         return { index, errorCode, baseOffset: errorCode ? -1n : 7n };

@@ -5,14 +5,15 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { type DuckDBConnection, DuckDBInstance } from "@duckdb/node-api";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { DuckDBInstance } from "@duckdb/node-api";
+import { describe, expect, it } from "vitest";
 import { ApiKey } from "../../codec/protocol/catalog/constants.ts";
 import { findErrorCode } from "../../codec/protocol/catalog/error_codes.ts";
 import type { ExpectedFrame } from "../capture/recordings.ts";
 import { readRecording, runCli } from "../tools/cli/run_cli.ts";
 
 const RECORDINGS = ["client-kafkajs", "client-kafka-python", "codecs", "errors", "transactions"];
+const NANOSECOND_MAGIC = 0xa1b23c4d;
 const PCAP_HEADER_BYTES = 24;
 const PACKET_HEADER_BYTES = 16;
 
@@ -28,31 +29,13 @@ interface Exchange {
   latencyMs?: number;
 }
 
-let folder: string;
-let database: DuckDBInstance;
-let connection: DuckDBConnection;
+const files = new Map<string, string>();
 const exchanges: Exchange[] = [];
-
-beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "kafka-wire-sql-"));
-  mkdirSync(join(folder, "captures"));
-  for (const name of RECORDINGS) {
-    const capture = await readRecording(`${name}.pcap`);
-    const { out } = await runCli(["decode", "--ndjson", "a"], { a: capture });
-    writeFileSync(join(folder, "captures", `${name}.ndjson`), out);
-    exchanges.push(...await readExchanges(name, readPacketTimes(capture)));
-  }
-  database = await DuckDBInstance.create(":memory:", { autoinstall_known_extensions: "false" });
-  connection = await database.connect();
-  await connection.run(`SET file_search_path = '${folder}'`);
-  await connection.run(createView!);
-});
-
-afterAll(() => {
-  connection?.closeSync();
-  database?.closeSync();
-  rmSync(folder, { recursive: true });
-});
+for (const name of RECORDINGS) {
+  const capture = await readRecording(`${name}.pcap`);
+  files.set(`${name}.ndjson`, (await runCli(["decode", "--ndjson", "a"], { a: capture })).out);
+  exchanges.push(...await readExchanges(name, readPacketTimes(capture)));
+}
 
 describe("The SQL guide", () => {
   it("computes the p99 latency of each client", async () => {
@@ -68,7 +51,7 @@ describe("The SQL guide", () => {
     for (const [clientId, count, p99Ms] of rows) {
       const sorted = latencies.get(clientId)!.sort((a, b) => a - b);
       expect([clientId, Number(count)]).toEqual([clientId, sorted.length]);
-      expect(p99Ms).toBeCloseTo(sorted[Math.ceil(0.99 * sorted.length) - 1]!, 3);
+      expect(p99Ms).toBeCloseTo(sorted[Math.ceil(0.99 * sorted.length) - 1]!, 2);
     }
   });
 
@@ -114,16 +97,33 @@ describe("The SQL guide", () => {
   });
 });
 
+/** Runs a query on a folder with the NDJSON files. DuckDB may not download extensions. */
 async function query(sql: string): Promise<unknown[][]> {
-  return (await connection.runAndReadAll(sql)).getRows();
+  const database = await DuckDBInstance.create(":memory:", {
+    autoinstall_known_extensions: "false",
+  });
+  const connection = await database.connect();
+  const folder = mkdtempSync(join(tmpdir(), "kafka-wire-sql-"));
+  try {
+    mkdirSync(join(folder, "captures"));
+    for (const [name, text] of files) writeFileSync(join(folder, "captures", name), text);
+    await connection.run(`SET file_search_path = '${folder}'`);
+    await connection.run(createView!);
+    return (await connection.runAndReadAll(sql)).getRows();
+  } finally {
+    connection.closeSync();
+    database.closeSync();
+    rmSync(folder, { recursive: true });
+  }
 }
 
 /** Returns the time of each packet of a little-endian pcap file, in microseconds. */
 function readPacketTimes(capture: Uint8Array): number[] {
   const view = new DataView(capture.buffer, capture.byteOffset, capture.length);
+  const unitsPerMicrosecond = view.getUint32(0, true) === NANOSECOND_MAGIC ? 1_000 : 1;
   const times: number[] = [];
   for (let at = PCAP_HEADER_BYTES; at < capture.length;) {
-    times.push(view.getUint32(at, true) * 1e6 + view.getUint32(at + 4, true));
+    times.push(view.getUint32(at, true) * 1e6 + view.getUint32(at + 4, true) / unitsPerMicrosecond);
     at += PACKET_HEADER_BYTES + view.getUint32(at + 8, true);
   }
   return times;

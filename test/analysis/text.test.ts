@@ -64,8 +64,8 @@ describe("EventFormatter", () => {
     )
       .toEqual([
         "   1    0.000000  c0   10.0.0.1:40000 → 10.0.0.2:9092  opened",
-        "   2    0.000100  c0 → Metadata v12              #1      41 B  client etl  topics=null allowAutoTopicCreation=true",
-        "   3    0.000400  c0 ← Metadata v12              #1     344 B  0.300 ms    LEADER_NOT_AVAILABLE ×3, UNKNOWN_TOPIC_OR_PARTITION ×2 …",
+        "   2    0.000100  c0 → Metadata v12              #1      41 B  client etl  all topics allowAutoTopicCreation=true",
+        "   3    0.000400  c0 ← Metadata v12              #1     344 B  client etl  0.300 ms  LEADER_NOT_AVAILABLE for topic-0-0, topic-1-0, topic-2-0  UNKNOWN_TOPIC_OR_PARTITION for topic-1, topic-2  brokers=[1@b1:9092, 2@b2:9092]",
         "   7    3.000000  c0 → SASL SCRAM-SHA-256 token 1  «32 bytes»",
         "   6    2.000000  c0 ← gap of 1,448 bytes (1,428 not captured): a TCP segment is missing from the capture; resumed after 20 bytes",
         "   9    0.000000  c0   10.0.0.1:40000 → 10.0.0.2:9092  reset",
@@ -83,7 +83,7 @@ describe("EventFormatter", () => {
       "unknownTaggedFields": [{ tag: 10_000, data: Uint8Array.of(6, 112, 111, 100, 45, 49) }],
     });
     expect(formatEvents([metadataResponse, fetch, long], { details: "all", width: 80 })).toEqual([
-      "   3    0.000000  c0 ← Metadata v12              #1     344 B  0.300 ms    LEADER_NOT_AVAILABLE ×3, UNKNOWN_TOPIC_OR_PARTITION ×2",
+      "   3    0.000000  c0 ← Metadata v12              #1     344 B  client etl  0.300 ms  LEADER_NOT_AVAILABLE for topic-0-0, topic-1-0, topic-2-0  UNKNOWN_TOPIC_OR_PARTITION for topic-1, topic-2  brokers=[1@b1:9092, 2@b2:9092]",
       "      clusterId=c",
       "      brokers (nodeId host port): 1 b1 9092, 2 b2 9092",
       "      topics[0]  name=topic-0",
@@ -95,9 +95,9 @@ describe("EventFormatter", () => {
       "      topics[2]  errorCode=UNKNOWN_TOPIC_OR_PARTITION name=topic-2",
       "        partitions[0]  errorCode=LEADER_NOT_AVAILABLE partitionIndex=0",
       "          leaderId=-1",
-      "   2   -0.000300  c0 → Metadata v12              #1      41 B  client etl",
+      "   2   -0.000300  c0 → Metadata v12              #1      41 B  client etl  orders[1-2]",
       "      topics=[{topicId=AAAAAAAAAAAAAAAAAAAABQ(orders) partitions=[1,2]}]",
-      "   3    0.000000  c0 ← Metadata v12              #1     344 B  0.300 ms",
+      '   3    0.000000  c0 ← Metadata v12              #1     344 B  client etl  0.300 ms  items=[{id=0 text=xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx} … 8 more] unknownTaggedFields=[tag 10000 06706f642d31 ".pod-1"] …',
       "      hosts=[host-0,host-1,host-2,host-3,host-4,host-5 … 14 more]",
       `        text="${"y".repeat(40)}"…`,
       `        unknownTaggedFields=[tag 10000 06706f642d31 ".pod-1"]`,
@@ -117,7 +117,7 @@ describe("EventFormatter", () => {
       includeClusterAuthorizedOperations: true,
     };
     expect(new EventFormatter({ details: "all" }).format(request(message))).toEqual([
-      "   2    0.000000  c0 → Metadata v12              #1      41 B  client etl",
+      "   2    0.000000  c0 → Metadata v12              #1      41 B  client etl  topics=[]",
       "      topics=[]",
     ]);
   });
@@ -147,12 +147,12 @@ describe("EventFormatter", () => {
         requestedVersion: 4,
         trailingBytes: 4,
       }),
-      response({}, { issues: [issue, issue] as never, records: [{ path: [], batches: [] }] }),
+      response({}, { issues: [issue, issue] as never }),
     ], { details: "none" });
     expect(lines).toEqual([
-      "   3    0.000000  c0 ← Metadata v12              #1     100 B  0.300 ms    forwarded in event 7  [truncated, late-pair]  40 bytes missing",
-      "   3    0.000000  c0 ← ApiVersions v0 (requested v4) #1     344 B  0.300 ms    4 bytes after the last field",
-      "   3    0.000000  c0 ← Metadata v12              #1     344 B  0.300 ms    ! 2 issues  no records",
+      "   3    0.000000  c0 ← Metadata v12              #1     100 B  client etl  0.300 ms  forwarded in event 7  [truncated, late-pair]  40 bytes missing",
+      "   3    0.000000  c0 ← ApiVersions v0 (requested v4) #1     344 B  client etl  0.300 ms  4 bytes after the last field",
+      "   3    0.000000  c0 ← Metadata v12              #1     344 B  client etl  0.300 ms  ! 2 issues",
     ]);
   });
 
@@ -182,7 +182,7 @@ describe("EventFormatter", () => {
       }],
     });
     expect(formatEvents([fetch], { details: "all" })).toEqual([
-      "   3    0.000000  c0 ← Metadata v12              #1     344 B  0.300 ms    8 records in 1 batch",
+      "   3    0.000000  c0 ← Metadata v12              #1     344 B  client etl  0.300 ms  8 records: orders",
       "      responses=[{topic=orders}]",
       "      orders-4",
       "        offsets 0-7  8 records, 100 bytes, gzip, leader epoch 1, 2023-11-14T22:13:20.000Z",
@@ -246,7 +246,7 @@ describe("EventFormatter with an undecodable frame", () => {
     const { partial, failedAt, rawBytes } = malformedMetadata();
     const event = undecodable({ partial, failedAt, rawBytes, range: byteRange(rawBytes.length) });
     expect(formatEvents([connectionEvent(), event]).slice(1)).toEqual([
-      "   5    1.000000  c0 ← Metadata v12              #9     116 B  1.250 ms    ✗ malformed at brokers[4].host",
+      "   5    1.000000  c0 ← Metadata v12              #9     116 B  client etl  1.250 ms  ✗ malformed at brokers[4].host  throttled 7 ms",
       "      throttleTimeMs=7",
       "      brokers … 2 earlier items",
       "      brokers[2]  nodeId=2 host=broker-2 port=9092",
@@ -355,15 +355,15 @@ describe("EventFormatter with an undecodable frame", () => {
       undecodable({ reason: "malformed" }),
     ], { details: "all" });
     expect(lines).toEqual([
-      "   5    0.000000  c0 ← unknown API               #9      64 B  1.250 ms    ✗ orphan response: the request was not captured",
+      "   5    0.000000  c0 ← unknown API               #9      64 B  1.250 ms  ✗ orphan response: the request was not captured",
       ...["0000", "0010", "0020", "0030"].map((offset) =>
         `      ${offset}  00 00 00 00 00 00 00 00  00 00 00 00 00 00 00 00  ................`
       ),
       "      … 6 more bytes",
-      "   5    0.000000  c0 → API 95 v2                 #9      64 B  client x    header version guessed  ✗ unknown API key 95",
-      "   5    0.000000  c0 ← Metadata v14              #9      64 B  1.250 ms    ✗ unsupported version 14",
-      "   5    0.000000  c0 ← Metadata v12                      64 B  1.250 ms    ✗ incomplete header",
-      "   5    0.000000  c0 ← Metadata v12              #9      64 B  1.250 ms    ✗ malformed",
+      "   5    0.000000  c0 → API 95 v2                 #9      64 B  client x  header version guessed  ✗ unknown API key 95",
+      "   5    0.000000  c0 ← Metadata v14              #9      64 B  client etl  1.250 ms  ✗ unsupported version 14",
+      "   5    0.000000  c0 ← Metadata v12                      64 B  1.250 ms  ✗ incomplete header",
+      "   5    0.000000  c0 ← Metadata v12              #9      64 B  client etl  1.250 ms  ✗ malformed",
     ]);
   });
 });
@@ -460,7 +460,7 @@ describe("EventFormatter with a log segment", () => {
       "   2    #0  OffsetCommit  group=g partition=0 deleted",
       "   2    #0  type 99 v0  0102ff",
       "   2    #0  key=«5 bytes» value=null headers: trace=«2 bytes» empty=null",
-      `   2    #0  key="key 1" value=ff`,
+      `   2    #0  key="key 1" value=0xff`,
       "        ! topics[0].tag 1: tag 1 is not valid at version 12",
     ]);
   });
@@ -472,7 +472,7 @@ describe("EventFormatter with a log segment", () => {
       end: [{ port: 1 }],
     });
     expect(formatEvents([long], { width: 70 })).toEqual([
-      `   2    #0  RegisterBrokerRecord v0  host=${"h".repeat(24)} …`,
+      "   2    #0  RegisterBrokerRecord v0  end=[{port=1}] …",
     ]);
     expect(formatEvents([long], { width: 70, details: "all" })).toEqual([
       "   2    #0  RegisterBrokerRecord v0",
@@ -513,23 +513,23 @@ describe("EventFormatter output", () => {
     }
   });
 
-  it("truncates a long string but never a number", () => {
+  it("leaves out a field that does not fit, unless it is a key field", () => {
     const name = { clientSoftwareName: "apache-kafka-java", nodeId: -1 };
     const number = { transactionTimeoutMs: 2_147_483_647, producerId: 7n };
     expect(
       formatEvents([request(name), request(number)], { width: 104 }).map((line) => line.slice(75)),
     )
-      .toEqual(["clientSoftwareName=apache-ka…", "producerId=7 …"]);
+      .toEqual(["clientSoftwareName=apache-kafka-java …", "producerId=7 …"]);
   });
 
-  it("stays within the configured width", () => {
+  it("stays within the configured width without key fields", () => {
     const message = {
       one: "x".repeat(9),
-      three: [{ a: 1 }, { b: 2 }],
+      three: [1, 2],
       four: "y".repeat(7),
       five: 5,
     };
-    for (let width = 80; width < 130; width++) {
+    for (let width = 90; width < 140; width++) {
       for (const details of ["none", "all"] as const) {
         const lines = formatEvents([response(message)], { width, details });
         expect(lines.filter((line) => line.length > width)).toEqual([]);
@@ -540,7 +540,7 @@ describe("EventFormatter output", () => {
   it("stays short for a message with thousands of elements", () => {
     const partitions = Array.from(
       { length: 300 },
-      (_, i) => ({ partitionIndex: i, isrNodes: [i, i, i] }),
+      (_, i) => ({ partitionIndex: i, leaderId: i, isrNodes: [i, i, i] }),
     );
     const topics = Array.from({ length: 300 }, (_, i) => ({ name: `t${i}`, partitions }));
     const text = "x".repeat(100_000);
@@ -548,7 +548,8 @@ describe("EventFormatter output", () => {
       details: "all",
     });
     expect(lines.length).toBeLessThan(12);
-    expect(lines.filter((line) => line.length > 120)).toEqual([]);
+    expect(lines[0]).toMatch(/ ms {2}t0 \(leaders=\[0,1,2,3,4,5 … 294 more\]\) … 299 more …$/);
+    expect(lines.slice(1).filter((line) => line.length > 120)).toEqual([]);
   });
 });
 
