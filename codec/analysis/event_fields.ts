@@ -92,6 +92,11 @@ export function getBodies(event: CaptureEvent): readonly object[] {
   return value ? [key, value] : [key];
 }
 
+/** Returns the contents of an event, unless all their strings are masked. */
+function getReadableBodies(event: CaptureEvent): readonly object[] {
+  return "masked" in event ? [] : getBodies(event);
+}
+
 /** Returns the coordinator records in a Produce or Fetch message, as events of their own. */
 export function listRecordEvents(event: CaptureEvent): CaptureEvent[] {
   if (event.kind !== "message") return [];
@@ -164,7 +169,7 @@ export function getThrottleTimeMs(event: CaptureEvent): number {
 
 /** Returns the group IDs in an event. A response that names none has those of its request. */
 export function findGroups(event: CaptureEvent): Set<string> {
-  const groups = new Set(getBodies(event).flatMap((body) => listGroups(body as Struct)));
+  const groups = new Set(getReadableBodies(event).flatMap((body) => listGroups(body as Struct)));
   return groups.size === 0 && "request" in event ? new Set(event.request?.groups) : groups;
 }
 
@@ -174,7 +179,7 @@ export function findGroups(event: CaptureEvent): Set<string> {
  */
 export function findTopics(event: CaptureEvent): Set<string> {
   const topics = new Set<string>();
-  for (const body of getBodies(event)) {
+  for (const body of getReadableBodies(event)) {
     visitTopics(body as Struct, (name, id) => topics.add(name ?? resolveTopicId(event, id)!));
   }
   return topics.size === 0 && "request" in event ? new Set(event.request?.topics) : topics;

@@ -93,10 +93,10 @@ export interface CaptureOptions {
   readonly orphans?: "header" | "infer";
   /**
    * How much of the record batches in messages to decode: `"records"` for everything (the default),
-   * `"batches"` for the batch headers, or `"metadata"` for the headers plus the records of the
-   * metadata log. Log segments are always decoded in full.
+   * `"batches"` for the batch headers, or `"internal"` for the headers plus the records of the
+   * metadata log and the coordinators' topics. Log segments are always decoded in full.
    */
-  readonly records?: "batches" | "records" | "metadata";
+  readonly records?: "batches" | "records" | "internal";
   /**
    * The topic of a log segment, which selects the format of its records. By default, Kafka's
    * internal topics, such as `__consumer_offsets`, are recognised by their content.
@@ -180,7 +180,7 @@ const CHECKS: Checks<CaptureOptions> = {
   servers: anArrayOf(aString),
   decode: either(oneOf("all", "headers"), aFunction),
   orphans: oneOf("header", "infer"),
-  records: oneOf("batches", "records", "metadata"),
+  records: oneOf("batches", "records", "internal"),
   topic: aString,
   decompressors: anObject({ gzip: aFunction, snappy: aFunction, lz4: aFunction, zstd: aFunction }),
   userLinkTypes: anArrayOf(anInteger(0, 65_535)),

@@ -18,7 +18,7 @@ import {
 import type { MessageContext } from "./field_tree.ts";
 import type { TextSettings } from "./layout.ts";
 import { formatOutline, formatPartitions, isEmptyArray } from "./outline.ts";
-import { formatCount, formatName, formatLongString } from "./strings.ts";
+import { formatCount, formatLongString, formatName } from "./strings.ts";
 
 const MAX_ERROR_CODES = 3;
 const MAX_NAMES = 3;

@@ -167,7 +167,7 @@ export async function openBatches(
   const sets: RecordSet[] = [];
   for (const set of event.records) {
     const original = originals.get(set);
-    const isSelected = original && (depth === "records" || original.content === "metadata");
+    const isSelected = original && (depth === "records" || original.content !== "plain");
     const batches = [...set.batches];
     for (const [i, batch] of batches.entries()) {
       if (!isSelected || opener.exceededLimit) break;

@@ -146,7 +146,7 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
     decode: args.has("headers") ? "headers" : "all",
     redact: !args.has("no-redact"),
     showRecords: args.has("show-records"),
-    records: printsRecords(args) ? "records" : "batches",
+    records: chooseRecordDepth(args),
   } as const;
 
   // If the text output and standard error share a terminal, a warning is not printed to both.
@@ -170,9 +170,10 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   return ExitStatus.SUCCESS;
 }
 
-/** Returns whether the output contains the records of messages. If not, batches stay compressed. */
-function printsRecords(args: Arguments): boolean {
-  return args.get("details") === "all" || args.has("ndjson") && !args.has("summary");
+/** Batches stay compressed unless their records are printed, or a filter may search them. */
+function chooseRecordDepth(args: Arguments): "records" | "internal" | "batches" {
+  if (args.get("details") === "all" || args.has("ndjson") && !args.has("summary")) return "records";
+  return args.has("filter") ? "internal" : "batches";
 }
 
 function createOutputFormat(

@@ -297,7 +297,7 @@ export class Session implements SessionApi {
     };
     try {
       const filter = parseFilter(expression, { statistics: { start: this.#index.startTime } });
-      const options = { ...this.#options, keepRaw: "on-error" } as const;
+      const options = { ...this.#options, keepRaw: "on-error", records: "internal" } as const;
       let row = 0;
       for await (const event of decodeSource(this.#source, options, onRead)) {
         if (!isCurrent() || row >= this.#index.length) break;

@@ -53,8 +53,8 @@ export function decodeSource(
 ): CaptureReading {
   const input = typeof source === "string" ? source : readChunks(source, onRead);
   return decodeCapture(input, registry, {
-    ...options,
     records: "batches",
+    ...options,
     decompressors,
     tlsCrypto: nobleCrypto,
   });
