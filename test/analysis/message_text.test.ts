@@ -63,7 +63,7 @@ describe("The line of a frame", () => {
     });
     expect(describeEvent(event)).toBe(
       "NOT_LEADER_OR_FOLLOWER for t195[0-1,3-49], t196[0-1,3-49], t197[0-1,3-49] … 2 more  " +
-        "throttled 1,500 ms  t0-0 (baseOffset=7), t0-1 (baseOffset=7), t0-2 (baseOffset=7) … 9,997 more",
+        "throttled 1,500 ms  t0-0 (baseOffset=7), t0-1 (baseOffset=7), t0-2 (baseOffset=7), t0-3 (baseOffset=7) … 9,996 more",
     );
   });
 

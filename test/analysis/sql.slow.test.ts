@@ -41,13 +41,16 @@ describe("The SQL guide", () => {
   it("computes the p99 latency of each client", async () => {
     const waiting: unknown[] = [ApiKey.Fetch, ApiKey.ShareFetch, ApiKey.JoinGroup];
     const latencies = new Map<unknown, number[]>();
-    for (const { request: { apiKey, clientId = null }, latencyMs } of exchanges) {
+    for (const { request: { apiKey, clientId }, latencyMs } of exchanges) {
       if (latencyMs === undefined || waiting.includes(apiKey)) continue;
       latencies.set(clientId, [...latencies.get(clientId) ?? [], latencyMs]);
     }
-    const rows = await query(latencyQuery!);
+    // Kafka's RequestHeader turns a null client ID into an empty one.
+    const rows = (await query(latencyQuery!)).map((
+      [clientId, ...rest],
+    ) => [clientId ?? "", ...rest]);
     expect(rows.length).toBeGreaterThan(10);
-    expect(rows.length).toBe(latencies.size);
+    expect(new Set(rows.map(([clientId]) => clientId))).toEqual(new Set(latencies.keys()));
     for (const [clientId, count, p99Ms] of rows) {
       const sorted = latencies.get(clientId)!.sort((a, b) => a - b);
       expect([clientId, Number(count)]).toEqual([clientId, sorted.length]);

@@ -548,7 +548,9 @@ describe("EventFormatter output", () => {
       details: "all",
     });
     expect(lines.length).toBeLessThan(12);
-    expect(lines[0]).toMatch(/ ms {2}t0 \(leaders=\[0,1,2,3,4,5 … 294 more\]\) … 299 more …$/);
+    expect(lines[0]).toMatch(
+      / ms {2}t0 \(leaders=\[0,1,2,3,4,5 … 294 more\]\), t1 .* … 298 more …$/,
+    );
     expect(lines.slice(1).filter((line) => line.length > 120)).toEqual([]);
   });
 });

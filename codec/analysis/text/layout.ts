@@ -144,6 +144,7 @@ function appendWord(line: string, word: string): string {
   return line === "" || line.endsWith(" ") ? line + word : `${line} ${word}`;
 }
 
-function isLeaf(field: Leaf | Branch): field is Leaf {
+/** Returns whether a field has no structs. */
+export function isLeaf(field: Leaf | Branch): field is Leaf {
   return "text" in field;
 }

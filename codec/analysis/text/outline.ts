@@ -35,7 +35,7 @@ interface Item {
 }
 
 /** The characters that a list gets even if the line is full. */
-const MIN_LIST_WIDTH = 70;
+const MIN_LIST_WIDTH = 90;
 /** Operators compare advertised addresses, so this fits those of a small cluster. */
 const MIN_BROKER_LIST_WIDTH = 200;
 /** By how many characters a line may exceed its width before even key fields are left out. */
@@ -48,9 +48,9 @@ const Rank = { KEY: 0, STRUCT: 1, OTHER: 2, MINOR: 3 } as const;
 
 /** The fields that are printed even if the line is full, like the arrays of structs. */
 const KEY_FIELDS = splitWords(`
-  acks brokerId clientSoftwareName clientSoftwareVersion committed groupState leaderId mechanism
-  mechanisms memberEpoch protocolName reason subscribedTopicNames subscribedTopicRegex topicNames
-  topics transactionalIds`);
+  acks brokerId clientSoftwareName clientSoftwareVersion committed generation groupState leaderId
+  mechanism mechanisms memberEpoch protocolName reason subscribedTopicNames subscribedTopicRegex
+  topicId topicNames topics transactionalIds`);
 
 /** The fields that come last at the top level, and are left out of the elements of an array. */
 const MINOR_FIELDS = splitWords(`
@@ -59,7 +59,7 @@ const MINOR_FIELDS = splitWords(`
   isolationLevel keyType lastFetchedEpoch lastStableOffset leader logDirs logStartOffset maxBytes
   maxNumOffsets memberId minBytes minVersionLevel partitionMaxBytes protocolType rack readOnly
   rebalanceTimeoutMs replicaDirectoryId resourceType securityProtocol sessionId supportedFeatures
-  synonyms timeoutMs topicId userData version`);
+  synonyms timeoutMs userData version`);
 
 /** The fields that can be the label of an element, in order of preference. */
 const LABEL_FIELDS = [...splitWords(`
@@ -68,7 +68,7 @@ const LABEL_FIELDS = [...splitWords(`
 const NODE_ID_FIELDS = ["nodeId", "brokerId", "leaderId"];
 
 /** The fields that a label or the list of errors already shows. */
-const SHOWN_ELSEWHERE = /^(?:topic|topicName|partition|partitionI\w+|index)$/;
+const SHOWN_ELSEWHERE = /^(?:topic|topicName|topicId|partition|partitionI\w+|index)$/;
 const ERROR_FIELD = /(?:^e|(?<!batchIndex)E)rror(?:Code|Message)$/;
 
 /** The arrays of topics whose name says nothing more than their elements do. */

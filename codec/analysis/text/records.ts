@@ -5,7 +5,14 @@ import { formatPath } from "../../protocol/wire/mod.ts";
 import { expandCoordinatorRecord, type Struct } from "../event_fields.ts";
 import { formatBytes, formatPayload } from "./bytes.ts";
 import { buildFieldTree } from "./field_tree.ts";
-import { DETAIL_INDENT, formatInline, layOutFields, type TextSettings } from "./layout.ts";
+import {
+  DETAIL_INDENT,
+  fitOnLine,
+  formatInline,
+  isLeaf,
+  layOutFields,
+  type TextSettings,
+} from "./layout.ts";
 import { formatOutline } from "./outline.ts";
 import { formatCount, formatName, formatOffsetRange, formatString } from "./strings.ts";
 
@@ -101,6 +108,7 @@ export function formatRecord(
   const line = `${heading}  ${formatInline(fields)}`.trimEnd();
   if (line.length <= width) return [line, ...issues];
   if (details === "all") return [heading, ...layOutFields(fields, indent, width), ...issues];
+  if (fields.every(isLeaf)) return [fitOnLine(`${heading}  `, fields, width), ...issues];
   const outline = formatOutline(body.data as Struct, context, width - heading.length - 2);
   return [`${heading}  ${outline}`, ...issues];
 }

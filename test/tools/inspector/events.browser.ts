@@ -287,3 +287,17 @@ for (
     }
   });
 }
+
+browserTest("A row shows the CLI's text, and the tree opens a member's assignment", async () => {
+  const inspector = await openInspector();
+  await inspector.open(`${CAPTURES}/group-classic.pcap`);
+  await inspector.applyFilter("SyncGroup && response && group==billing && time<4");
+  const rows = await inspector.getRows();
+  expect(rows.length).toBe(1);
+  expect(rows[0]).toMatch(/member-1.*721\.504 ms.*group=billing generation=1 .*orders-none-0/);
+  await inspector.selectRow("SyncGroup v5");
+  await inspector.waitForText("#tree", "ConsumerProtocolAssignment");
+  await inspector.field("assignedPartitions").dblclick();
+  await inspector.field("[0]").dblclick();
+  await inspector.waitForText("#tree", '"orders-none"');
+});
