@@ -91,7 +91,7 @@ describe("a client.properties file that Kafka's tools accept", () => {
     writeFileSync(join(broker.directory, name), text);
     return join(broker.directory, name);
   };
-  const inline = (pem: string) => pem.trim().replaceAll("\n", " \\\n  ");
+  const inline = (pem: string) => pem.trim().replace(/\r?\n/g, " \\\n  ");
   const files = {
     "SCRAM and an inline trust store": [
       broker.ports.saslSsl,

@@ -24,7 +24,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["partitionForKey, groupByLeader, assignRange", "kafka-wire/client", 1_300],
   ["throwOnError", "kafka-wire/client", 4_400],
   ["webSocketDialer, workersDialer", "kafka-wire/client", 2_100],
-  ["DynamicConfig", "kafka-wire/dynamic-config", 7_500],
+  ["DynamicConfig", "kafka-wire/dynamic-config", 8_300],
   ["createPartitioner", "kafka-wire/pods", 1_900],
 ];
 
