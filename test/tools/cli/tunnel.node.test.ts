@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { MAX_MESSAGE_BYTES } from "../../../codec/client/dialers/web_socket_dialer.ts";
@@ -10,6 +10,8 @@ import { listen } from "./socket_cluster.ts";
 
 const ORIGIN = "https://app.example";
 const CHUNK = new Uint8Array(MAX_MESSAGE_BYTES);
+/** More than the buffers of two loopback connections can hold. */
+const MAX_CHUNKS = 200;
 
 /** A tunnel to a TCP server that the test controls, and to a port that is closed. */
 class Fixture {
@@ -53,12 +55,17 @@ class Fixture {
   }
 }
 
-/** Writes until the receiver, which does not read, has blocked it. Returns the number of chunks. */
+/**
+ * Writes until the receiver, which does not read, has blocked it, and returns the number of chunks.
+ * All three parties share this event loop, so its turns measure a stall even on a loaded machine.
+ */
 async function writeUntilBlocked(write: (done: () => void) => void): Promise<number> {
   let count = 0;
-  while (++count < 200) {
-    const written = new Promise((resolve) => write(() => resolve(true)));
-    if (!await Promise.race([written, sleep(200, false)])) break;
+  while (++count < MAX_CHUNKS) {
+    let isWritten = false;
+    write(() => isWritten = true);
+    for (let turn = 0; turn < 5_000 && !isWritten; turn++) await nextTurn();
+    if (!isWritten) break;
   }
   return count;
 }
@@ -103,7 +110,7 @@ describe("the tunnel", () => {
     Fixture.run(async (fixture) => {
       const [client, broker] = await fixture.open();
       const count = await writeUntilBlocked((done) => client.send(CHUNK, done));
-      expect(count).toBeLessThan(200);
+      expect(count).toBeLessThan(MAX_CHUNKS);
       client.close();
       let received = 0;
       await once(broker.on("data", ({ length }) => received += length), "end");
@@ -115,7 +122,7 @@ describe("the tunnel", () => {
       const [client, broker] = await fixture.open();
       client.pause();
       const count = await writeUntilBlocked((done) => broker.write(CHUNK, done));
-      expect(count).toBeLessThan(200);
+      expect(count).toBeLessThan(MAX_CHUNKS);
       broker.end();
       let received = 0;
       client.on("message", (data: Buffer) => received += data.length).resume();
