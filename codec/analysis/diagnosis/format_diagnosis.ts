@@ -54,7 +54,8 @@ function formatFinding(finding: Finding, width: number): string[] {
   ];
 }
 
-function formatVerdict(findings: readonly Finding[], examined: ExaminedTraffic): string[] {
+/** Returns the sentences that sum up the findings and state how much traffic was examined. */
+export function formatVerdict(findings: readonly Finding[], examined: ExaminedTraffic): string[] {
   const { seconds, requests, responses, connections, brokers } = examined;
   const problems = (["error", "warning"] as const).flatMap((severity) => {
     const { length } = findings.filter((finding) => finding.severity === severity);

@@ -3,7 +3,13 @@ import type { CaptureTime } from "../../capture/packet.ts";
 import { elapsedMs } from "../../capture/time.ts";
 import { describeGroupHistory } from "../groups/format_groups.ts";
 import { formatErrorCode } from "../text/frames.ts";
-import { escapeControls, formatCount, formatFirst, formatString } from "../text/strings.ts";
+import {
+  escapeControls,
+  formatCount,
+  formatFirst,
+  formatString,
+  formatThreeDigits,
+} from "../text/strings.ts";
 import { formatTable } from "../text/table.ts";
 import { formatSkipped } from "./skipped.ts";
 import type {
@@ -345,11 +351,6 @@ function formatWarnings({ warnings }: CaptureSummary): string[] {
 
 function ifNonZero(count: number, label: string): string[] {
   return count > 0 ? [`${formatNumber(count)} ${label}`] : [];
-}
-
-function formatThreeDigits(value: number): string {
-  if (value >= 100) return formatNumber(Math.round(value));
-  return value.toFixed(value >= 10 ? 1 : value >= 1 ? 2 : 3);
 }
 
 /**

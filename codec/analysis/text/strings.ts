@@ -50,3 +50,9 @@ export function formatFirst(items: readonly string[], max: number): string {
     ", ",
   );
 }
+
+/** Returns a number with about three significant digits, such as `0.123`, `12.3` or `1,234`. */
+export function formatThreeDigits(value: number): string {
+  if (value >= 100) return formatNumber(Math.round(value));
+  return value.toFixed(value >= 10 ? 1 : value >= 1 ? 2 : 3);
+}

@@ -10,13 +10,17 @@ import { type Bundle, bundle } from "./bundle.ts";
 
 const SOURCES = "codec/tools/inspector";
 const EXAMPLE_CAPTURE = "codec/tools/cli/example.pcap";
+/** A recording of three Kafka 4.4 brokers, one of which is killed while a client produces. */
+const EXAMPLE_INCIDENT = `${SOURCES}/example_incident.pcap.gz`;
+const STYLE_SHEETS = ["node_modules/uplot/dist/uPlot.min.css", `${SOURCES}/style.css`];
 const BROWSERS = ["safari16.4", "chrome108", "firefox115"];
 
 /** Writes the inspector to `outfile`. */
 export async function buildInspector(outfile: string): Promise<void> {
   const page = await bundleScript("page/main.ts");
   const worker = await bundleScript("worker/main.ts");
-  const { code: style } = await esbuild.transform(readFileSync(`${SOURCES}/style.css`, "utf8"), {
+  const css = STYLE_SHEETS.map((file) => readFileSync(file, "utf8")).join("\n");
+  const { code: style } = await esbuild.transform(css, {
     loader: "css",
     minify: true,
     target: BROWSERS,
@@ -33,6 +37,7 @@ export async function buildInspector(outfile: string): Promise<void> {
     "form-action 'none'",
   ];
   const example = gzipSync(readFileSync(EXAMPLE_CAPTURE)).toString("base64");
+  const incident = readFileSync(EXAMPLE_INCIDENT, "base64");
   const replacements = {
     "{{policy}}": policy.join("; "),
     "{{icon}}": encodeURIComponent(readFileSync(`${SOURCES}/icon.svg`, "utf8")),
@@ -40,6 +45,7 @@ export async function buildInspector(outfile: string): Promise<void> {
     "<style></style>": `<style>${style}</style>`,
     'id="worker-source"></script>': `id="worker-source">${worker.code}</script>`,
     'id="example-source"></script>': `id="example-source">${example}</script>`,
+    'id="incident-source"></script>': `id="incident-source">${incident}</script>`,
     "<script></script>": `<script>${page.code}</script>`,
   };
   let html = readFileSync(`${SOURCES}/index.html`, "utf8");

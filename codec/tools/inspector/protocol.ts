@@ -1,5 +1,6 @@
 // The messages between the page and its worker. Every value must survive `postMessage`.
 
+import type { Finding } from "../../analysis/diagnosis/types.ts";
 /** The options of `decodeCapture` that the user can change. */
 export interface ReadOptions {
   /** Whether secrets and record data are masked. */
@@ -44,7 +45,9 @@ export interface SessionApi {
   createLink(id: number): Promise<string>;
   getConnections(): readonly ConnectionRow[];
   getTimeline(connection: number): Timeline;
+  getOverview(): Overview;
   getSummary(): SummaryReport;
+  getGroups(): SummaryReport;
   /** Lists the brokers by pod. With `canary`, it also audits the replica placement. */
   getPods(canary: CanarySettings | null): Promise<PodsReport>;
 }
@@ -77,6 +80,8 @@ export interface Progress {
   readonly bytesRead: number;
   readonly totalBytes: number;
   readonly eventCount: number;
+  /** Whether the events have packet times. Log segments and pasted frames do not. */
+  readonly hasTimes?: boolean;
   /** The length of the event list, after filtering and collapsing. */
   readonly rowCount: number;
   /** Changes whenever rows that the page has cached may be out of date. */
@@ -246,7 +251,35 @@ export interface TextTable {
   readonly filters?: readonly string[];
 }
 
-/** The contents of the Summary tab. */
+/** The contents of the Overview tab. */
+export interface Overview {
+  /** Sentences that sum up the findings. */
+  readonly verdict: readonly string[];
+  readonly findings: readonly Finding[];
+  readonly activity: Activity | undefined;
+}
+
+/** The traffic of each broker over the whole capture, in intervals of equal length. */
+export interface Activity {
+  /** The time from the first packet to the last. */
+  readonly seconds: number;
+  readonly intervalSeconds: number;
+  readonly brokers: readonly BrokerActivity[];
+}
+
+/** The traffic of one broker. Each array has one element for each interval. */
+export interface BrokerActivity {
+  readonly name: string;
+  /** A filter for the broker's events. Absent for the series that combines several brokers. */
+  readonly filter: string | undefined;
+  readonly requests: readonly number[];
+  /** The highest latency among the responses, other than long polls, or `null` without any. */
+  readonly maxLatencyMs: readonly (number | null)[];
+  /** The number of responses with an error code, and of failed connection attempts. */
+  readonly errors: readonly number[];
+}
+
+/** The contents of the Summary tab or the Groups tab. */
 export interface SummaryReport {
   readonly totals: readonly string[];
   readonly tables: readonly TextTable[];

@@ -218,8 +218,12 @@ export class Actions {
     if (progress.phase !== source.progress.phase) {
       announce(`${source.name}: ${formatProgress(progress)}`);
     }
-    const { position, tab } = this.state;
-    if (progress.rowCount > 0 && position < 0 && tab === "events") void this.selectPosition(0);
+    // Without packets there is no timeline, and the user came to read the events.
+    const hasFirstEvents = progress.eventCount > 0 && source.progress.eventCount === 0;
+    if (hasFirstEvents && !progress.hasTimes && this.state.tab === "overview") {
+      this.store.update({ tab: "events" });
+    }
+    if (progress.rowCount > 0 && this.state.position < 0) void this.selectPosition(0);
   }
 }
 

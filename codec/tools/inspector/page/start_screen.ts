@@ -21,9 +21,14 @@ export function setUpStartScreen(actions: Actions): void {
     void actions.openFiles([...fileInput.files ?? []]);
     fileInput.value = ""; // Otherwise, choosing the same file again fires no event.
   });
-  byId("example").addEventListener("click", () => {
-    const bytes = parseBase64(byId("example-source").textContent!.trim())!;
-    actions.open("example.pcap", new Blob([bytes]));
+  const openExample = (id: string) => {
+    const bytes = parseBase64(byId(`${id}-source`).textContent!.trim())!;
+    actions.open(`${id}.pcap`, new Blob([bytes]));
+  };
+  byId("example").addEventListener("click", () => openExample("example"));
+  byId("incident").addEventListener("click", () => {
+    store.update({ tab: "overview" });
+    openExample("incident");
   });
   onSubmit("paste-form", () => {
     const input = byId<HTMLTextAreaElement>("paste");
@@ -49,14 +54,18 @@ export function setUpStartScreen(actions: Actions): void {
   openLink();
 }
 
-function render({ sources, isStartScreenVisible, error }: PageState, previous: PageState): void {
+function render(
+  { sources, isStartScreenVisible, error, tab }: PageState,
+  previous: PageState,
+): void {
   byId("start").hidden = !isStartScreenVisible;
   byId("workspace").hidden = isStartScreenVisible;
   document.body.classList.toggle("has-workspace", !isStartScreenVisible);
   byId("toggle-start").hidden = byId("reload").hidden = sources.length === 0;
   setText(byId("toggle-start"), isStartScreenVisible ? "Back to the capture" : "Open…");
   setText(byId("alert"), error);
-  if (previous.isStartScreenVisible && !isStartScreenVisible) byId("events").focus();
+  if (!previous.isStartScreenVisible || isStartScreenVisible) return;
+  byId(tab === "events" ? "events" : `tab-${tab}`).focus();
 }
 
 function setUpKeyLog(actions: Actions): void {

@@ -18,7 +18,7 @@ export interface OpenSource {
   readonly filter: string;
 }
 
-export const TABS = ["events", "connections", "summary", "pods"] as const;
+export const TABS = ["overview", "events", "connections", "groups", "summary", "pods"] as const;
 export type Tab = (typeof TABS)[number];
 
 /** The state of the field tree. All numbers are node IDs. */
@@ -78,7 +78,7 @@ const INITIAL_STATE: PageState = {
   keyLogs: [],
   sourceId: 0,
   isStartScreenVisible: true,
-  tab: "events",
+  tab: "overview",
   canary: null,
   error: "",
   filterError: "",

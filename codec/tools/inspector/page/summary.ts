@@ -4,16 +4,25 @@ import type { Actions } from "./actions.ts";
 import { byId, createElement, createTable } from "./dom.ts";
 import { needsRefresh } from "./state.ts";
 
-/** Renders the Summary tab whenever it is visible and out of date. */
-export function setUpSummaryTab(actions: Actions): void {
-  actions.store.subscribe(async (state, previous) => {
-    if (!needsRefresh("summary", state, previous)) return;
-    const { totals, tables } = await actions.call("getSummary");
-    byId("panel-summary").replaceChildren(
-      totals.length + tables.length === 0
-        ? createElement("p", { class: "placeholder" }, "There are no events to summarise.")
-        : createElement("ul", {}, ...totals.map((line) => createElement("li", {}, line))),
-      ...tables.map((table) => createTable(table, (filter) => actions.showMatchingEvents(filter))),
-    );
-  });
+const REPORTS = [
+  { tab: "summary", method: "getSummary", placeholder: "There are no events to summarise." },
+  { tab: "groups", method: "getGroups", placeholder: "This file shows no group membership." },
+] as const;
+
+/** Renders the Summary and Groups tabs whenever they are visible and out of date. */
+export function setUpReportTabs(actions: Actions): void {
+  for (const { tab, method, placeholder } of REPORTS) {
+    actions.store.subscribe(async (state, previous) => {
+      if (!needsRefresh(tab, state, previous)) return;
+      const { totals, tables } = await actions.call(method);
+      byId(`panel-${tab}`).replaceChildren(
+        totals.length + tables.length === 0
+          ? createElement("p", { class: "placeholder" }, placeholder)
+          : createElement("ul", {}, ...totals.map((line) => createElement("li", {}, line))),
+        ...tables.map((table) =>
+          createTable(table, (filter) => actions.showMatchingEvents(filter))
+        ),
+      );
+    });
+  }
 }

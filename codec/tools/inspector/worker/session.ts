@@ -1,3 +1,5 @@
+import { Diagnosis } from "../../../analysis/diagnosis/diagnosis.ts";
+import { formatVerdict } from "../../../analysis/diagnosis/format_diagnosis.ts";
 import { parseFilter } from "../../../analysis/filter/filter.ts";
 import { explainEmptyCapture, explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
@@ -13,6 +15,7 @@ import type {
   ExportFormat,
   FieldMatch,
   FieldNode,
+  Overview,
   PodsReport,
   Progress,
   ReadOptions,
@@ -20,6 +23,7 @@ import type {
   SummaryReport,
   Timeline,
 } from "../protocol.ts";
+import { buildActivity } from "./activity.ts";
 import { buildTimeline, ConnectionTracker } from "./connections.ts";
 import { type DecodedEvent, decodeEvent } from "./details.ts";
 import { EventIndex } from "./event_index.ts";
@@ -27,6 +31,7 @@ import { EventReader } from "./event_reader.ts";
 import { exportConnectionFile, exportFrameFile, exportLink } from "./export.ts";
 import { filterIndex, suggestEventFilters, suggestFieldFilters } from "./filter.ts";
 import { describeError } from "./format.ts";
+import { buildGroupsReport } from "./groups.ts";
 import { buildPodsReport, type ClusterScan, scanClusters } from "./pods.ts";
 import { RowList } from "./row_list.ts";
 import {
@@ -58,6 +63,7 @@ export class Session implements SessionApi {
   #file: ExtendedFile | undefined;
   #index = new EventIndex(false);
   #summary: Summary | undefined;
+  #diagnosis = new Diagnosis();
   #allRows = new RowList(this.#index);
   #filteredRows: RowList | undefined;
   #filter = "";
@@ -207,6 +213,30 @@ export class Session implements SessionApi {
     return buildTimeline(this.#index, connection);
   }
 
+  getOverview(): Overview {
+    const summary = this.#summary?.read();
+    const activity = summary && buildActivity(this.#index, this.#connections, summary);
+    if (this.#phase === "reading") {
+      return {
+        verdict: ["The findings appear when the file has been read."],
+        findings: [],
+        activity,
+      };
+    }
+    const findings = this.#diagnosis.read();
+    const isPartial = this.#isStopped || this.#error !== undefined;
+    const verdict = [
+      ...isPartial ? ["Only a part of the file was read."] : [],
+      ...formatVerdict(findings, this.#diagnosis.examined),
+      ...this.#emptyReasons,
+    ];
+    return { verdict, findings, activity };
+  }
+
+  getGroups(): SummaryReport {
+    return this.#summary ? buildGroupsReport(this.#summary.read()) : { totals: [], tables: [] };
+  }
+
   getSummary(): SummaryReport {
     return this.#summary ? buildSummaryReport(this.#summary.read()) : { totals: [], tables: [] };
   }
@@ -266,6 +296,7 @@ export class Session implements SessionApi {
       this.#onRead,
     );
     this.#summary = new Summary(events);
+    this.#diagnosis = new Diagnosis(events);
     let recordCount = 0;
     for await (const event of events) {
       if (event.kind === "record" && ++recordCount > MAX_RECORD_ROWS) {
@@ -345,6 +376,7 @@ export class Session implements SessionApi {
       bytesRead: this.#bytesRead,
       totalBytes: this.#totalBytes,
       eventCount: this.#index.length,
+      hasTimes: this.#index.startTime !== undefined,
       rowCount: this.#rows.length,
       generation: this.#generation,
       error: this.#error,

@@ -5,10 +5,41 @@ import {
   formatSoftware,
   formatTotals,
 } from "../../../analysis/summary/format_summary.ts";
-import type { CaptureSummary, ClientApiUsage } from "../../../analysis/summary/types.ts";
+import type {
+  CaptureSummary,
+  ClientApiUsage,
+  RecordTraffic,
+  TrafficSummary,
+} from "../../../analysis/summary/types.ts";
 import { formatErrorCode } from "../../../analysis/text/frames.ts";
+import { formatString, formatThreeDigits } from "../../../analysis/text/strings.ts";
 import { formatNumber } from "../../../capture/format.ts";
 import type { SummaryReport, TextTable } from "../protocol.ts";
+
+/** A longer table would make the page slow. */
+const MAX_ROWS = 1_000;
+
+const TRAFFIC_COLUMNS: Columns<TrafficSummary> = {
+  "Requests": ({ requests }) => formatNonZero(requests),
+  "Responses": ({ responses }) => formatNonZero(responses),
+  "p50 (ms)": ({ latencyMs }) => formatMs(latencyMs?.p50),
+  "p95 (ms)": ({ latencyMs }) => formatMs(latencyMs?.p95),
+  "p99 (ms)": ({ latencyMs }) => formatMs(latencyMs?.p99),
+  "Max (ms)": ({ latencyMs }) => formatMs(latencyMs?.max),
+  "Throttled (ms)": ({ throttledMs }) => formatNonZero(Math.round(throttledMs)),
+  "Errors": formatErrors,
+};
+
+const RECORD_COLUMNS: Columns<RecordTraffic> = {
+  "Records produced": ({ produced }) => formatNonZero(produced.records),
+  "Bytes produced": ({ produced }) => formatNonZero(produced.bytes),
+  "Records fetched": ({ fetched }) => formatNonZero(fetched.records),
+  "Bytes fetched": ({ fetched }) => formatNonZero(fetched.bytes),
+  "Errors": formatErrors,
+};
+
+/** Formats the cells of a table, by column heading. */
+type Columns<T> = Readonly<Record<string, (item: T) => string>>;
 
 /** Returns the totals and the non-empty tables of a summary. */
 export function buildSummaryReport(summary: CaptureSummary): SummaryReport {
@@ -17,7 +48,12 @@ export function buildSummaryReport(summary: CaptureSummary): SummaryReport {
   return { totals, tables: buildTables(summary).filter(({ rows }) => rows.length > 0) };
 }
 
-function buildTables({ apis, clients, unanswered, gaps, warnings }: CaptureSummary): TextTable[] {
+function buildTables(summary: CaptureSummary): TextTable[] {
+  const { apis, brokers, clients, topics, unanswered, gaps, warnings } = summary;
+  const partitions = topics
+    .flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, ...partition })));
+  const selectClient = ({ clientId }: (typeof clients)[0]) => `client==${JSON.stringify(clientId)}`;
+  const selectTopic = ({ topic }: { topic: string }) => `topic==${JSON.stringify(topic)}`;
   return [
     buildTable(
       "APIs and versions",
@@ -26,23 +62,33 @@ function buildTables({ apis, clients, unanswered, gaps, warnings }: CaptureSumma
       {
         "API": formatApiName,
         "Version": (api) => `${api.version}`,
-        "Requests": (api) => formatNonZero(api.requests),
-        "Responses": (api) => formatNonZero(api.responses),
+        ...TRAFFIC_COLUMNS,
         "Unanswered": (api) => formatNonZero(api.unanswered),
         "Undecodable": (api) => formatNonZero(api.undecodable),
-        "Errors": (api) =>
-          api.errors.map(({ code, count }) => `${formatErrorCode(code)} ×${count}`).join(", "),
-        "p50 (ms)": (api) => formatMs(api.latencyMs?.p50),
-        "p95 (ms)": (api) => formatMs(api.latencyMs?.p95),
-        "p99 (ms)": (api) => formatMs(api.latencyMs?.p99),
-        "Max (ms)": (api) => formatMs(api.latencyMs?.max),
-        "Throttled (ms)": (api) => formatNonZero(Math.round(api.throttledMs)),
         "Kafka 4": (api) => api.removed ? "removed" : "",
       },
     ),
-    buildTable("Clients", clients, (client) => `client==${JSON.stringify(client.clientId)}`, {
+    buildTable("Brokers", brokers, ({ address }) => `server==${JSON.stringify(address)}`, {
+      "Address": (broker) => broker.address,
+      "Node ID": (broker) => `${broker.nodeId ?? ""}`,
+      "Failed connections": (broker) => formatNonZero(broker.failedConnections),
+      ...TRAFFIC_COLUMNS,
+    }),
+    buildTable("Clients", clients, selectClient, {
       "Client ID": formatClientName,
-      "Requests": (client) => formatNonZero(client.requests),
+      ...TRAFFIC_COLUMNS,
+    }),
+    buildTable("Topics", topics, selectTopic, {
+      "Topic": ({ topic }) => formatString(topic),
+      ...RECORD_COLUMNS,
+    }),
+    buildTable("Partitions", partitions, (p) => `${selectTopic(p)} && partition==${p.partition}`, {
+      "Topic": ({ topic }) => formatString(topic),
+      "Partition": ({ partition }) => `${partition}`,
+      ...RECORD_COLUMNS,
+    }),
+    buildTable("Client software", clients, selectClient, {
+      "Client ID": formatClientName,
       "Software": (client) => client.software.map(formatSoftware).join(", "),
       "Addresses": (client) => client.addresses.join(", "),
       "Versions used": (client) => formatVersionUsage(client.apis, "versions"),
@@ -73,16 +119,22 @@ function buildTables({ apis, clients, unanswered, gaps, warnings }: CaptureSumma
 
 function buildTable<T>(
   caption: string,
-  items: readonly T[],
+  allItems: readonly T[],
   toFilter: (item: T) => string,
-  columns: Readonly<Record<string, (item: T) => string>>,
+  columns: Columns<T>,
 ): TextTable {
+  const items = allItems.slice(0, MAX_ROWS);
+  const count = `the first ${formatNumber(MAX_ROWS)} of ${formatNumber(allItems.length)}`;
   return {
-    caption,
+    caption: items.length < allItems.length ? `${caption} (${count})` : caption,
     columns: Object.keys(columns),
     rows: items.map((item) => Object.values(columns).map((format) => format(item))),
     filters: items.map(toFilter),
   };
+}
+
+function formatErrors({ errors }: Pick<TrafficSummary, "errors">): string {
+  return errors.map(({ code, count }) => `${formatErrorCode(code)} ×${count}`).join(", ");
 }
 
 function formatApiName({ apiKey, apiName }: { apiKey: number; apiName?: string }): string {
@@ -96,7 +148,7 @@ function formatVersionUsage(apis: readonly ClientApiUsage[], list: "versions" | 
 }
 
 function formatMs(ms: number | undefined): string {
-  return ms === undefined ? "" : ms.toFixed(ms < 10 ? 3 : 1);
+  return ms === undefined ? "" : formatThreeDigits(ms);
 }
 
 function formatNonZero(count: number): string {
