@@ -22,7 +22,9 @@ browserTest("A dropped capture is listed event by event", async () => {
   await inspector.drop(REGISTRATION_CAPTURE);
   await inspector.waitUntilRead();
   const rows = await inspector.getRows();
-  expect(rows[4]).toMatch(/^5 0\.\d{6} 1 → BrokerRegistration v4 1 287 pod-probe$/);
+  expect(rows[4]).toMatch(
+    /^5 0\.\d{6} 1 → BrokerRegistration v4 1 287 pod-probe +brokerId=\d+ listeners=/,
+  );
   expect(await inspector.getText("#progress-text")).toBe("62 events");
 });
 
