@@ -95,7 +95,8 @@ function compareWithModel(seed: number): void {
     if (n === 0) continue;
     const all = expectedSlice(position, model.slice(0, n));
     const nothing = { bytes: concat(), packets: [], file: [], retransmitted: false };
-    if (n < model.length || random.chance(50)) expect(queue.take(n)).toEqual(all);
+    const taken = { ...all, ...(all.missing > 0 && { holeCause: "snaplen" }) };
+    if (n < model.length || random.chance(50)) expect(queue.take(n)).toEqual(taken);
     else expect(queue.drop()).toEqual({ ...all, ...nothing });
     model = model.slice(n);
     position += n;

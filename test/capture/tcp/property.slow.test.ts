@@ -142,6 +142,8 @@ class TwoSided {
   readonly #tables: readonly [StreamModel, StreamModel] = [new StreamModel(), new StreamModel()];
   readonly #chunks: TcpChunk[] = [];
   readonly #emitted: [number, number] = [0, 0];
+  /** The position that each side last had acknowledged. */
+  readonly #acknowledged: [number, number] = [0, 0];
   #ms = 0;
 
   constructor(random: Random, limits: Partial<CaptureLimits>) {
@@ -169,7 +171,8 @@ class TwoSided {
     this.#tables[side].take(at, data, hole);
     this.#ms += random.below(10) / 10;
     const other = side === 0 ? 1 : 0;
-    const ack = inside(this.#initial[other] + 1 + random.below(this.#emitted[other] + 30));
+    this.#acknowledged[other] = random.below(this.#emitted[other] + 30);
+    const ack = inside(this.#initial[other] + 1 + this.#acknowledged[other]);
     const seq = inside(this.#initial[side] + 1 + at);
     this.#push({ side, seq, ack, data, hole, ms: this.#ms });
     return true;
@@ -191,7 +194,10 @@ class TwoSided {
   checkCells(where: string): void {
     for (const side of [0, 1] as const) {
       const cells = toCells(this.#chunks, side);
-      expect(cells.length, where).toBe(this.#tables[side].all().length);
+      // Acknowledged bytes after the last captured one are a hole, unless they could be a FIN.
+      const captured = this.#tables[side].all().length;
+      const acknowledged = this.#acknowledged[side];
+      expect(cells.length, where).toBe(acknowledged > captured + 1 ? acknowledged : captured);
       const wrong = cells.filter((cell, i) =>
         typeof cell === "number" && cell !== this.#content[side][i]
       );
@@ -237,7 +243,7 @@ describe("TcpTracker with arbitrary segments", () => {
           checker.take(chunk);
         }
       }
-      const last = tracker.end();
+      const last = [...tracker.end()];
       for (const chunk of last) checker.take(chunk);
       expect(checker.end(), `seed ${seed}`).toEqual([]);
       chunks += checker.chunks;
