@@ -189,11 +189,14 @@ export class FrameDecoder {
     const { name } = codec;
     const isExact = trailingBytes === 0;
     const isAmbiguous = this.#checkAmbiguity(frame, info, isExact);
-    const masking = !this.#redact
-      ? undefined
-      : isAmbiguous
-      ? "body"
-      : chooseMasking(name, message, isExact ? "exact" : "mismatch");
+    const masking = !this.#redact ? undefined : isAmbiguous ? "body" : chooseMasking({
+      codec,
+      version: info.version,
+      bytes: frame.bytes.subarray(info.bodyStart),
+      missing: frame.range.missing,
+      fields: message,
+      fit: isExact ? "exact" : "mismatch",
+    });
     const event = this.#createMessage(frame, info, trailingBytes);
     const issues = event.issues as FieldIssue[];
     // Topic names appear in later events, so they are not taken from masked fields.
@@ -230,7 +233,18 @@ export class FrameDecoder {
     const failedAt = { reason, path, offset, expected, found, ...(hasOwnWording && { problem }) };
     if (!frame.holeCause) event.failedAt = failedAt;
     if (!this.#redact) return event;
-    redactEvent(event, codec, isAmbiguous ? "body" : chooseMasking(codec.name, partial ?? {}, fit));
+    redactEvent(
+      event,
+      codec,
+      isAmbiguous ? "body" : chooseMasking({
+        codec,
+        version: info.version,
+        bytes,
+        missing,
+        fields: partial ?? {},
+        fit,
+      }),
+    );
     return event;
   }
 

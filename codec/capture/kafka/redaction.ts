@@ -47,10 +47,13 @@ export const SECRET_FIELDS = /* @__PURE__ */ groupByMessage<SecretField>([
 export const ASTERISK = 0x2a;
 
 /** This many printable bytes in a row are treated as text, even if they were read as numbers. */
-const MIN_TEXT_BYTES = 3;
+const MIN_TEXT_BYTES = 4;
 
 /** Control characters other than white space. The length prefixes of most fields contain them. */
 const BINARY_CHARACTER = /[^\P{Cc}\t\n\r]/u;
+
+/** Nearly every size prefix, header and PLAIN token has this character, and no real name does. */
+const NUL = /\0/;
 
 /** The frame behind each masked `rawBytes`. */
 const unmaskedFrames = /* @__PURE__ */ new WeakMap<Uint8Array, Uint8Array>();
@@ -71,29 +74,73 @@ export function redactName(name: string): string {
   return /\p{Cc}/u.test(name) ? mask(name) : name;
 }
 
-/**
- * Returns how much of a frame to mask in addition to its secret fields, if anything.
- *
- * @param fields The message, or as much of it as was decoded.
- * @param fit How the bytes fit the schema. `"incomplete"` means that they fit as far as they were
- * captured.
- */
-export function chooseMasking(
-  name: string,
-  fields: object,
-  fit: "exact" | "incomplete" | "mismatch",
-): Masking {
-  const credentials = CREDENTIAL_FIELDS.get(name);
-  if (fit === "mismatch") return credentials ? "body" : "text";
-  if (fit === "incomplete") return SECRET_FIELDS.has(name) ? "text" : undefined;
-  // A corrupt length can move a credential into the preceding string and still fit by chance.
-  return credentials && hasBinaryText(redactFields(name, fields)) ? "body" : undefined;
+/** A message body and the result of decoding it. */
+export interface Decoding {
+  readonly codec: MessageCodec;
+  readonly version: number;
+  /** The captured bytes of the body. */
+  readonly bytes: Uint8Array;
+  /** The number of bytes that were not captured. */
+  readonly missing: number;
+  /** The message, or as much of it as was decoded. */
+  readonly fields: object;
+  /** `"incomplete"` means that the bytes fit the schema as far as they were captured. */
+  readonly fit: "exact" | "incomplete" | "mismatch";
 }
 
-function hasBinaryText(value: unknown): boolean {
-  if (typeof value === "string") return BINARY_CHARACTER.test(value);
+/** Returns how much of a frame to mask in addition to its secret fields, if anything. */
+export function chooseMasking(decoding: Decoding): Masking {
+  const { codec: { name }, fields, fit } = decoding;
+  // Damage can move a secret into a string and still fit by chance. It then comes with a length.
+  if (CREDENTIAL_FIELDS.has(name)) {
+    if (fit === "mismatch") return "body";
+    if (fit === "exact") {
+      return hasString(redactFields(name, fields), BINARY_CHARACTER) ? "body" : undefined;
+    }
+  }
+  const isTrusted = fit === "exact" || fit === "incomplete" && !SECRET_FIELDS.has(name);
+  if (isTrusted && !hasString(fields, NUL)) return undefined;
+  return hasTextInNumbers(decoding) ? "body" : "text";
+}
+
+function hasString(value: unknown, pattern: RegExp): boolean {
+  if (typeof value === "string") return pattern.test(value);
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
-  return Object.values(value).some(hasBinaryText);
+  if (Array.isArray(value)) {
+    return typeof value[0] !== "number" && value.some((item) => hasString(item, pattern));
+  }
+  // This runs for every message, and `for...in` avoids allocating an array for each struct.
+  for (const name in value) if (hasString((value as Struct)[name], pattern)) return true;
+  return false;
+}
+
+/** Returns whether the bytes that were read as numbers and lengths spell text. */
+function hasTextInNumbers({ codec, version, bytes, missing }: Decoding): boolean {
+  const options = { allowTrailingBytes: true, missing };
+  const { spans, omitted } = traceMessage(codec, bytes, version, options);
+  let run = 0;
+  for (const span of listLeaves(spans)) {
+    if (isText(span)) run = 0;
+    else {
+      for (const byte of bytes.subarray(span.start, span.end)) {
+        run = isPrintable(byte) ? run + 1 : 0;
+        if (run === MIN_TEXT_BYTES) return true;
+      }
+    }
+  }
+  return omitted > 0;
+}
+
+/** Returns the innermost spans, except that of a field which failed before it had a value. */
+function listLeaves(spans: readonly Span[]): Span[] {
+  return spans.filter((span, i) =>
+    spans[i + 1]?.parent !== i && (span.role !== "field" || "value" in span)
+  );
+}
+
+/** Returns whether a span is the contents of a string, a UUID or a bytes field. */
+function isText({ role, type }: Span): boolean {
+  return role === "data" || type === "uuid";
 }
 
 /**
@@ -108,7 +155,7 @@ export function redactEvent(
   masking: Masking,
 ): void {
   const { header, rawBytes } = event;
-  if (header.clientId && (masking || !codec)) {
+  if (header.clientId && (masking || !codec || NUL.test(header.clientId))) {
     (header as Mutable<typeof header>).clientId = redactName(header.clientId);
   }
   if (masking) event.masked = masking;
@@ -119,14 +166,14 @@ export function redactEvent(
   if (event.kind === "undecodable") {
     if (event.failedAt) event.failedAt = redactFailure(event.failedAt);
     if (masking === "body") delete event.partial;
-    else if (event.partial && masking) event.partial = maskText(event.partial, true) as object;
+    else if (event.partial && masking) event.partial = maskText(event.partial) as object;
   } else if (masking === "body") {
     delete event.message;
     delete event.records;
     delete event.topicNames;
   } else if (event.message) {
     event.message = masking
-      ? maskText(event.message, false) as object
+      ? maskText(event.message) as object
       : redactFields(codec!.name, event.message);
     if (masking && event.records) { // The topic is one of the masked strings.
       for (const set of event.records) delete (set as Mutable<typeof set>).topic;
@@ -163,18 +210,15 @@ function maskField(struct: Struct, path: readonly string[], when: SecretField["w
 }
 
 function maskUnknownTags(value: unknown, name?: string): unknown {
-  if (name === "unknownTaggedFields") return maskText(value, false);
+  if (name === "unknownTaggedFields") return maskText(value);
   return value instanceof Uint8Array ? value : mapChildren(value, maskUnknownTags);
 }
 
-/** Masks all strings, UUIDs and bytes and, with `includeNumbers`, the numbers that spell text. */
-function maskText(value: unknown, includeNumbers: boolean): unknown {
+/** Masks all strings, UUIDs and bytes. */
+function maskText(value: unknown): unknown {
   if (value === "" || value === ZERO_UUID) return value;
   if (typeof value === "string" || value instanceof Uint8Array) return mask(value);
-  if (includeNumbers && (typeof value === "bigint" || Number.isInteger(value))) {
-    return maskTextualNumber(BigInt(value as number | bigint)) ?? value;
-  }
-  return mapChildren(value, (child) => maskText(child, includeNumbers));
+  return mapChildren(value, maskText);
 }
 
 function mapChildren(value: unknown, map: (child: unknown, name?: string) => unknown): unknown {
@@ -232,28 +276,15 @@ function redactFrame(
   const hasCredentials = CREDENTIAL_FIELDS.has(codec.name);
   const failure = event.kind === "undecodable" ? event.failedAt : undefined;
   const isShown = (span: Span) => {
-    if (span.role !== "data" && span.type !== "uuid") return true;
+    if (!isText(span)) return true;
     if (event.masked || secretSpans.has(span)) return false;
     if (failure && span.end > failure.offset) return false;
     return !(hasCredentials && span.type === "unknown tagged field");
   };
-  const shown = new Uint8Array(body.length);
-  for (const [i, span] of spans.entries()) {
-    const isLeaf = spans[i + 1]?.parent !== i && (span.role !== "field" || "value" in span);
-    if (isLeaf && isShown(span)) shown.fill(1, span.start, span.end);
+  for (const { start, end } of listLeaves(spans).filter(isShown)) {
+    if (start < body.length) show(bodyStart + start, bodyStart + end);
   }
-  if (event.masked) hideText(body, shown);
-  for (let i = 0; i < body.length; i++) if (shown[i]) copy[bodyStart + i] = body[i]!;
   return copy;
-}
-
-/** Clears the entries of `shown` for runs of printable bytes, which may be misread text. */
-function hideText(bytes: Uint8Array, shown: Uint8Array): void {
-  for (let i = 0, start = 0; i <= bytes.length; i++) {
-    if (shown[i] && isPrintable(bytes[i]!)) continue;
-    if (i - start >= MIN_TEXT_BYTES) shown.fill(0, start, i);
-    start = i + 1;
-  }
 }
 
 /** Returns the end of the header fields that the event shows. */
@@ -262,8 +293,8 @@ function findHeaderEnd(frame: Uint8Array, { direction, header }: FrameDraft): nu
   if (direction === "response") return RESPONSE_HEADER_END;
   if (header.clientId === undefined) return REQUEST_HEADER_END;
   const end = findRequestBody(frame, 1)!;
-  const isText = frame.subarray(CLIENT_ID_START, end).every((byte) => byte >= 0x20);
-  return isText ? end : CLIENT_ID_START;
+  const isName = frame.subarray(CLIENT_ID_START, end).every((byte) => byte >= 0x20);
+  return isName ? end : CLIENT_ID_START;
 }
 
 /**

@@ -67,6 +67,19 @@ describe("A frame that is not the presumed message", () => {
     expect(format([event!])).toContain("found «4 bytes»");
   });
 
+  it("has no fields if its numbers spell text", async () => {
+    const [event] = await decodeSafely([
+      "request",
+      request(ApiKey.ControlledShutdown, 2, 1, BYTES),
+    ]);
+    expect(event).toMatchObject({ masked: "body", trailingBytes: 5 });
+  });
+
+  it("has its text masked if it fits exactly, but a string contains NUL", async () => {
+    const leave = buildRequest(ApiKey.LeaveGroup, 1, 1, { memberId: `\0alice\0${SECRET}` });
+    expect(await decodeSafely(["request", leave])).toMatchObject([{ masked: "text", flags: [] }]);
+  });
+
   // Valid as a SaslAuthenticate v2 response, and as SyncGroup v4 with the token as its assignment.
   const login = buildRequest(ApiKey.SaslAuthenticate, 2, 1, {});
   const sync = buildRequest(ApiKey.SyncGroup, 4, 1, {});
