@@ -34,8 +34,10 @@ export interface KafkaDetection {
   readonly proxy?: { readonly detail: string; readonly length: number };
 }
 
-export interface TlsDetection extends Omit<KafkaDetection, "kind"> {
+export interface TlsDetection extends Pick<KafkaDetection, "proxy"> {
   readonly kind: "tls";
+  /** `undefined` if the content does not show which side is the client. */
+  readonly client: Side | undefined;
 }
 
 export type Detection = KafkaDetection | TlsDetection | {
@@ -117,7 +119,7 @@ export class ProtocolDetector {
       const detail = identifyOtherProtocol(bytes);
       if (detail) return { kind: "other", detail };
     }
-    const tls = hints.isDecrypted ? undefined : this.#detectTls(hints);
+    const tls = hints.isDecrypted ? undefined : this.#detectTls();
     if (tls) return tls;
     const { opener } = hints;
     const mustDecide = atEnd || hints.isOverBudget || this.received.length > MAX_CHUNKS ||
@@ -152,7 +154,7 @@ export class ProtocolDetector {
     return undefined;
   }
 
-  #detectTls({ opener, broker }: DetectionHints): TlsDetection | undefined {
+  #detectTls(): TlsDetection | undefined {
     for (const side of [0, 1] as const) {
       const { bytes } = this.#prefixes[side];
       const header = readProxyHeader(bytes);
@@ -163,10 +165,11 @@ export class ProtocolDetector {
       const peer = this.#classify(this.#prefixes[opposite(side)].bytes);
       if (bytes[0] === ContentType.ALERT && peer === "known") return undefined;
       const type = bytes[0] === ContentType.HANDSHAKE ? bytes[RECORD_HEADER_BYTES] : undefined;
-      let client = opener ?? (broker[0] > broker[1] ? 1 : 0);
-      if (type === HandshakeType.CLIENT_HELLO) client = side;
-      if (type === HandshakeType.SERVER_HELLO) client = opposite(side);
-      return { kind: "tls", client };
+      if (type === HandshakeType.CLIENT_HELLO) return { kind: "tls", client: side };
+      return {
+        kind: "tls",
+        client: type === HandshakeType.SERVER_HELLO ? opposite(side) : undefined,
+      };
     }
     return undefined;
   }

@@ -485,9 +485,11 @@ export class KafkaTracker {
   }
 
   /** Inserts a TLS session before the connection's detector. */
-  #startTls(state: Connection, { client, proxy }: TlsDetection): TlsSession {
+  #startTls(state: Connection, detection: TlsDetection): TlsSession {
+    const { client = this.#guessClientSide(state), proxy } = detection;
     const { registry, limits, options: { storePlaintext }, events, budget } = this.#context;
     const connection = state.number;
+    const sides = { client, server: client === 0 ? 1 : 0 } as const;
     state.clientSide = state.opener = client;
     return state.tls = new TlsSession(this.#keys, budget, {
       onOutcome: (tls, currentSeq) => {
@@ -521,12 +523,7 @@ export class KafkaTracker {
         const stored = chunk.bytes && storePlaintext
           ? { ...chunk, fileOffset: storePlaintext(chunk.bytes) }
           : chunk;
-        this.#pushPlaintext(
-          state,
-          sender === "client" ? client : client === 0 ? 1 : 0,
-          stored,
-          seq,
-        );
+        this.#pushPlaintext(state, sides[sender], stored, seq);
       },
     });
   }

@@ -103,6 +103,13 @@ export function containsSecret(text: string): boolean {
 
 function parseHex(hex: string): number[] {
   const bytes: number[] = [];
-  for (let i = 0; i < hex.length; i += 2) bytes.push(parseInt(hex.slice(i, i + 2), 16));
+  for (let i = 0; i < hex.length; i += 2) {
+    bytes.push(parseDigit(hex.charCodeAt(i)) << 4 | parseDigit(hex.charCodeAt(i + 1)));
+  }
   return bytes;
+}
+
+/** The low four bits of a letter, in either case, are its position in the alphabet. */
+function parseDigit(code: number): number {
+  return (code & 0xf) + (code > 0x39 ? 9 : 0);
 }

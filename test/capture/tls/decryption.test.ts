@@ -219,6 +219,13 @@ describe("A TLS connection that is not decrypted", () => {
     expect(listOutcomes(await decodeAll(createCapture(rest), SYNTHETIC))).toEqual(["no-handshake"]);
   });
 
+  it("takes the lower port for the server's if the server's record comes first", async () => {
+    const responses = createHeartbeats(1).responses.slice(1);
+    const server = { address: "10.0.0.2", port: 443 };
+    const [event] = await decodeAll(createCapture({ responses, server, handshake: false }));
+    expect(event).toMatchObject({ state: "tls", server });
+  });
+
   it("reports a resumed TLS 1.2 session whose full handshake is missing", async () => {
     const { packets, keyLog } = await readRecordedPackets("tls12-session-id.pcap");
     const resumed = selectMessages(decodePackets(packets, { keyLog, tlsCrypto }))[1]!.packets[0]!;

@@ -124,6 +124,9 @@ describe("CLI with Ctrl-C", () => {
       expect(out).toContain("end of capture");
     });
   }
+});
+
+describe("CLI with --keylog", () => {
   it("reads a key log that grows during a live capture", async () => {
     const { capture, keyLog } = await readTlsRecording("tls13-java.pcap");
     const lines = keyLog.split(/(?<=\n)/);

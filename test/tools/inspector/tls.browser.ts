@@ -24,17 +24,11 @@ import { browserTest, openInspector } from "./inspector_page.ts";
 const SASL_PLAIN = `${TLS_CAPTURES}/tls13-aes128gcm-sasl-plain-aiokafka`;
 const ROW = /^\d+ [\d.]+ (\d+) ([→←]) (\w+) v(\d+) (\d+) ([\d,]+)/;
 
-browserTest("Every frame of the TLS recordings is listed", async () => {
+/** Opens each capture with its key log, and compares the rows with the expected frames. */
+async function expectAllFrames(names: readonly string[]): Promise<void> {
   // The window is tall enough for the list to render all rows.
   const inspector = await openInspector({ viewport: { width: 1360, height: 10_000 } });
-  const names = Object.keys(EXPECTED_FRAMES);
-  // The pcapng file comes first, so that only its own keys can decrypt it.
-  for (
-    const name of [
-      ...names.filter((n) => n.endsWith("ng")),
-      ...names.filter((n) => n.endsWith("p")),
-    ]
-  ) {
+  for (const name of names) {
     const path = `${TLS_CAPTURES}/${name}`;
     await inspector.drop(path, ...name.endsWith("ng") ? [] : [path.replace(/pcap$/, "keylog")]);
     await inspector.page.locator("#source option", { hasText: name }).waitFor({
@@ -52,7 +46,15 @@ browserTest("Every frame of the TLS recordings is listed", async () => {
     expect(frames.sort()).toEqual(expected.sort());
     await inspector.page.click("#close-source");
   }
-});
+}
+
+// The pcapng file has a page of its own, so that only its embedded keys can decrypt it.
+for (const pattern of [/^tls12-/, /^tls13-[a-h].*pcap$/, /^tls13-[i-z]/, /pcapng$/]) {
+  browserTest(
+    `Every frame is listed for the TLS recordings that match ${pattern}`,
+    () => expectAllFrames(Object.keys(EXPECTED_FRAMES).filter((name) => pattern.test(name))),
+  );
+}
 
 browserTest("A key log that is chosen after the capture decrypts it, with redaction", async () => {
   const inspector = await openInspector();
