@@ -259,11 +259,10 @@ export interface Overview {
   readonly activity: Activity | undefined;
 }
 
-/** The traffic of each broker over the whole capture, in intervals of equal length. */
+/** The traffic of each broker over the whole capture, in intervals. */
 export interface Activity {
-  /** The time from the first packet to the last. */
-  readonly seconds: number;
-  readonly intervalSeconds: number;
+  /** The start of each interval and the end of the last one, in seconds from the first packet. */
+  readonly boundaries: readonly number[];
   readonly brokers: readonly BrokerActivity[];
 }
 

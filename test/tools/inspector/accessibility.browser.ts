@@ -105,6 +105,15 @@ const STATES:
       );
       await inspector.page.locator("#tree [role=treeitem]").first().waitFor();
     }],
+    ["overview", async (inspector) => {
+      await inspector.drop("test/fixtures/captures/incidents/rebalance-storm.pcap.gz");
+      await inspector.page.click("#tab-overview");
+      await inspector.page.locator(".finding").first().waitFor();
+    }],
+    ["groups", async ({ page }) => {
+      await page.click("#tab-groups");
+      await page.locator("#panel-groups table").waitFor();
+    }],
   ];
 
 for (const colorScheme of ["light", "dark"] as const) {

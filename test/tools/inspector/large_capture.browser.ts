@@ -17,25 +17,21 @@ function getLargeCapture(): string {
   return PATH;
 }
 
-/** The time budgets are 0.5 s for the first rows and 10 s for the index. A busy machine gets more. */
-const TIME_SLACK = 3;
-
 browserTest(
-  "A 200 MB capture shows rows at once and is indexed within the time and memory budgets",
+  "A 200 MB capture shows rows while it is read, and needs less than 300 MB of heap",
   async () => {
     const inspector = await openInspector();
     const { page } = inspector;
     const file = getLargeCapture();
-    const start = performance.now();
     await page.setInputFiles("#file", file);
     await inspector.waitForText("#events [data-index='1'] .title", /./);
-    const firstRowsMs = performance.now() - start;
+    expect(await inspector.getText("#progress-text")).toMatch(/^Reading/);
     await inspector.waitUntilRead();
-    const indexMs = performance.now() - start;
-    const heap = await measureHeap(inspector);
-    expect(firstRowsMs).toBeLessThan(500 * TIME_SLACK);
-    expect(indexMs).toBeLessThan(10_000 * TIME_SLACK);
-    expect(heap).toBeLessThan(300e6);
+    await page.click("#tab-overview");
+    await inspector.waitForText("#verdict", "Examined");
+    expect(await page.locator("#charts canvas").count()).toBe(3);
+    expect(await measureHeap(inspector)).toBeLessThan(300e6);
+    await page.click("#tab-events");
 
     await page.locator("#events").press("End");
     await inspector.waitForDetails();

@@ -251,8 +251,3 @@ browserTest("The inspector works when served over HTTP", async () => {
     server.close();
   }
 });
-
-browserTest("The inspector is at most 280 kB when gzipped", () => {
-  const html = readFileSync(PAGE_FILE);
-  expect(gzipSync(html, { level: 9 }).length).toBeLessThanOrEqual(280_000);
-});

@@ -20,14 +20,14 @@ const TIME_FILTER = /^time>=([\d.]+) && time<=([\d.]+)$/;
 interface Metric {
   readonly label: string;
   readonly isDiscrete: boolean;
-  read(broker: BrokerActivity, intervalSeconds: number): readonly (number | null)[];
+  read(broker: BrokerActivity, boundaries: readonly number[]): readonly (number | null)[];
 }
 
 const METRICS: readonly Metric[] = [
   {
     label: "Requests per second",
     isDiscrete: false,
-    read: ({ requests }, seconds) => requests.map((count) => count / seconds),
+    read: ({ requests }, times) => requests.map((count, i) => count / (times[i + 1]! - times[i]!)),
   },
   {
     label: "Highest latency in ms, without long polls",
@@ -98,15 +98,13 @@ export class ActivityCharts {
     requestAnimationFrame(() => this.showFilter(this.#filter)); // uPlot lays out asynchronously.
   }
 
-  #createChart({ seconds, intervalSeconds, brokers }: Activity, metric: Metric): uPlot {
+  #createChart({ boundaries, brokers }: Activity, metric: Metric): uPlot {
     const style = getComputedStyle(this.#container);
     const getColor = (name: string) => style.getPropertyValue(`--${name}`);
     const lines = { stroke: getColor("border"), width: 1 };
     const axis = { stroke: getColor("muted"), grid: lines, ticks: { ...lines, size: 4 } };
     const hasTimeAxis = metric === METRICS.at(-1);
-    const times = brokers[0]!.requests.map((_, i) =>
-      Math.min((i + 0.5) * intervalSeconds, seconds)
-    );
+    const times = boundaries.slice(1).map((end, i) => (boundaries[i]! + end) / 2);
     const element = createElement("div", { role: "img", "aria-label": `Chart: ${metric.label}` });
     this.#container.append(createElement("h3", {}, metric.label), element);
 
@@ -117,7 +115,7 @@ export class ActivityCharts {
       legend: { show: false },
       cursor: { y: false, sync: { key: "activity" }, drag: { setScale: false } },
       scales: {
-        x: { time: false, range: [0, seconds] },
+        x: { time: false, range: [0, boundaries.at(-1)!] },
         y: { range: (_chart, _min, max) => [0, Math.max(max ?? 0, 1) * 1.1] },
       },
       axes: [
@@ -153,7 +151,7 @@ export class ActivityCharts {
         }],
       },
     };
-    const values = brokers.map((broker) => [...metric.read(broker, intervalSeconds)]);
+    const values = brokers.map((broker) => [...metric.read(broker, boundaries)]);
     return new uPlot(options, [times, ...values], element);
   }
 
@@ -173,14 +171,14 @@ export class ActivityCharts {
   /** Shows the numbers of the interval under the pointer, or else of the whole capture. */
   #renderLegend(interval: number | null): void {
     if (this.#activity === undefined) return;
-    const { seconds, intervalSeconds, brokers } = this.#activity;
+    const { boundaries, brokers } = this.#activity;
     const select = <T>(values: readonly T[]) =>
       interval === null ? values : values.slice(interval, interval + 1);
     const sum = (values: readonly number[]) =>
       formatNumber(select(values).reduce((a, b) => a + b, 0));
     const [from, to] = interval === null
-      ? [0, seconds]
-      : [interval * intervalSeconds, Math.min((interval + 1) * intervalSeconds, seconds)];
+      ? [0, boundaries.at(-1)!]
+      : [boundaries[interval]!, boundaries[interval + 1]!];
     setText(byId("legend-period"), `${uPlot.fmtNum(from)} s to ${uPlot.fmtNum(to)} s`);
     byId("legend").replaceChildren(...brokers.map((broker, i) => {
       const { name, filter, requests, maxLatencyMs, errors } = broker;

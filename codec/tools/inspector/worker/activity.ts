@@ -23,7 +23,9 @@ export function buildActivity(
   if (!startTime || !to || brokers.length === 0) return undefined;
   const seconds = Math.max(elapsedMs(startTime, to) / 1_000, 0.001);
   const intervalSeconds = chooseInterval(seconds, index.length);
-  const length = Math.floor(seconds / intervalSeconds) + 1;
+  // The last interval takes the remainder, because a sliver would show as a sudden drop or peak.
+  const length = Math.max(Math.round(seconds / intervalSeconds), 1);
+  const boundaries = [...Array.from({ length }, (_, i) => i * intervalSeconds), seconds];
   const createSeries = (name: string, filter: string | undefined) => ({
     name,
     filter,
@@ -68,7 +70,7 @@ export function buildActivity(
   }
   const series: BrokerActivity[] = [...byAddress.values()];
   if (shown.length < brokers.length || others.requests.some(Boolean)) series.push(others);
-  return { seconds, intervalSeconds, brokers: series };
+  return { boundaries, brokers: series };
 }
 
 /**
