@@ -13,10 +13,6 @@ import type { ResolvedSasl } from "./settings.ts";
 import type { StepResult } from "./version_negotiator.ts";
 
 const MAX_BROKER_MESSAGE_LENGTH = 1_000;
-/** Renewal starts at least this long before the session expires, so that requests arrive in time. */
-const MIN_RENEWAL_MARGIN_MS = 1_000;
-/** With the margin, this leaves the one second that Kafka requires between reauthentications. */
-const MIN_LIFETIME_MS = 2_000;
 const MAX_LIFETIME_MS = 2_147_483_647;
 /** Ends an exchange in which neither side ever finishes. Real mechanisms need fewer than 10. */
 const MAX_ROUNDS = 100;
@@ -43,6 +39,11 @@ export class SaslSession {
    */
   renewal: "none" | "due" | "running" | "expired" = "none";
   private exchange: Exchange | undefined = undefined;
+  /**
+   * Renewal starts at least this long before the session expires, so that requests arrive in time,
+   * and at least this long after it began, as Kafka requires. The explorer sets it to 0.
+   */
+  private marginMs = 1_000;
   private renewAtMs = Infinity;
   private expiresAtMs = Infinity;
   private readonly options: ResolvedSasl | undefined;
@@ -204,10 +205,10 @@ export class SaslSession {
     this.clear();
     if (lifetimeMs > 0) {
       const { nowMs, random } = this.engine;
-      const clampedMs = Math.min(Math.max(lifetimeMs, MIN_LIFETIME_MS), MAX_LIFETIME_MS);
+      const clampedMs = Math.min(Math.max(lifetimeMs, 2 * this.marginMs), MAX_LIFETIME_MS);
       // Like the Java client, renew after 85 to 95 % of the lifetime.
       const delayMs = Math.trunc(clampedMs * (0.85 + 0.1 * random.draw()));
-      this.renewAtMs = nowMs + Math.min(delayMs, clampedMs - MIN_RENEWAL_MARGIN_MS);
+      this.renewAtMs = nowMs + Math.min(delayMs, clampedMs - this.marginMs);
       this.expiresAtMs = nowMs + clampedMs;
     }
     return "done";

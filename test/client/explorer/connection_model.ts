@@ -60,6 +60,7 @@ class ConnectionModel implements Subject<ConnectionModelState> {
     this.#environment = new Environment(options, { ...DEFAULT_TRAITS, ...configuration.traits });
     this.#stateChanges = stateChanges;
     const machine = new Connection(options);
+    machine["session"]["marginMs"] = 0; // Allows sessions of a few milliseconds.
     const seen = { ...INITIAL, host: options.host };
     this.first = { machine, seen, nowMs: 0, key: createStateKey(machine, seen, 0) };
   }
