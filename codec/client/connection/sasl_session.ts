@@ -71,7 +71,7 @@ export class SaslSession {
 
   /** Whether requests have to wait. After a pause of the process, the timer has not fired yet. */
   get needsRenewal(): boolean {
-    return this.renewal !== "none" || this.engine.nowMs >= this.renewAtMs;
+    return this.renewal !== "none" || this.engine.nowMs > this.renewAtMs;
   }
 
   /** Starts an authentication by sending SaslHandshake. */
