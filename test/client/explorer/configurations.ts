@@ -185,19 +185,19 @@ export const CONFIGURATIONS: readonly Configuration[] = [
   },
   {
     name: "reauthentication",
-    states: 828,
+    states: 823,
     options: { ...PLAIN, ...RENEWAL, host: "10.0.0.1", maxInFlightRequestsPerConnection: 2 },
     traits: SHORT_SESSION,
   },
   {
     name: "reauthentication with an external mechanism and redirector",
-    states: 423,
+    states: 418,
     options: { ...EXTERNAL, ...RENEWAL, redirector: "ask-driver" },
     traits: SHORT_SESSION,
   },
   {
     name: "a rejected reconnect after a session expires",
-    states: 618,
+    states: 613,
     options: { ...PLAIN, ...RENEWAL, redirector: rejectReconnect },
     traits: SHORT_SESSION,
   },
