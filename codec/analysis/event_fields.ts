@@ -11,6 +11,7 @@ import {
   getTopicId,
   getTopicName,
   isStruct,
+  limitName,
   listGroups,
   MAX_DEPTH,
   visitTopics,
@@ -69,7 +70,7 @@ export function countRecords(batches: readonly RecordBatch[]): number {
 export function getClientSoftware(
   event: FrameEvent,
 ): { name: string; version: string } | undefined {
-  if (event.apiKey !== ApiKey.ApiVersions) return undefined;
+  if (event.apiKey !== ApiKey.ApiVersions || event.masked) return undefined;
   const { clientSoftwareName: name, clientSoftwareVersion: version } = getFrameBody(event) ?? {};
   const isPresent = typeof name === "string" && typeof version === "string" && name !== "";
   return isPresent ? { name, version } : undefined;
@@ -126,20 +127,25 @@ export function countErrorCodes(event: CaptureEvent): Map<number, number> | unde
  */
 export function findErrors(event: CaptureEvent): ResponseError[] {
   if (event.kind !== "message" && event.kind !== "undecodable") return [];
-  const { groups = [], transactionalId } = event.request ?? {};
-  return findResponseErrors(getFrameBody(event) ?? {}).map((error) => {
-    const topic = error.topic ?? resolveTopicId(event, error.topicId);
-    const { resource = transactionalId, ...rest } = error;
+  const errors = findResponseErrors(getFrameBody(event) ?? {});
+  if (errors.length === 0) return errors;
+  const groups = new Set(event.request?.groups);
+  const topics = new Set(event.request?.topics);
+  const [onlyGroup] = groups.size === 1 ? groups : [];
+  return errors.map((error) => {
+    const { topic: ownTopic, group: ownGroup, resource: ownResource, ...rest } = error;
+    let topic: string | undefined = ownTopic ?? resolveTopicId(event, error.topicId);
+    let group: string | undefined = ownGroup ?? onlyGroup;
+    let resource = ownResource;
     // Only the request says whether a coordinator key or a config resource is a group or a topic.
-    if (groups.includes(resource!)) return { ...rest, group: resource! };
-    if (error.resource && event.request?.topics.includes(resource!)) {
-      return { ...rest, topic: resource! };
-    }
+    if (groups.has(resource!)) [group, resource] = [resource, undefined];
+    else if (topics.has(resource!)) [topic, group, resource] = [resource, ownGroup, undefined];
+    else resource ??= event.request?.transactionalId;
     return {
-      ...groups.length === 1 && { group: groups[0]! },
       ...rest,
-      ...topic !== undefined && { topic },
-      ...resource !== undefined && { resource },
+      ...topic !== undefined && { topic: limitName(topic) },
+      ...group !== undefined && { group: limitName(group) },
+      ...resource !== undefined && { resource: limitName(resource) },
     };
   });
 }

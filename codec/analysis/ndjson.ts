@@ -29,6 +29,9 @@ const TEXT_PREVIEW_BYTES = 256;
  */
 const ELEMENTS_PER_JOIN = 64;
 
+/** Each of the flat `errors` repeats several names, and the line must fit in a string. */
+const MAX_FLAT_ERRORS = 50_000;
+
 /** Matches printable ASCII without quotes and backslashes, which needs no escaping. */
 const PLAIN_STRING = /^[ !#-[\]-~]*$/;
 
@@ -40,7 +43,7 @@ const PLAIN_STRING = /^[ !#-[\]-~]*$/;
  *
  * - `clientId`, and `clientAddress` and `serverAddress` as `address:port`;
  * - `topics` and `groupIds`, which a response inherits from its request if it has none;
- * - `error`, the name of the first error, and `errors`, a list of
+ * - `error`, the name of the first error, and `errors`, a list of at most 50,000
  *   `{ name, message, topic, partition, groupId, resource }`;
  * - `throttleTimeMs`, `recordCount`, and the frame's `size` in bytes.
  *
@@ -59,7 +62,7 @@ export class NdjsonFormatter {
 }
 
 function getFlatFields(event: FrameEvent, { client, server }: KnownConnection): object {
-  const errors = findErrors(event).map((error) => {
+  const errors = findErrors(event).slice(0, MAX_FLAT_ERRORS).map((error) => {
     const { name, message, topic = null, partition = null, group = null, resource = null } = error;
     return { name, message, topic, partition, groupId: group, resource };
   });

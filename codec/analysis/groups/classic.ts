@@ -71,16 +71,16 @@ function addGeneration(group: Group, sender: Member, event: MessageEvent): void 
     group.replaceStaticMember(member, event);
     group.addChange(member, "joined", event);
   }
-  if (listed.size > 0) {
+  const generation = group.getGeneration(generationId, event);
+  if (generation === undefined) return;
+  if (listed.size > 0 && !generation.isListed) {
     for (const member of group.getPreviousMembers(generationId)) {
       if (listed.has(member)) continue;
       group.addChange(member, "removed", event, `missing from generation ${generationId}`);
     }
-    group.hasCompleteMemberList = true;
+    generation.isListed = group.hasCompleteMemberList = true;
   }
 
-  const generation = group.getGeneration(generationId, event);
-  if (generation === undefined) return;
   group.isRebalancing = false;
   if (protocolName) generation.assignor = protocolName.slice(0, MAX_ASSIGNOR_LENGTH);
   const leaderMember = group.getMember(leader);
@@ -95,7 +95,7 @@ export function trackSyncGroup(group: Group, event: MessageEvent): ResponseHandl
   if (request.protocolType !== null) group.isConsumerProtocol = request.protocolType === "consumer";
   const { generationId } = request;
   const assignments = request.assignments.map(({ memberId, assignment }) =>
-    [group.getMember(memberId), readAssignment(group, assignment)] as const
+    [group.getMember(memberId), assignment] as const
   );
 
   return (event) => {
@@ -105,8 +105,8 @@ export function trackSyncGroup(group: Group, event: MessageEvent): ResponseHandl
     const generation = group.getGeneration(generationId, event);
     if (generation === undefined) return;
     group.addToGeneration(generation, sender, readAssignment(group, assignment));
-    for (const [member, partitions] of assignments) {
-      if (member) group.addToGeneration(generation, member, partitions);
+    for (const [member, bytes] of assignments) {
+      if (member) group.addToGeneration(generation, member, readAssignment(group, bytes));
     }
   };
 }

@@ -1,4 +1,5 @@
 import type { MessageEvent } from "../../capture/event.ts";
+import { limitName } from "../../capture/kafka/resources.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
 import type { GroupGeneration, GroupMember, GroupSummary, MembershipChange } from "./types.ts";
@@ -43,7 +44,10 @@ export interface Member {
 export interface Generation {
   readonly generation: number;
   readonly evidence: Evidence;
-  readonly members: Map<Member, Assignment | undefined>;
+  /** The partitions of each member by topic, if they are known. */
+  readonly members: Map<Member, Map<string, Set<number>> | undefined>;
+  /** Whether a response has listed all its members. */
+  isListed?: boolean;
   assignor?: string;
   leader?: string;
 }
@@ -172,17 +176,15 @@ export class Group {
     if (member.state === "unknown") member.state = "active";
     if (!this.#budget.admit(generation.members, member)) return;
     const earlier = generation.members.get(member);
-    if (assignment === undefined || assignment === earlier) {
-      generation.members.set(member, earlier);
-      return;
-    }
-    const merged = new Map(earlier);
+    if (assignment === undefined) return void generation.members.set(member, earlier);
+    const merged = earlier ?? new Map<string, Set<number>>();
     for (const [topic, partitions] of assignment) {
       const known = merged.get(topic);
-      const all = [...new Set([...known ?? [], ...partitions])].sort((a, b) => a - b);
-      const added = all.length - (known?.length ?? 0);
-      if (added === 0) continue;
-      if (!this.#budget.charge(countEntries(added), known ? "" : topic)) return;
+      const added = partitions.filter((partition) => !known?.has(partition));
+      if (added.length === 0) continue;
+      if (!this.#budget.charge(countEntries(added.length), known ? "" : topic)) return;
+      const all = known ?? new Set<number>();
+      for (const partition of added) all.add(partition);
       merged.set(topic, all);
     }
     generation.members.set(member, merged);
@@ -200,7 +202,7 @@ export class Group {
         ...(assignment && {
           assignment: [...assignment].map(([topic, partitions]) => ({
             topic: topicNames.get(topic) ?? topic,
-            partitions,
+            partitions: [...partitions].sort((a, b) => a - b),
           })),
         }),
       })),
@@ -225,13 +227,17 @@ export class Group {
   }
 }
 
-/** Converts partitions to budget entries. A number in an array is far smaller than a map entry. */
+/** Converts partitions to budget entries. A number in a set is far smaller than a map entry. */
 function countEntries(partitions: number): number {
-  return 1 + Math.floor(partitions / 16);
+  return 1 + Math.floor(partitions / 8);
 }
 
 function describeMember({ memberId, clientId, instanceId }: Member): GroupMember {
-  return { memberId, ...(clientId && { clientId }), ...(instanceId && { instanceId }) };
+  return {
+    memberId,
+    ...(clientId && { clientId: limitName(clientId) }),
+    ...(instanceId && { instanceId: limitName(instanceId) }),
+  };
 }
 
 function describeEvidence({ id, time }: Evidence): Pick<MembershipChange, "event" | "time"> {

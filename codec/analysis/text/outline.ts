@@ -5,7 +5,7 @@
 
 import type { RecordSet } from "../../capture/event.ts";
 import { formatNumber } from "../../capture/format.ts";
-import { getTopicId, getTopicName, toName } from "../../capture/kafka/resources.ts";
+import { getTopicId, getTopicName, limitName, toName } from "../../capture/kafka/resources.ts";
 import type { FieldShape, StructShape } from "../../protocol/json/shape.ts";
 import { countRecords, getPartition, isStruct, MAX_DEPTH, type Struct } from "../event_fields.ts";
 import {
@@ -172,7 +172,8 @@ class Outline {
     const items: Item[] = [];
     for (const struct of structs) {
       const id = getTopicId(struct);
-      const topic = getTopicName(struct, name) ?? (id && (this.#context.topicNames?.[id] ?? id));
+      const ownName = getTopicName(struct, name);
+      const topic = ownName ? limitName(ownName) : id && (this.#context.topicNames?.[id] ?? id);
       const child = topic === undefined ? undefined : findPartitionsField(struct);
       if (child === undefined) {
         items.push({ struct, shape, topic, partition: getPartition(struct, name) });

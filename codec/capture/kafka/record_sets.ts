@@ -33,6 +33,9 @@ const RECORDS_PATHS: ReadonlyMap<string, readonly string[]> = /* @__PURE__ */ ne
 /** An error with its stack trace takes about as much memory as this many records or batches. */
 const ERROR_WEIGHT = 8;
 
+/** Kafka's own records decode to many objects, so this many of their bytes count as a record. */
+const INTERNAL_BYTES_PER_RECORD = 64;
+
 /** The bytes and format of each record set. A redacted event may have neither bytes nor topic. */
 const originals = /* @__PURE__ */ new WeakMap<
   RecordSet,
@@ -227,6 +230,14 @@ class BatchOpener {
       const { decompressors } = this.#options;
       const bytes = await decompressBatch(original, { decompressors, limits });
       if (codec !== "none") this.#bytes += bytes.length;
+      if (codec !== "none" && (content !== "plain" || original.isControl)) {
+        this.#elements += Math.floor(bytes.length / INTERNAL_BYTES_PER_RECORD);
+        if (this.#elements > messageRecords) {
+          this.exceededLimit = "the message has too much compressed data of Kafka's internal " +
+            "topics (limits.messageRecords)";
+          return batch;
+        }
+      }
       const records = decodeRecords(original, bytes, { limits, replaceInvalidUtf8: true })
         .map((record) => this.#describeRecord(record, original.isControl, content));
       if (this.#elements <= messageRecords) return { ...batch, records };

@@ -12,6 +12,9 @@ const ResourceType = { TOPIC: 2, ACL_GROUP: 3, CONFIG_GROUP: 32 } as const;
 /** Kafka's `FindCoordinatorRequest.CoordinatorType`. */
 export const CoordinatorType = { GROUP: 0, TRANSACTION: 1 } as const;
 
+/** More than the longest topic name that Kafka allows. */
+export const MAX_NAME_LENGTH = 255;
+
 const TOPIC_LIST_FIELD = /(?:^t|T)opic(?:Names|s)$/;
 const GROUP_LIST_FIELDS = ["groups", "groupIds", "groupsNames"];
 
@@ -24,6 +27,14 @@ export function isStruct(value: unknown): value is Struct {
 /** Returns a value if it is a non-empty string. A field that a version lacks is empty or null. */
 export function toName(value: unknown): string | undefined {
   return typeof value === "string" && value !== "" ? value : undefined;
+}
+
+/**
+ * Truncates a very long name. A message has a name once, but output repeats it for each partition,
+ * error or generation, so a small message could otherwise produce gigabytes.
+ */
+export function limitName(name: string): string {
+  return name.length > MAX_NAME_LENGTH ? `${name.slice(0, MAX_NAME_LENGTH)}…` : name;
 }
 
 /**

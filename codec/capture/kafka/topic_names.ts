@@ -6,6 +6,7 @@ import { type Batch, readRecords } from "../../protocol/records/mod.ts";
 import { type Registry, ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { groupByMessage, type Struct } from "./fields.ts";
 import { tryDecode } from "./header.ts";
+import { limitName, MAX_NAME_LENGTH } from "./resources.ts";
 
 const TOPIC_ID_FIELDS = /* @__PURE__ */ groupByMessage(topicIdFields);
 /** The names that the schemas use for a topic's name. */
@@ -64,7 +65,7 @@ export class TopicNames {
   findTopic(parents: readonly Struct[]): string | undefined {
     for (const struct of parents) {
       const name = findName(struct);
-      if (name !== undefined) return name;
+      if (name !== undefined) return limitName(name);
       const id = struct["topicId"];
       if (typeof id === "string" && id !== ZERO_UUID) return this.#byId.get(id) ?? id;
     }
@@ -73,6 +74,7 @@ export class TopicNames {
 
   #store(id: unknown, name: unknown): void {
     if (typeof id !== "string" || id === ZERO_UUID || typeof name !== "string" || !name) return;
+    if (name.length > MAX_NAME_LENGTH) return;
     if (this.#byId.size < MAX_TOPICS || this.#byId.has(id)) this.#byId.set(id, name);
   }
 }
