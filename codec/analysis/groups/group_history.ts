@@ -39,7 +39,8 @@ export class GroupHistory {
 
   /** Adds the next event. Returns the ID of the group whose history it belongs to, if any. */
   add(event: CaptureEvent): string | undefined {
-    if (event.kind !== "message" || event.message === undefined) return undefined;
+    // In a masked message, the IDs of the group and its members are placeholders.
+    if (event.kind !== "message" || event.message === undefined || event.masked) return undefined;
     // Assignments contain topic IDs, whose names the capture may reveal only later.
     for (const id in event.topicNames) {
       const name = event.topicNames[id]!;

@@ -29,7 +29,8 @@ export class BrokerVersions {
    * Stores and returns the versions in a successful ApiVersions response. Ignores other responses.
    */
   update(address: string | undefined, response: FrameEvent): SupportedVersions | undefined {
-    if (response.apiKey !== ApiKey.ApiVersions) return undefined;
+    // The partial list of a truncated response would make the other APIs look unsupported.
+    if (response.apiKey !== ApiKey.ApiVersions || response.kind !== "message") return undefined;
     const { errorCode, apiKeys } = getFrameBody(response) ?? {};
     if (errorCode !== ErrorCode.NONE || !Array.isArray(apiKeys)) return undefined;
     const entries = apiKeys.slice(0, MAX_APIS_PER_RESPONSE).filter(isStruct).map((api) =>

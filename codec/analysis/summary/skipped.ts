@@ -19,6 +19,12 @@ const DESCRIPTIONS: Readonly<Record<Reason, readonly [unit: string, reason: stri
   outOfStreamBytes: ["byte", "before the start or after the end of their connection"],
 };
 
+/** Describes the `protocol` of connections that have no Kafka messages. */
+function describeProtocol(protocol: string): string {
+  if (protocol === "tls") return "undecrypted TLS";
+  return protocol === "unknown" ? "unknown protocol" : protocol.toUpperCase();
+}
+
 /** Returns one line for each reason for skipping, such as `12 packets skipped: not TCP`. */
 export function formatSkipped({ skipped, skippedLinkTypes }: CaptureSummary): string[] {
   const lines = skippedLinkTypes.map(({ linkType, packets }) =>
@@ -50,7 +56,7 @@ export function explainEmptyCapture(
     lines.push(`${formatCount(refused + unanswered, "connection attempt")} failed.`);
   }
   for (const { protocol, connections } of notKafka) {
-    lines.push(`${formatCount(connections, "connection")} with protocol ${protocol}.`);
+    lines.push(`${formatCount(connections, "connection")}: ${describeProtocol(protocol)}.`);
   }
   if (gaps.count > 0) {
     lines.push(`${formatNumber(gaps.bytes)} bytes are not part of a whole frame.`);
@@ -59,7 +65,7 @@ export function explainEmptyCapture(
 
   if (notKafka.some(({ protocol }) => protocol === "tls")) {
     lines.push(
-      `To decrypt TLS, capture the handshakes and provide their keys with ${settings.keyLog}.`,
+      `To decrypt a connection, its handshake must be in the capture and its secrets in the key log (${settings.keyLog}).`,
     );
   } else if (notKafka.some(({ protocol }) => protocol === "unknown")) {
     lines.push(

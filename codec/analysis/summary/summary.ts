@@ -90,8 +90,9 @@ export class Summary {
   ) {
     validateOptions(options, { filter: aString });
     this.#filter = options.filter || undefined;
-    this.#matchesFilter = options.filter ? parseFilter(options.filter) : undefined;
     this.#statistics = source?.statistics;
+    const filterOptions = source && { statistics: source.statistics };
+    this.#matchesFilter = options.filter ? parseFilter(options.filter, filterOptions) : undefined;
     source?.observe((event) => this.add(event));
   }
 
@@ -240,7 +241,7 @@ export class Summary {
     this.#gaps = {
       count: gaps.count + 1,
       bytes: gaps.bytes + bytes,
-      missing: gaps.missing + range.missing,
+      missing: gaps.missing + (cause === "encrypted" ? 0 : range.missing),
       longest: [...gaps.longest, gap].sort((a, b) => b.bytes - a.bytes).slice(0, MAX_REPORTED_GAPS),
     };
   }

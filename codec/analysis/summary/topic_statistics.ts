@@ -42,6 +42,7 @@ export class TopicStatistics {
 
   /** Counts the record batches of a message, and the `errors` that it contains. */
   add(message: MessageEvent, errors: readonly ResponseError[]): void {
+    if (message.masked) return; // Its topic names are placeholders.
     for (const id in message.topicNames) this.#rename(id, message.topicNames[id]!);
     const direction = message.apiKey === ApiKey.Produce ? "produced" : "fetched";
     for (const { topic, partition, batches } of message.records ?? []) {

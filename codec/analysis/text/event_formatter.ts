@@ -234,7 +234,9 @@ function chooseStyle(event: CaptureEvent): number | undefined {
 
 /** Returns the size and cause of a gap, and whether decoding resumed after it. */
 export function describeGap({ bytes, cause, resyncedAfter, range: { missing } }: GapEvent): string {
-  const notCaptured = missing > 0 ? ` (${formatNumber(missing)} not captured)` : "";
+  const notCaptured = missing > 0 && cause !== "encrypted"
+    ? ` (${formatNumber(missing)} not captured)`
+    : "";
   let recovery = "no later frame found";
   if (resyncedAfter === 0) recovery = "resumed at the next frame";
   else if (resyncedAfter !== null) recovery = `resumed after ${formatCount(resyncedAfter, "byte")}`;

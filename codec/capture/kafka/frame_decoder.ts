@@ -19,6 +19,8 @@ import type { Draft } from "./event_queue.ts";
 import { findFields, groupByMessage, type Struct } from "./fields.ts";
 import {
   type ApiHeader,
+  MAX_API_KEY,
+  MAX_API_VERSION,
   type Mutable,
   readRequestHeader,
   readResponseCorrelationId,
@@ -321,11 +323,14 @@ export class FrameDecoder {
 }
 
 /**
- * Returns whether a header has a known API and version, or else a readable client ID. Without
- * either, its numbers could be the first bytes of a SASL token.
+ * Returns whether a header has a known API and version, or else a plausible one of the two and a
+ * readable client ID. Any other could be text, such as a SASL token or the value of a record.
  */
 function isRequestHeader({ apiKey, apiVersion, clientId }: ApiHeader): boolean {
   if (apiVersion >= 0 && apiVersion <= (findApi(apiKey)?.maxVersion ?? -1)) return true;
+  const isPlausible = apiKey >= 0 && apiKey <= MAX_API_KEY ||
+    apiVersion >= 0 && apiVersion <= MAX_API_VERSION;
+  if (!isPlausible) return false;
   return clientId === null || clientId !== undefined && !/\p{Cc}/u.test(clientId);
 }
 

@@ -18,8 +18,8 @@ export const CLIENT_ID_START = 14;
 
 const FLEXIBLE_REQUEST_HEADER = 2;
 // These bounds allow for future versions of Kafka, but reject most other protocols.
-const MAX_API_KEY = 999;
-const MAX_API_VERSION = 255;
+export const MAX_API_KEY = 999;
+export const MAX_API_VERSION = 255;
 const MAX_CLIENT_ID_BYTES = 255;
 
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };

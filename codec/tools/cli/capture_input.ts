@@ -7,6 +7,7 @@ import type { CaptureEvent } from "../../capture/event.ts";
 import { detectCaptureFormat } from "../../capture/files/capture_format.ts";
 import { type CaptureOptions, LIMIT_NAMES } from "../../capture/options.ts";
 import { isKindEvident, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
+import { containsSecret } from "../../capture/tls/key_log.ts";
 import { tlsCrypto } from "../../node_tls_crypto.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import { parseLimits } from "../limits.ts";
@@ -96,6 +97,10 @@ export class CaptureInput {
     };
     const input = await Input.open(args.files, io, output);
     input.stopOnInterrupt(io);
+    // During a live capture, the client may not have written its first secret yet.
+    if (keys?.keyLog.size === 0 && !input.isLive) {
+      output.printError(`Warning: ${keys.name} contains no TLS secrets in SSLKEYLOGFILE format.`);
+    }
     const files = [];
     for (const [index, name] of input.names.entries()) {
       const chunks = input.readChunks(index);
@@ -112,6 +117,9 @@ export class CaptureInput {
       return new CaptureInput(input, output, decodeCapture(sources, registry, options));
     }
     if (files.length > 2 || files.some((file) => file.isCapture) || isLogFile(files[0]!.first)) {
+      if (containsSecret(new TextDecoder().decode(other.first))) {
+        throw readError(other.name, "it is a TLS key log, not a capture. Pass it with --keylog.");
+      }
       const problem = "it is not a pcap or pcapng file. Several files must all be captures, or " +
         "be the raw requests and responses of one connection.";
       throw readError(other.name, problem);

@@ -9,12 +9,13 @@ import type { CliIo, InputFile } from "./io.ts";
 
 export class KeyLogFile {
   readonly keyLog = new KeyLog();
-  readonly #name: string;
+  /** The name of the file, for messages. */
+  readonly name: string;
   readonly #file: InputFile;
   #bytesRead = 0;
 
   private constructor(name: string, file: InputFile) {
-    this.#name = name;
+    this.name = name;
     this.#file = file;
   }
 
@@ -54,7 +55,7 @@ export class KeyLogFile {
         this.keyLog.push(chunk);
       }
     } catch (error) {
-      throw systemError(this.#name, error);
+      throw systemError(this.name, error);
     }
   }
 }

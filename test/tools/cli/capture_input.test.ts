@@ -39,7 +39,7 @@ describe("kafka-wire decode with an empty result", () => {
     const file = pcapFile(conversation({ server, requests: [ascii("0123456789abcdef")] }));
     const { out, err } = await decode(file, "--summary");
     expect(out).toContain("16 bytes skipped: encrypted or not Kafka");
-    expect(err).toMatch(/1 connection with protocol unknown.*set --port/s);
+    expect(err).toMatch(/1 connection: unknown protocol.*set --port/s);
   });
 
   it("reports a filter that matched nothing", async () => {

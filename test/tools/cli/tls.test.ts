@@ -36,6 +36,22 @@ describe("kafka-wire decode --keylog", () => {
     expect(new TextDecoder().decode(guide)).toContain("## Get a key log");
   });
 
+  it("explains a key log without secrets, and one that is passed as a capture", async () => {
+    expect((await runOnRecording(SASL_PLAIN, ["decode", "--keylog", "a"])).err)
+      .toMatch(/^Warning: a contains no TLS secrets.*5 connections: undecrypted TLS/s);
+    expect((await runOnRecording(SASL_PLAIN, ["decode", "FILE"])).err)
+      .toMatch(/FILE: it is a TLS key log.*--keylog/);
+  });
+
+  it("reports a direction without keys as encrypted, not as missing", async () => {
+    const { capture, keyLog } = await readTlsRecording(SASL_PLAIN);
+    const files = { a: capture, keys: utf8(keyLog.replaceAll("SERVER_TRAFFIC_SECRET", "#")) };
+    const run = (...args: string[]) => runCli(["decode", "--keylog", "keys", ...args, "a"], files);
+    expect((await run()).out).toContain("gap of 1,455 bytes: TLS records could not be decrypted");
+    expect((await run("--summary")).out).toMatch(/^5 gaps, [\d,]+ bytes in total$/m);
+    expect((await run("--request-log")).err).toContain("The request log is incomplete");
+  });
+
   it("prints neither keys nor passwords in any format", async () => {
     for (const format of [["--details", "all"], ["--ndjson"], ["--summary"], ["--request-log"]]) {
       const args = ["decode", "--keylog", "FILE", ...format];

@@ -158,16 +158,29 @@ async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<nu
   const outputFormat = createOutputFormat(args, io, input.reading, { details, time, statistics });
   let events = 0;
   let matchingEvents = 0;
+  let hasUnreadable = false;
   await input.print((event) => {
     const matches = matchesFilter(event);
     events++;
     if (matches) matchingEvents++;
+    hasUnreadable ||= isUnreadable(event);
     if (event.kind === "warning" && !(sharesTerminal && matches)) input.warn(event);
     return outputFormat.format(event, matches);
   });
   await output.print(outputFormat.flush());
   if (events > 0 && matchingEvents === 0) output.printError(explainEmptyFilter(events));
+  if (hasUnreadable && args.has("request-log")) {
+    output.printError(
+      "The request log is incomplete, because some traffic could not be decoded. To see why, run " +
+        "without --request-log and with --filter 'gap || undecodable || tls'.",
+    );
+  }
   return ExitStatus.SUCCESS;
+}
+
+function isUnreadable(event: CaptureEvent): boolean {
+  if (event.kind === "connection") return event.tls?.decrypted === false;
+  return event.kind === "gap" || event.kind === "undecodable";
 }
 
 /** Batches stay compressed unless their records are printed, or a filter may search them. */
