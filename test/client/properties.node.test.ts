@@ -126,6 +126,8 @@ describe("readClientProperties", () => {
   const ERRORS: [lines: string[], setting: string, text: string][] = [
     [["securty.protocol=SASL_SSL", USER], "security.protocol", "because sasl.jaas.config is set"],
     [["security.protocol=TLS"], "security.protocol", 'found "TLS"'],
+    [["security.protocol="], "security.protocol", 'found ""'],
+    [[SASL, USER, "sasl.mechanisms=PLAIN"], "sasl.mechanisms", "differs from sasl.mechanism"],
     [["security.protocol=SASL_SSL"], "sasl.mechanism", "Kerberos"],
     [[SASL, "sasl.mechanism=OAUTHBEARER"], "sasl.mechanism", "token provider"],
     [[SASL], "sasl.jaas.config", "requires a username and a password"],
@@ -164,6 +166,11 @@ describe("readClientProperties", () => {
 });
 
 describe("parseClusterProperties", () => {
+  it("rejects a Map, whose security settings it would not see", () => {
+    expect(() => parseClusterProperties(new Map([["security.protocol", "SSL"]]) as never))
+      .toThrow("expected an object, found a Map");
+  });
+
   it("rejects TLS settings instead of ignoring them", () => {
     for (
       const [name, value] of [["ssl.truststore.location", "ca.pem"], ["ssl.ca.pem", ca]] as const

@@ -5,7 +5,7 @@ import {
   type FindCoordinatorResponse,
 } from "../../protocol/messages/find-coordinator.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
-import { findCommonVersion, hasResponse } from "../connection/calls.ts";
+import { describeVersionMismatch, findCommonVersion, hasResponse } from "../connection/calls.ts";
 import type { RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
 import { addTopicIds, listRequiredLookups } from "../connection/topic_ids.ts";
@@ -209,8 +209,7 @@ export class Dispatcher {
       const node = this.#cache.describeNode(connection.nodeId);
       const range = connection.versions[api.key];
       const detail = range
-        ? `${node} supports ${api.name} versions ${range.min} to ${range.max}, ` +
-          `but this client supports ${api.minVersion} to ${api.maxVersion}`
+        ? `${node} supports ${api.name} ${describeVersionMismatch(api, range)}`
         : `${node} does not support ${api.name}`;
       return this.fail(call, "UNSUPPORTED_VERSION", detail);
     }

@@ -35,8 +35,7 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   const highest = findCommonVersion(api, versions);
   if (highest === undefined) {
     const problem = range
-      ? `the broker supports versions ${range.min} to ${range.max}, ` +
-        `but this client supports ${api.minVersion} to ${api.maxVersion}`
+      ? `the broker supports ${describeVersionMismatch(api, range)}`
       : `the broker does not support this API (key ${api.key})`;
     throw new EncodeError(`${api.name}Request`, [], problem);
   }
@@ -51,6 +50,18 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
     ...(!hasResponse(api, message) && { expectResponse: false }),
     ...(timeoutMs !== undefined && { timeoutMs }),
   };
+}
+
+/** Describes two ranges without a common version, to follow "the broker supports". */
+export function describeVersionMismatch(
+  { minVersion, maxVersion }: Pick<Api<never, unknown>, "minVersion" | "maxVersion">,
+  { min, max }: { readonly min: number; readonly max: number },
+): string {
+  // The `version` option of a call narrows the API to one version.
+  const wanted = minVersion === maxVersion
+    ? `the request needs version ${minVersion}`
+    : `this client supports ${minVersion} to ${maxVersion}`;
+  return `versions ${min} to ${max}, but ${wanted}`;
 }
 
 /** Accepts what the Java client accepts in a response, because not every broker is Apache Kafka. */

@@ -51,7 +51,13 @@ export function rejectOperation(operation: Operation, { why, ...details }: Failu
   }
   // These reasons are only the consequence of a connection failure, whose advice is more useful.
   const isConsequence = ["CALL_TIMEOUT", "RETRIES_EXHAUSTED", "ALL_NODES_DOWN"].includes(reason);
-  const advice = (isConsequence && lastFailure && ADVICE[lastFailure]) || ADVICE[reason];
+  let advice = (isConsequence && lastFailure && ADVICE[lastFailure]) || ADVICE[reason];
+  // A listener that requires SASL disconnects when the first request arrives without a login.
+  if (
+    reason === "ALL_NODES_DOWN" && (lastFailure === "PEER_CLOSED" || lastFailure === "PEER_RESET")
+  ) {
+    advice = CHECK_LISTENER;
+  }
   if (advice) sentences.push(advice);
   operation.reject(new ClientError(sentences.join(" "), details));
 }

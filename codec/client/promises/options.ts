@@ -135,7 +135,7 @@ export interface ClientConfig extends ClientOptions {
  */
 export function configure<MachineOptions, Machine>(
   dial: Dial | Dialer,
-  options: CommonOptions,
+  givenOptions: CommonOptions,
   spec: {
     readonly machineClass: new (options: MachineOptions) => Machine;
     readonly machineOptions: readonly string[];
@@ -149,6 +149,7 @@ export function configure<MachineOptions, Machine>(
         'To use the sockets of Node or Deno, import from "kafka-wire/node" or "kafka-wire/deno".',
     );
   }
+  const options = copyOptions(givenOptions);
   const { transport: _, ...machineChecks } = Object.fromEntries(
     spec.machineOptions.map((name) => [name, anyValue]),
   );
@@ -184,6 +185,24 @@ export function configure<MachineOptions, Machine>(
     issues.push(...error.issues.filter(({ setting }) => !reported.has(setting)));
   }
   throw new OptionsError(issues);
+}
+
+/**
+ * Returns the options as a plain object, including inherited ones and the getters of a class. A
+ * spread would drop those, and a client that loses `tls` connects without encryption.
+ */
+export function copyOptions<Options>(options: Options): Options {
+  if (!anObject().test(options)) return options;
+  const entries: [string, unknown][] = [];
+  for (let it = options; it && it !== Object.prototype; it = Object.getPrototypeOf(it)) {
+    for (
+      const [name, { enumerable, get }] of Object.entries(Object.getOwnPropertyDescriptors(it))
+    ) {
+      // The Object.prototype of another realm has a getter for __proto__.
+      if (enumerable || get && name !== "__proto__") entries.push([name, Object(options)[name]]);
+    }
+  }
+  return Object.fromEntries(entries) as Options;
 }
 
 /**

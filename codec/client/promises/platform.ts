@@ -15,6 +15,7 @@ import {
   type ClusterClientOptions as PortableClusterOptions,
   connectCluster,
 } from "./cluster_client.ts";
+import { copyOptions } from "./options.ts";
 
 /**
  * The options of `connectBroker`. Only `host` and `port` are required. The cluster's settings in the
@@ -44,7 +45,7 @@ export async function connectClusterWith(
   createDialer: CreateDialer,
   options: ClusterClientOptions,
 ): Promise<ClusterClient> {
-  return await connectCluster(...applyTls(createDialer, options));
+  return await connectCluster(...applyTls(createDialer, copyOptions(options)));
 }
 
 /** Moves TLS settings from the options to a dialer. The client validates everything else. */
@@ -62,7 +63,7 @@ function applyTls<Options extends { readonly tls?: boolean | TlsOptions }>(
 /** Lets one properties file configure both kinds of client. */
 function omitClusterSettings(options: BrokerOptions): BrokerOptions {
   if (!anObject().test(options)) return options;
-  const entries = Object.entries(options).filter(([name]) =>
+  const entries = Object.entries(copyOptions(options)).filter(([name]) =>
     name in SHARED_OPTIONS || !(name in CLUSTER_SETTINGS) || name === "defaultApiTimeoutMs"
   );
   return Object.fromEntries(entries) as unknown as BrokerOptions;

@@ -41,7 +41,7 @@ export function parseSecurityProperties(
   context: SecurityContext = {},
 ): SecurityOptions {
   const reader = new SecurityProperties(properties, issues, context.readFile);
-  const text = reader.take("security.protocol");
+  const text = reader.takeRaw("security.protocol");
   const protocol = text?.toUpperCase();
   if (protocol === undefined) {
     const [name] = reader.listUnused(/^(security|sasl|ssl)\./);
@@ -60,7 +60,11 @@ export function parseSecurityProperties(
 }
 
 function parseSasl(reader: SecurityProperties): SaslOptions | undefined {
-  const mechanism = reader.take("sasl.mechanism") ?? reader.take("sasl.mechanisms") ?? "GSSAPI";
+  const alias = reader.take("sasl.mechanisms"); // librdkafka accepts both names.
+  const mechanism = reader.take("sasl.mechanism") ?? alias ?? "GSSAPI";
+  if (alias !== undefined && alias !== mechanism) {
+    return reader.reject("sasl.mechanisms", "it differs from sasl.mechanism. Remove one of them");
+  }
   if (mechanism !== "PLAIN" && mechanism !== "SCRAM-SHA-256" && mechanism !== "SCRAM-SHA-512") {
     const problem = mechanism === "GSSAPI"
       ? "GSSAPI (Kerberos), which is Kafka's default, is not built in"
@@ -76,7 +80,7 @@ function parseSasl(reader: SecurityProperties): SaslOptions | undefined {
   let password = reader.take("sasl.password");
   let delegationToken = false;
   const config = reader.take("sasl.jaas.config");
-  reader.rejectUnused(/^sasl\.(?!mechanisms$)/);
+  reader.rejectUnused(/^sasl\./);
   if (config !== undefined) {
     const entry = parseJaasConfig(config);
     if (!entry || !LOGIN_MODULE.test(entry.loginModule)) {

@@ -62,7 +62,7 @@ export function parseRedirector(
     for (const text of splitRules(value)) addRule((issues) => parseRule(text, issues));
   } else if (Array.isArray(value)) {
     for (const rule of value) addRule(() => rule);
-  } else if (typeof value === "object") {
+  } else if (typeof value === "object" && !(value instanceof Promise)) {
     const entries = value instanceof Map ? value : Object.entries(value ?? {});
     for (const [from, to] of entries) addRule((issues) => parseMapEntry(from, to, issues));
   } else {

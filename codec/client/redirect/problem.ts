@@ -21,6 +21,7 @@ export class RedirectProblem extends Error {
 
 /** Formats a value for a message. Long strings are truncated, because a broker may send them. */
 export function quote(value: unknown): string {
+  if (value instanceof Promise) return "a promise";
   if (typeof value === "object" && value !== null) return "an object";
   if (typeof value === "function") return "a function";
   if (typeof value !== "string") return String(value);

@@ -58,7 +58,7 @@ const aCredential: Check = {
 const anExtensionMap: Check = {
   expected: 'an object whose names are letters other than "auth" and whose values are ASCII text',
   test: (value) =>
-    anObject().test(value) && !(Symbol.iterator in Object(value)) &&
+    anObject().test(value) &&
     Object.entries(value as object).every(([name, text]) =>
       /^[A-Za-z]+$/.test(name) && name !== "auth" &&
       typeof text === "string" && /^[ -~\t\r\n]+$/.test(text)

@@ -46,14 +46,16 @@ export function throwOnError<Response extends object>(response: Response): Respo
 
 /**
  * Sends a request until its response contains no error code, and returns that response. It retries
- * after lost connections, like a call with `idempotent: true`, and also while every error in the
- * response is retriable, such as `NOT_ENOUGH_REPLICAS` or `COORDINATOR_LOAD_IN_PROGRESS`.
+ * while every error in the response is retriable, such as `NOT_ENOUGH_REPLICAS` or
+ * `COORDINATOR_LOAD_IN_PROGRESS`. Each attempt is a call with `idempotent: true`, so a cluster client
+ * also retries after a lost connection or a request timeout. A broker client does not.
  *
  * It resends the whole request, so use it only for requests that are safe to repeat. Produce is
  * safe to repeat if its batches have a producer ID and sequence numbers.
  *
- * @param options `timeoutMs` covers all attempts and defaults to 60 seconds. Tests can pass the
- *   client's virtual `clock`.
+ * @param options `timeoutMs` covers all attempts, and extends `requestTimeoutMs` as it does for a
+ *   call. Without it, no attempt starts after 60 seconds, and each has the client's default timeout.
+ *   Tests can pass the client's virtual `clock`.
  * @throws {ClientError} As {@linkcode throwOnError} does, if an error is not retriable or the time
  *   is up. It also throws everything that `client.call` does.
  * @example
@@ -81,8 +83,13 @@ export async function callWithRetries<Req, Res extends object>(
   const { clock = systemClock, timeoutMs = DEFAULT_API_TIMEOUT_MS, ...callOptions } = options;
   const deadlineMs = clock.nowMs() + timeoutMs;
   for (let attempts = 0, remainingMs = timeoutMs;; attempts++) {
-    const attempt = { ...callOptions, idempotent: true, timeoutMs: remainingMs };
-    const response = await client.call(api, request, attempt);
+    // Passing on the default would extend the request timeout, which detects a frozen broker.
+    const limit = options.timeoutMs !== undefined && { timeoutMs: remainingMs };
+    const response = await client.call(api, request, {
+      ...callOptions,
+      ...limit,
+      idempotent: true,
+    });
     const errors = findFailures(response);
     if (errors.length === 0) return response;
     if (errors.some(({ retriable }) => !retriable)) {

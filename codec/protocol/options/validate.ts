@@ -82,7 +82,8 @@ export function invalidOption(
 }
 
 function unknownOption(name: string, known: readonly string[], prefix: string): OptionIssue {
-  const [nearest] = suggestNames(name, known);
+  // Other Kafka clients call this option "ssl", which is closer to "sasl".
+  const [nearest] = name === "ssl" && known.includes("tls") ? ["tls"] : suggestNames(name, known);
   const hint = nearest === undefined ? "" : ` Did you mean "${prefix}${nearest}"?`;
   const message = `Unknown option ${describeValue(prefix + name, false)}.${hint}`;
   return { level: "error", code: "UNKNOWN", setting: prefix + name, message };
@@ -93,7 +94,10 @@ function describeValue(value: unknown, secret: boolean): string {
   if (value === null || value === undefined) return String(value);
   if (Array.isArray(value)) return "an array";
   if (value instanceof Promise) return "a promise";
-  if (typeof value === "object") return "an object";
+  if (ArrayBuffer.isView(value)) return "bytes";
+  if (typeof value === "object") {
+    return Symbol.iterator in value ? "a Map or another collection" : "an object";
+  }
   if (secret || typeof value === "function") return `a ${typeof value}`;
   if (typeof value === "string") {
     return escapeControls(JSON.stringify(value.slice(0, MAX_SHOWN_LENGTH)));
@@ -101,8 +105,10 @@ function describeValue(value: unknown, secret: boolean): string {
   return typeof value === "bigint" ? `${value}n` : String(value);
 }
 
+/** A promise or a Map has no properties, so it would pass for an object that sets no option. */
 function isRecord(value: unknown): value is { readonly [name: string]: unknown } {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
+  return typeof value === "object" && value !== null && !(Symbol.iterator in value) &&
+    !(value instanceof Promise);
 }
 
 /** Accepts any value, for an option that is validated elsewhere. */

@@ -144,9 +144,33 @@ describe("kafka-wire/node", () => {
       .rejects.toThrow('Unknown option "tls.rejectUnauthorized"');
   });
 
+  it("applies security options that are inherited or are getters of a class", async () => {
+    const port = ports.tls;
+    const bootstrapServers = `localhost:${port}`;
+    class Defaults {
+      get tls() {
+        return true;
+      }
+    }
+    for (const inherit of [() => new Defaults(), () => Object.create({ tls: true })]) {
+      const broker = Object.assign(inherit(), { host: "localhost", port });
+      const cluster = Object.assign(inherit(), { bootstrapServers });
+      for (
+        const connect of [
+          () => connectBroker(broker),
+          () => connectCluster(cluster),
+          () => portable.connectBroker(nodeDialer(), broker),
+        ]
+      ) await expect(connect()).rejects.toMatchObject({ reason: "TLS_IDENTITY" });
+    }
+  });
+
   it("explains TLS settings that cannot work, without showing them", async () => {
     const cases: [tls: unknown, message: string][] = [
       [null, "tls: expected an object"],
+      [Promise.resolve({ ca: cert }), "tls: expected an object, found a promise"],
+      [new Map([["ca", cert]]), "tls: expected an object, found a Map"],
+      [new TextEncoder().encode(key), "tls: expected an object, found bytes"],
       [{ ca: "ca.pem" }, "tls.ca: expected the contents of a PEM file"],
       [{ ca: [] }, "tls.ca: expected"],
       [{ ca: key }, "tls.ca: expected"],

@@ -78,14 +78,24 @@ for (const kind of ["broker", "cluster"] as const) {
       await world.run(client.close());
     });
 
+    it("names the pinned version if the broker does not support it", async () => {
+      const world = new ClusterWorld({}, [{}]);
+      const client = await connect(world, {});
+      const call = client.call(Fetch, { maxWaitMs: 0, minBytes: 0, topics: [] }, { version: 3 });
+      await expect(world.run(call)).rejects.toThrow("but the request needs version 3");
+      await world.run(client.close());
+    });
+
     it("takes redirect rules as text or as a map", async () => {
       for (const redirector of ["b1 => b2:9092", { "b1:9091": "b2:9092" }]) {
         const world = new ClusterWorld();
         await world.run((await connect(world, { redirector })).close());
         expect(world.dialled).toEqual(["b2:9092"]);
       }
-      const error = await getRejection(connect(new ClusterWorld(), { redirector: "b1 b2" }));
-      expect(error).toBeInstanceOf(OptionsError);
+      for (const redirector of ["b1 b2", Promise.resolve("b1 => b2") as never]) {
+        const error = await getRejection(connect(new ClusterWorld(), { redirector }));
+        expect(error).toBeInstanceOf(OptionsError);
+      }
     });
   });
 }

@@ -53,7 +53,7 @@ for (
     it("get a suggestion if their name is misspelled", async () => {
       expect((await getError({ conectTimeoutMs: 1, ssl: 1 })).message).toBe(
         'Unknown option "conectTimeoutMs". Did you mean "connectTimeoutMs"?\n' +
-          'Unknown option "ssl". Did you mean "sasl"?',
+          'Unknown option "ssl". Did you mean "tls"?',
       );
     });
 

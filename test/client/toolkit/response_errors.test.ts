@@ -83,6 +83,13 @@ describe("callWithRetries", () => {
     expect(countRequests()).toBe(4);
   });
 
+  it("resends a request after the request timeout if the broker has frozen", async () => {
+    const { broker, call, countRequests } = await connect(0);
+    broker.injectFault({ kind: "silence", api: "InitProducerId", times: 1 });
+    expect(await call()).toMatchObject({ errorCode: 0 });
+    expect(countRequests()).toBe(2);
+  });
+
   it("throws an error that is not retriable at once", async () => {
     const { call, countRequests } = await connect(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
     await expect(call()).rejects.toThrow(

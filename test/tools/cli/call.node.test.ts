@@ -133,6 +133,26 @@ describe("kafka-wire call", () => {
     expect(JSON.parse(echoed.out).producerId).toBe("9007199254740993");
   });
 
+  it("tolerates trailing bytes in a response, as the library does", async () => {
+    const server: typeof messages.ListGroupsServer = {
+      ...messages.ListGroupsServer,
+      encodeResponse: (response, version) =>
+        Uint8Array.of(...messages.ListGroupsServer.encodeResponse(response, version), 0),
+    };
+    respond(server, { errorCode: 0, groups: [] });
+    expect(await call("ListGroups")).toMatchObject({ status: 0, err: "" });
+  });
+
+  it("explains a field name without quotes", async () => {
+    expect((await call("Metadata", "{topics:null}")).err).toContain("name in double quotes");
+  });
+
+  it("points to security.protocol if the listener requires a login", async () => {
+    const { address } = await startCluster(1, { sasl: { users: { alice: "secret" } } });
+    const { status, err } = await runCli(["call", "--bootstrap-server", address, "ListGroups"]);
+    expect([status, err]).toEqual([1, expect.stringContaining("matches security.protocol")]);
+  });
+
   it("masks secrets unless --no-redact is set", async () => {
     respond(messages.EnvelopeServer, { errorCode: 0, responseData: utf8("key") });
     const request = { requestData: "", requestPrincipal: null, clientHostAddress: "" };

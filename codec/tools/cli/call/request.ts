@@ -29,8 +29,12 @@ export function parseRequest(shape: Shape, text: string): { message: object; max
     if (!(error instanceof DecodeError)) throw error;
     const location = `${formatPath([shape.name, ...error.path])} at character ${error.offset}`;
     const command = `kafka-wire call --fields ${shape.name.replace(/Request$/, "")}`;
+    // A shell removes the double quotes of an argument that is not quoted itself.
+    const problem = error.expected === "key"
+      ? "expected a field name in double quotes"
+      : error.problem;
     throw new CliError(
-      `Invalid ${location}: ${error.problem.replace(/(?<![.?])$/, ".")} ` +
+      `Invalid ${location}: ${problem.replace(/(?<![.?])$/, ".")} ` +
         `Run "${command}" for the fields.`,
       ExitStatus.USAGE,
     );

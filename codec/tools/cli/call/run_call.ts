@@ -73,7 +73,8 @@ export async function runCall(args: Arguments, io: CliIo, output: Output): Promi
     const limitedApi: Api<object, object> = {
       ...api,
       maxVersion,
-      decodeResponse: (body, version) => api.decodeResponse(body, usedVersion = version),
+      decodeResponse: (body, version, options) =>
+        api.decodeResponse(body, usedVersion = version, options),
     };
     const response = await client.call(limitedApi, message, callOptions).catch(rethrowAsCliError);
     const shape = findShape(`${api.name}Response`)!;
