@@ -103,6 +103,12 @@ async function readWithInspector(
     ) continue;
     add("details", [details, session.suggestFilters(id)]);
     addNodes(details.roots);
+    for (let i = 0; i < details.recordCount; i++) {
+      for (const { label, data } of session.getRecord(i).parts) {
+        add("tree", label);
+        add("tree", data);
+      }
+    }
     add("hex", Uint8Array.from(session.getBytes(0, details.byteLength), ({ value }) => value));
     if (!details.isFrame) continue;
     lastFrame = id;

@@ -1,6 +1,8 @@
 // The messages between the page and its worker. Every value must survive `postMessage`.
 
 import type { Finding } from "../../analysis/diagnosis/types.ts";
+import type { Sort } from "./sort.ts";
+
 /** The options of `decodeCapture` that the user can change. */
 export interface ReadOptions {
   /** Whether secrets and record data are masked. */
@@ -20,14 +22,17 @@ export interface ReadOptions {
 /**
  * The methods that the page can call on an open source.
  *
- * An `id` is an event number. A `position` is an index into the event list, after filtering and
- * collapsing. Tree nodes and byte offsets refer to the event of the last `selectEvent` call.
+ * An `id` is an event number. A `position` is an index into the event list, after filtering,
+ * collapsing and sorting. Tree nodes, byte offsets and records refer to the event of the last
+ * `selectEvent` call.
  */
 export interface SessionApi {
   /** Stops reading or filtering. The events found so far stay available. */
   cancel(): void;
   /** Starts filtering the event list. Throws if the expression is invalid. */
   setFilter(expression: string): void;
+  /** Sorts the event list. It stays empty until the source has been read and filtered. */
+  setSort(sort: Sort<EventColumn> | null): void;
   getRows(position: number, count: number): readonly EventRow[];
   /** Returns the position of an event or of the nearest one before it, or -1. */
   findPosition(id: number): number;
@@ -38,13 +43,20 @@ export interface SessionApi {
   getChildren(nodeId: number): readonly FieldNode[];
   findField(offset: number): FieldMatch;
   getBytes(offset: number, count: number): readonly AnnotatedByte[];
+  /** Returns the index of the record that contains a node, or else of the event's own or first. */
+  findRecord(nodeId: number | null): number;
+  getRecord(index: number): RecordContents;
+  /** Turns on `showRecords` for the events that are selected from now on. */
+  showRecords(): void;
   /** Returns filter expressions for a field, or for the event if no field applies. */
   suggestFilters(id: number, nodeId?: number): readonly string[];
   exportEvent(id: number, format: ExportFormat): Promise<ExportedFile>;
   /** Returns a URL fragment that contains a request and its response. It is always redacted. */
   createLink(id: number): Promise<string>;
   getConnections(): readonly ConnectionRow[];
-  getTimeline(connection: number): Timeline;
+  getWaterfall(connection: number): WaterfallTotals;
+  /** Returns requests of the connection of the last `getWaterfall` call. */
+  getWaterfallRows(position: number, count: number): readonly WaterfallRow[];
   getOverview(): Overview;
   getSummary(): SummaryReport;
   getGroups(): SummaryReport;
@@ -122,6 +134,12 @@ export interface EventRow {
   readonly isNested?: boolean;
 }
 
+/** The columns that the event list can be sorted by. */
+export type EventColumn = Exclude<
+  keyof EventRow,
+  "kind" | "notes" | "severity" | "isCollapsed" | "isNested"
+>;
+
 /** A remark or problem that is shown above the fields of an event. */
 export interface Notice {
   readonly severity: Severity;
@@ -149,6 +167,10 @@ export interface EventDetails {
   readonly roots: readonly FieldNode[];
   /** The IDs of the nodes that are expanded initially. */
   readonly expanded: readonly number[];
+  /** The field to select initially: where decoding failed, or the first error code. */
+  readonly errorField?: FieldMatch | undefined;
+  /** The number of decoded records in the frame or batch. */
+  readonly recordCount: number;
   /** For an undecodable frame, the report that the CLI prints. */
   readonly failureReport?: string | undefined;
   /** Whether the event is a frame, which can be exported and linked to. */
@@ -177,6 +199,25 @@ export interface FieldNode {
   readonly severity: Severity;
   /** Whether this is an empty set of tagged fields, which is dimmed. */
   readonly isEmpty: boolean;
+  /** Whether this is a record or one of its fields. */
+  readonly isInRecord: boolean;
+}
+
+/** The contents of the record viewer. */
+export interface RecordContents {
+  /** The partition, offset and timestamp. */
+  readonly description: string;
+  readonly parts: readonly RecordPart[];
+  readonly omittedHeaders: number;
+  /** Why the parts are masked: record contents are hidden, or they may contain a secret. */
+  readonly maskedAs: "contents" | "secret" | undefined;
+}
+
+/** The key, the value or a header of a record. */
+export interface RecordPart {
+  readonly label: string;
+  /** The decompressed bytes. A string is a redaction placeholder. */
+  readonly data: Uint8Array | string | null;
 }
 
 /** The innermost field that contains a byte. */
@@ -223,23 +264,29 @@ export interface ConnectionRow {
   readonly advice: string;
 }
 
-/** The in-flight requests of a connection over time. */
-export interface Timeline {
-  readonly durationMs: number;
-  readonly requests: readonly TimelineRequest[];
-  /** The number of later requests that were left out. */
-  readonly omitted: number;
+/** Counts of the requests on a connection. */
+export interface WaterfallTotals {
+  readonly requests: number;
+  /** The number of responses with an error code. */
+  readonly errors: number;
+  readonly unanswered: number;
+  /** The duration is from the first request until none is in flight. Absent without timestamps. */
+  readonly timing: { readonly durationMs: number; readonly maxInFlight: number } | undefined;
 }
 
-/** A bar in a timeline. Times are relative to the first request. */
-export interface TimelineRequest {
+/** A request in a waterfall. Times are relative to the first packet of the capture. */
+export interface WaterfallRow {
   readonly id: number;
+  readonly responseId: number | undefined;
   readonly title: string;
   readonly startMs: number;
-  /** `null` if the response is not in the capture. */
-  readonly endMs: number | null;
-  /** The line to draw on. Requests that overlap in time get different tracks. */
-  readonly track: number;
+  /** The time of the response or, without one, the end of the wait. */
+  readonly endMs: number;
+  readonly latency: string;
+  /** The name of the first error code in the response, or `""`. */
+  readonly error: string;
+  /** Whether a response is expected but not in the capture. */
+  readonly isUnanswered: boolean;
 }
 
 /** A table of formatted values. */

@@ -12,6 +12,7 @@ import {
   REGISTRATION_CAPTURE,
   SNAPSHOT,
 } from "./inspector_page.ts";
+import { createRecordCapture } from "./record_capture.ts";
 
 /** A metadata log with misplaced replicas, only some of which can be moved. */
 const MISPLACED_LOG = metadataLog(
@@ -69,6 +70,8 @@ const STATES:
     ["connections", async ({ page }) => {
       await page.click("#tab-connections");
       await page.locator("#connections [data-index='0']").waitFor();
+      await page.click("#connections .sort:text-is('Requests')");
+      await page.locator("#waterfall .bar").first().waitFor();
     }],
     ["summary", async ({ page }) => {
       await page.click("#tab-summary");
@@ -99,10 +102,19 @@ const STATES:
       "no matching events",
       async (inspector) => await inspector.applyFilter("api==Metadata && api==Fetch"),
     ],
+    ["hidden record", async (inspector) => {
+      await inspector.drop({ name: "records.pcap", bytes: await createRecordCapture() });
+      await inspector.selectRow("Produce v9");
+      await inspector.page.click("text=View records…");
+      await inspector.page.locator("#record-reveal").waitFor();
+    }],
+    ["record", async ({ page }) => {
+      await page.click("#record-reveal");
+      await page.locator("#record-parts textarea").first().waitFor();
+    }],
     ["log", async (inspector) => {
-      await inspector.open(
-        SNAPSHOT,
-      );
+      await inspector.page.click("#record-close");
+      await inspector.open(SNAPSHOT);
       await inspector.page.locator("#tree [role=treeitem]").first().waitFor();
     }],
     ["overview", async (inspector) => {

@@ -239,21 +239,6 @@ browserTest("The Connections tab explains why a TLS connection cannot be decoded
   expect(await inspector.getText("#connection-status")).toMatch(/TLS: 1\.3.*no key log.*--keylog/);
 });
 
-browserTest("The timeline has a bar for each request, which links to its event", async () => {
-  const inspector = await openInspector();
-  await inspector.open(`${CAPTURES}/alter.pcap`);
-  await inspector.page.click("#tab-connections");
-  const row = inspector.page.locator("#connections [data-index='7']");
-  await row.click();
-  const requests = await row.locator("[role=gridcell]").nth(5).innerText();
-  const caption = inspector.page.locator("#timeline figcaption");
-  await caption.filter({ hasText: `${requests} requests in` }).waitFor();
-  expect(await inspector.page.locator("#timeline rect").count()).toBe(Number(requests));
-  await inspector.page.locator("#timeline rect").first().click({ force: true });
-  await inspector.page.locator("#events:focus").waitFor();
-  expect(await inspector.getText("#events [aria-selected=true]")).toMatch(/^\d+ [\d.]+ 7 →/);
-});
-
 browserTest("A row of the summary links to its events", async () => {
   const inspector = await openInspector();
   await inspector.open(`${CAPTURES}/errors.pcap`);

@@ -3,7 +3,15 @@
 import { formatCount } from "../../../analysis/text/strings.ts";
 import { formatNumber } from "../../../capture/format.ts";
 import { containsSecret } from "../../../capture/tls/key_log.ts";
-import type { FieldNode, Progress, ReadOptions, WorkerApi } from "../protocol.ts";
+import type {
+  EventColumn,
+  FieldMatch,
+  FieldNode,
+  Progress,
+  ReadOptions,
+  WorkerApi,
+} from "../protocol.ts";
+import type { Sort } from "../sort.ts";
 import { announce, byId } from "./dom.ts";
 import { getCurrentSource, NO_SELECTION, type OpenSource, type PageState, Store } from "./state.ts";
 import { WorkerClient } from "./worker_client.ts";
@@ -74,9 +82,9 @@ export class Actions {
     if (sourceId === this.state.sourceId) this.showSource(sources.at(-1)?.id ?? 0);
   }
 
-  /** Reads all sources again with new options, and clears their filters. */
+  /** Reads all sources again with new options, and clears their filters and sorting. */
   reloadSources(options: ReadOptions): void {
-    const sources = this.state.sources.map((source) => ({ ...source, filter: "" }));
+    const sources = this.state.sources.map((source) => ({ ...source, filter: "", sort: null }));
     this.store.update({
       ...NO_SELECTION,
       options,
@@ -101,12 +109,28 @@ export class Actions {
     }
     this.#updateSource(sourceId, { filter });
     this.store.update({ isFilterPending: false, filterError: "", position: -1, tab: "events" });
+    await this.#selectNearest(this.state.details?.id);
+  }
 
-    const { details } = this.state;
-    const position = details ? await this.call("findPosition", details.id) : -1;
-    if (position >= 0) return await this.selectPosition(position);
-    this.store.update(NO_SELECTION);
-    if (getCurrentSource(this.state)?.progress.rowCount) await this.selectPosition(0);
+  /** Sorts the event list and selects its first row. Without a sort, the selection is kept. */
+  async sortEvents(sort: Sort<EventColumn> | null): Promise<void> {
+    this.#updateSource(this.state.sourceId, { sort });
+    await this.call("setSort", sort);
+    this.store.update({ position: -1 });
+    await this.#selectNearest(sort ? undefined : this.state.details?.id);
+  }
+
+  /** Opens the record viewer at the selected record, or else at the first one. */
+  async viewRecord(): Promise<void> {
+    this.store.update({ viewedRecord: await this.call("findRecord", this.state.tree.selected) });
+  }
+
+  /** Turns on record contents. The index does not depend on them, so no source is read again. */
+  async showRecordContents(): Promise<void> {
+    const { sources, options, details } = this.state;
+    this.store.update({ options: { ...options, showRecords: true } });
+    for (const { id } of sources) void this.#worker.call(id, "showRecords");
+    if (details) await this.loadDetails(details.id);
   }
 
   /** Switches to the Events tab and applies a filter. */
@@ -148,7 +172,11 @@ export class Actions {
       }
       if (selection !== this.#lastSelection) return;
       const tree = { children, expanded: new Set(details.expanded), selected: null };
-      this.store.update({ ...NO_SELECTION, position: this.state.position, details, tree });
+      const { position } = this.state;
+      const viewedRecord = id === this.state.details?.id ? this.state.viewedRecord : null;
+      this.store.update({ ...NO_SELECTION, position, viewedRecord, details, tree });
+      const { errorField } = details;
+      if (errorField) this.#selectField(errorField.range.start, errorField);
     });
   }
 
@@ -165,18 +193,8 @@ export class Actions {
   async selectByte(offset: number): Promise<void> {
     if (offset < 0 || offset >= (this.state.details?.byteLength ?? 0)) return;
     this.store.update({ cursor: offset });
-    const { nodeId, ancestors, range, description } = await this.call("findField", offset);
-    if (this.state.cursor !== offset) return;
-    const { children, expanded } = this.state.tree;
-    this.store.update({
-      tree: {
-        children: new Map([...children, ...ancestors]),
-        expanded: new Set([...expanded, ...ancestors.keys()]),
-        selected: nodeId,
-      },
-      selectedBytes: range,
-      status: `byte ${offset} (0x${offset.toString(16)}) · ${description || "not in any field"}`,
-    });
+    const match = await this.call("findField", offset);
+    if (this.state.cursor === offset) this.#selectField(offset, match);
   }
 
   /** Runs a task and shows its error, if any, in the banner. */
@@ -188,11 +206,33 @@ export class Actions {
     }
   }
 
+  #selectField(offset: number, { nodeId, ancestors, range, description }: FieldMatch): void {
+    const { children, expanded } = this.state.tree;
+    this.store.update({
+      tree: {
+        children: new Map([...children, ...ancestors]),
+        expanded: new Set([...expanded, ...ancestors.keys()]),
+        selected: nodeId,
+      },
+      selectedBytes: range,
+      cursor: offset,
+      status: `byte ${offset} (0x${offset.toString(16)}) · ${description || "not in any field"}`,
+    });
+  }
+
+  /** Selects the row nearest to an event, or else the first row. */
+  async #selectNearest(id: number | undefined): Promise<void> {
+    const position = id === undefined ? -1 : await this.call("findPosition", id);
+    if (position >= 0) return await this.selectPosition(position);
+    this.store.update(NO_SELECTION);
+    if (getCurrentSource(this.state)?.progress.rowCount) await this.selectPosition(0);
+  }
+
   #addSource(name: string, data: Blob | string): number {
     const id = ++this.#lastSourceId;
     const counts = { bytesRead: 0, totalBytes: 0, eventCount: 0, rowCount: 0 };
     const progress: Progress = { phase: "reading", generation: 0, ...counts };
-    const sources = [...this.state.sources, { id, name, data, filter: "", progress }];
+    const sources = [...this.state.sources, { id, name, data, filter: "", sort: null, progress }];
     this.store.update({ sources, error: "" });
     void this.#worker.call(id, "open", data, this.state.options, this.state.keyLogs);
     return id;

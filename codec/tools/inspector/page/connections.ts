@@ -2,78 +2,125 @@
 
 import { formatNumber } from "../../../capture/format.ts";
 import type { ConnectionRow } from "../protocol.ts";
+import { type Sort, sortPositions } from "../sort.ts";
 import type { Actions } from "./actions.ts";
 import { byId, hasModifier, setText } from "./dom.ts";
 import { needsRefresh, type PageState } from "./state.ts";
-import { createTimeline } from "./timeline.ts";
-import { createGridHeader, createGridRow, type GridColumn, VirtualList } from "./virtual_list.ts";
+import {
+  addSortButtons,
+  createGridHeader,
+  createGridRow,
+  type GridColumn,
+  VirtualList,
+} from "./virtual_list.ts";
+import { WaterfallView } from "./waterfall.ts";
 
 /** Columns with the class `optional` are hidden on narrow screens. */
-const COLUMNS: readonly GridColumn<ConnectionRow>[] = [
-  { title: "Connection", shortTitle: "Conn", class: "number", format: (row) => `${row.id}` },
-  { title: "Client", format: (row) => row.client },
-  { title: "Server", format: (row) => row.server },
-  { title: "Client ID", class: "optional", format: (row) => row.clientId },
-  { title: "State", class: "optional", format: (row) => row.state },
-  { title: "Requests", class: "number", format: (row) => formatNumber(row.requests) },
-  { title: "Responses", class: "number optional", format: (row) => formatNumber(row.responses) },
-  { title: "Bytes", class: "number optional", format: (row) => formatNumber(row.bytes) },
+const COLUMNS: readonly GridColumn<ConnectionRow, keyof ConnectionRow>[] = [
+  {
+    title: "Connection",
+    key: "id",
+    shortTitle: "Conn",
+    class: "number",
+    format: (row) => `${row.id}`,
+  },
+  { title: "Client", key: "client", format: (row) => row.client },
+  { title: "Server", key: "server", format: (row) => row.server },
+  { title: "Client ID", key: "clientId", class: "optional", format: (row) => row.clientId },
+  { title: "State", key: "state", class: "optional", format: (row) => row.state },
+  {
+    title: "Requests",
+    key: "requests",
+    class: "number",
+    format: (row) => formatNumber(row.requests),
+  },
+  {
+    title: "Responses",
+    key: "responses",
+    class: "number optional",
+    format: (row) => formatNumber(row.responses),
+  },
+  {
+    title: "Bytes",
+    key: "bytes",
+    class: "number optional",
+    format: (row) => formatNumber(row.bytes),
+  },
   {
     title: "Problems",
+    key: "problems",
     class: "number optional",
     format: (row) => row.problems > 0 ? formatNumber(row.problems) : "",
   },
 ];
 
-/** The Connections tab: the list of connections, and the timeline of the selected one. */
+/** The Connections tab: the list of connections, and the waterfall of the selected one. */
 export class ConnectionList {
   readonly #actions: Actions;
   readonly #element = byId("connections");
   readonly #list: VirtualList;
+  readonly #waterfall: WaterfallView;
+  #sourceId = 0;
+  #sort: Sort<keyof ConnectionRow> | null = null;
   #rows: readonly ConnectionRow[] = [];
   #selectedIndex = -1;
 
   constructor(actions: Actions) {
     this.#actions = actions;
+    this.#waterfall = new WaterfallView(actions);
+    const header = createGridHeader(COLUMNS);
+    addSortButtons(header, COLUMNS, (sort) => {
+      this.#sort = sort;
+      this.#setRows(this.#rows);
+      void this.#select(0);
+    });
     this.#list = new VirtualList(
       this.#element,
       (i) => createGridRow(COLUMNS, this.#rows[i], i, i === this.#selectedIndex),
-      createGridHeader(COLUMNS),
+      header,
     );
     this.#element.addEventListener("keydown", (event) => this.#handleKey(event));
     this.#element.addEventListener("mousedown", (event) => {
       const index = this.#list.findIndex(event);
       if (index !== undefined) void this.#select(index);
     });
-    this.#element.addEventListener("dblclick", () => this.#showEvents());
+    this.#element.addEventListener("dblclick", (event) => {
+      if (!header.contains(event.target as Node)) this.#showEvents();
+    });
     actions.store.subscribe((state, previous) => this.#render(state, previous));
   }
 
   async #render(state: PageState, previous: PageState): Promise<void> {
     if (!needsRefresh("connections", state, previous)) return;
-    if (state.sourceId !== previous.sourceId || state.tab !== previous.tab) {
-      this.#selectedIndex = -1;
-    }
-    this.#rows = await this.#actions.call("getConnections");
-    this.#element.setAttribute("aria-rowcount", `${this.#rows.length + 1}`);
-    this.#list.setCount(this.#rows.length);
-    if (this.#selectedIndex < 0 && this.#rows.length > 0) await this.#select(0);
+    const rows = await this.#actions.call("getConnections");
+    const isSameSource = state.sourceId === this.#sourceId;
+    const selectedId = isSameSource ? this.#rows[this.#selectedIndex]?.id : undefined;
+    this.#sourceId = state.sourceId;
+    this.#setRows(rows);
+    const index = this.#rows.findIndex(({ id }) => id === selectedId);
+    // Progress updates must not scroll the list while the user reads it.
+    await this.#select(Math.max(0, index), index < 0);
   }
 
-  async #select(index: number): Promise<void> {
-    const { id, state, advice } = this.#rows[index]!;
+  #setRows(rows: readonly ConnectionRow[]): void {
+    const { column = "id", isDescending = false } = this.#sort ?? {};
+    const unsorted = rows.toSorted((a, b) => a.id - b.id);
+    const order = sortPositions(unsorted.length, (i) => unsorted[i]![column], isDescending);
+    this.#rows = Array.from(order, (i) => unsorted[i]!);
+    this.#element.setAttribute("aria-rowcount", `${rows.length + 1}`);
+    this.#list.setCount(rows.length);
+  }
+
+  async #select(index: number, scrolls = true): Promise<void> {
+    const row = this.#rows[index];
     this.#selectedIndex = index;
     this.#list.setActive(index);
-    this.#list.scrollTo(index);
+    if (scrolls) this.#list.scrollTo(index);
+    else this.#list.render();
     const hint = "Press Enter or double-click to show its events.";
-    const status = [`Connection ${id} (${state}).`, advice, hint].filter(Boolean).join(" ");
-    setText(byId("connection-status"), status);
-
-    const timeline = await this.#actions.call("getTimeline", id);
-    if (this.#rows[this.#selectedIndex]?.id !== id) return;
-    const onSelect = (eventId: number) => this.#actions.showEvent(eventId);
-    const content = timeline.requests.length > 0 ? [createTimeline(timeline, onSelect)] : [];
-    byId("timeline").replaceChildren(...content);
+    const status = row ? [`Connection ${row.id} (${row.state}).`, row.advice, hint] : [];
+    setText(byId("connection-status"), status.filter(Boolean).join(" "));
+    await this.#waterfall.show(row?.id);
   }
 
   #handleKey(event: KeyboardEvent): void {

@@ -49,8 +49,11 @@ function render(actions: Actions, details: EventDetails | null): void {
 }
 
 function createControls(actions: Actions, details: EventDetails): HTMLElement[] {
-  const { id, versions, paired, parent, isFrame } = details;
+  const { id, versions, paired, parent, isFrame, recordCount } = details;
   const controls: HTMLElement[] = [];
+  if (recordCount > 0) {
+    controls.push(createButton("View records…", () => actions.viewRecord()));
+  }
   if (versions) {
     controls.push(createVersionSelect(versions, (version) => actions.loadDetails(id, version)));
   }

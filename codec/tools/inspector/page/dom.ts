@@ -3,7 +3,7 @@
 /// <reference lib="dom" />
 /// <reference lib="dom.iterable" />
 
-import type { ExportedFile, TextTable } from "../protocol.ts";
+import type { ExportedFile } from "../protocol.ts";
 
 /** HTML attributes. Undefined values are skipped. */
 export type Attributes = Readonly<Record<string, string | number | boolean | undefined>>;
@@ -43,30 +43,6 @@ export function createButton(
   return button;
 }
 
-/** Creates a scrollable table. If it has filters, the first cell of each row calls `onFilter`. */
-export function createTable(
-  { caption, columns, rows, filters }: TextTable,
-  onFilter?: (filter: string) => unknown,
-): HTMLElement {
-  const headings = columns.map((text) => createElement("th", { scope: "col" }, text));
-  const body = rows.map((row, i) => {
-    const cells: (Node | string)[] = [...row];
-    if (filters && onFilter) {
-      cells[0] = createButton(row[0]!, () => onFilter(filters[i]!), { title: "Show these events" });
-    }
-    return createElement("tr", {}, ...cells.map((cell) => createElement("td", {}, cell)));
-  });
-  const table = createElement(
-    "table",
-    {},
-    createElement("caption", {}, caption),
-    createElement("thead", {}, createElement("tr", {}, ...headings)),
-    createElement("tbody", {}, ...body),
-  );
-  const attributes = { class: "table-box", tabindex: 0, role: "region", "aria-label": caption };
-  return createElement("div", attributes, table);
-}
-
 /** Calls `handler` instead of submitting a form. */
 export function onSubmit(formId: string, handler: () => unknown): void {
   byId(formId).addEventListener("submit", (event) => {
@@ -97,17 +73,18 @@ export function announce(text: string): void {
   setText(byId("live"), text);
 }
 
-/** Copies the value of an input to the clipboard, and shows the outcome in `status`. */
+/** Copies the value of an input, or `text`, to the clipboard, and shows the outcome in `status`. */
 export async function copyToClipboard(
   input: HTMLInputElement | HTMLTextAreaElement,
   status: HTMLElement,
+  text = input.value,
 ): Promise<void> {
-  input.select();
   try {
-    await navigator.clipboard.writeText(input.value);
+    await navigator.clipboard.writeText(text);
     announce("Copied");
     setText(status, "Copied.");
   } catch {
+    input.select();
     setText(status, "The browser blocked clipboard access. Press Ctrl+C to copy the selection.");
   }
 }

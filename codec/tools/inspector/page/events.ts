@@ -1,41 +1,50 @@
 /// <reference lib="dom" />
 
-import type { EventRow } from "../protocol.ts";
+import type { EventColumn, EventRow } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
 import { BlockCache } from "./block_cache.ts";
 import { byId, hasModifier, setAttributes, setText } from "./dom.ts";
 import { requestFilterMenu } from "./filter.ts";
 import { getCurrentSource, isBusy, isTabVisible, type PageState } from "./state.ts";
-import { createGridHeader, createGridRow, type GridColumn, VirtualList } from "./virtual_list.ts";
+import {
+  addSortButtons,
+  createGridHeader,
+  createGridRow,
+  type GridColumn,
+  VirtualList,
+} from "./virtual_list.ts";
 
 const ROWS_PER_BLOCK = 64;
 const ARROWS = { request: "→", response: "←" } as const;
 
-const COLUMNS: readonly GridColumn<EventRow>[] = [
-  { title: "Event", class: "number", format: (row) => `${row.id}` },
-  { title: "Time (s)", class: "number time", format: (row) => row.time },
+const COLUMNS: readonly GridColumn<EventRow, EventColumn>[] = [
+  { title: "Event", key: "id", class: "number", format: (row) => `${row.id}` },
+  { title: "Time (s)", key: "time", class: "number time", format: (row) => row.time },
   {
     title: "Connection",
+    key: "connection",
     shortTitle: "Conn",
     class: "number connection",
     format: (row) => row.connection,
   },
   {
     title: "Direction",
+    key: "direction",
     shortTitle: "⇄",
     class: "direction",
     format: (row) => row.direction ? ARROWS[row.direction] : "",
   },
-  { title: "Type", class: "title", format: (row) => row.title },
+  { title: "Type", key: "title", class: "title", format: (row) => row.title },
   {
     title: "Correlation ID",
+    key: "correlationId",
     shortTitle: "Corr ID",
     class: "number correlation",
     format: (row) => row.correlationId,
   },
-  { title: "Bytes", class: "number size", format: (row) => row.size },
-  { title: "Client ID", class: "client", format: (row) => row.client },
-  { title: "Latency", class: "number latency", format: (row) => row.latency },
+  { title: "Bytes", key: "size", class: "number size", format: (row) => row.size },
+  { title: "Client ID", key: "client", class: "client", format: (row) => row.client },
+  { title: "Latency", key: "latency", class: "number latency", format: (row) => row.latency },
   { title: "Notes", class: "notes", format: (row) => row.notes },
 ];
 
@@ -49,6 +58,8 @@ export class EventList {
   constructor(actions: Actions) {
     this.#actions = actions;
     const header = createGridHeader(COLUMNS);
+    const sortButtons = addSortButtons(header, COLUMNS, (sort) => actions.sortEvents(sort));
+    actions.store.subscribe((state) => sortButtons.show(getCurrentSource(state)?.sort ?? null));
     this.#list = new VirtualList(this.#element, (position) => this.#renderRow(position), header);
     this.#rows = new BlockCache(
       ROWS_PER_BLOCK,
@@ -86,7 +97,10 @@ export class EventList {
     const firstKind = this.#rows.get(0)?.kind;
     const isLog = firstKind === "batch" || firstKind === "record";
     this.#element.classList.toggle("is-log", isLog);
-    setText(this.#element.querySelector(".grid-header .time")!, isLog ? "Offset" : "Time (s)");
+    setText(
+      this.#element.querySelector(".grid-header .time .sort")!,
+      isLog ? "Offset" : "Time (s)",
+    );
     this.#list.render();
   }
 

@@ -9,12 +9,12 @@ import {
   copyToClipboard,
   createButton,
   createElement,
-  createTable,
   download,
   onSubmit,
   setInputError,
 } from "./dom.ts";
 import { getCurrentSource, isTabVisible, type PageState } from "./state.ts";
+import { createTable } from "./table.ts";
 
 const MAX_INTERVAL = 2 ** 31 - 1;
 

@@ -27,10 +27,11 @@ export function setUpShortcuts(actions: Actions, filterBar: FilterBar): void {
 
   addEventListener("keydown", (event) => {
     if (event.defaultPrevented || hasModifier(event)) return;
+    if (document.querySelector("dialog[open]")) return;
     const isTyping = document.activeElement?.matches("input, textarea, select");
     const { isStartScreenVisible } = actions.state;
     const shortcut = shortcuts[event.key];
-    if (event.key === "Escape" && !document.querySelector("dialog[open]")) {
+    if (event.key === "Escape") {
       if (isTyping && !isStartScreenVisible) byId("events").focus();
       else if (isBusy(getCurrentSource(actions.state)?.progress)) void actions.call("cancel");
     } else if (shortcut && !isTyping && !isStartScreenVisible) {

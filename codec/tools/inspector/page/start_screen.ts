@@ -93,6 +93,10 @@ function setUpOptions(actions: Actions): void {
   decode.value = actions.state.options.decode;
   orphans.value = actions.state.options.orphans;
 
+  actions.store.subscribe(({ options }, previous) => {
+    if (options !== previous.options) showRecords.checked = options.showRecords;
+  });
+
   const readOptions = (): ReadOptions => {
     const words = ports.value.split(/[\s,;]+/).filter(Boolean);
     const invalid = words.find((word) => !/^\d+$/.test(word) || +word < 1 || +word > 65_535);

@@ -2,12 +2,14 @@
 
 import type {
   CanarySettings,
+  EventColumn,
   EventDetails,
   FieldNode,
   OffsetRange,
   Progress,
   ReadOptions,
 } from "../protocol.ts";
+import type { Sort } from "../sort.ts";
 
 /** A file or text that the user has opened. */
 export interface OpenSource {
@@ -16,6 +18,7 @@ export interface OpenSource {
   readonly data: Blob | string;
   readonly progress: Progress;
   readonly filter: string;
+  readonly sort: Sort<EventColumn> | null;
 }
 
 export const TABS = ["overview", "events", "connections", "groups", "summary", "pods"] as const;
@@ -41,6 +44,8 @@ interface SelectionState {
   readonly cursor: number;
   /** The text of the status bar. */
   readonly status: string;
+  /** The index of the record in the record viewer, or `null` while it is closed. */
+  readonly viewedRecord: number | null;
 }
 
 export interface PageState extends SelectionState {
@@ -69,6 +74,7 @@ export const NO_SELECTION: SelectionState = {
   hoveredBytes: null,
   cursor: 0,
   status: "",
+  viewedRecord: null,
 };
 
 const INITIAL_STATE: PageState = {

@@ -1,8 +1,9 @@
 /// <reference lib="dom" />
 
 import type { Actions } from "./actions.ts";
-import { byId, createElement, createTable } from "./dom.ts";
+import { byId, createElement } from "./dom.ts";
 import { needsRefresh } from "./state.ts";
+import { createTable } from "./table.ts";
 
 const REPORTS = [
   { tab: "summary", method: "getSummary", placeholder: "There are no events to summarise." },

@@ -8,6 +8,7 @@ import type { PageState, TreeState } from "./state.ts";
 import { VirtualList } from "./virtual_list.ts";
 
 const INDENT_REM = 1.1;
+const ROWS_AFTER_ERROR = 3;
 /** Longer values are shortened in the status bar, so that the field's description stays visible. */
 const MAX_STATUS_VALUE_LENGTH = 80;
 
@@ -57,7 +58,11 @@ export class FieldTree {
     const index = this.#selectedIndex;
     this.#list.setActive(index);
     this.#list.setCount(this.#rows.length);
-    if (index >= 0 && tree.selected !== previous.tree.selected) this.#list.scrollTo(index);
+    if (index < 0) return;
+    // The fields after an error code, such as its message, usually explain it.
+    const isNewEvent = details !== previous.details;
+    if (isNewEvent) this.#list.scrollTo(Math.min(index + ROWS_AFTER_ERROR, this.#rows.length - 1));
+    if (isNewEvent || tree.selected !== previous.tree.selected) this.#list.scrollTo(index);
   }
 
   #renderRow(index: number): HTMLElement {
@@ -95,6 +100,7 @@ export class FieldTree {
     const isToggle = event.detail === 2 || (event.target as Element).matches(".toggle");
     if (isToggle && node.hasChildren) void this.#actions.toggleNode(node.id);
     this.#select(node);
+    if (event.detail === 2 && !node.hasChildren && node.isInRecord) void this.#actions.viewRecord();
   }
 
   #handleContextMenu(event: MouseEvent): void {
@@ -120,6 +126,7 @@ export class FieldTree {
     } else if (row && (event.key === "ArrowRight" || event.key === "Enter")) {
       if (isExpanded) this.#select(this.#rows[index + 1]?.node);
       else if (row.node.hasChildren) void this.#actions.toggleNode(row.node.id);
+      else if (row.node.isInRecord && event.key === "Enter") void this.#actions.viewRecord();
     } else {
       return;
     }

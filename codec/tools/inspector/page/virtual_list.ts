@@ -1,6 +1,8 @@
 /// <reference lib="dom" />
 
+import type { Sort } from "../sort.ts";
 import { createElement, setAttributes } from "./dom.ts";
+import { SortButtons } from "./sort_buttons.ts";
 
 /**
  * Browsers limit the height of an element to between 16 and 33 million pixels. For a list taller
@@ -13,11 +15,14 @@ const ROW_HEIGHT_REM = 1.625;
 const OVERSCAN_ROWS = 4;
 
 /** A column of a grid. */
-export interface GridColumn<Row> {
+export interface GridColumn<Row, Key extends string = string> {
   readonly title: string;
   /** A shorter heading for a narrow column. Screen readers still read the title. */
   readonly shortTitle?: string;
+  /** The class `number` also makes the column sort from the largest value first. */
   readonly class?: string;
+  /** The name under which the column is sorted, if it can be. */
+  readonly key?: Key;
   readonly format: (row: Row) => string;
 }
 
@@ -26,6 +31,7 @@ export class VirtualList {
   readonly #container: HTMLElement;
   readonly #renderRow: (index: number) => HTMLElement;
   readonly #header: HTMLElement | undefined;
+  readonly #beforeRender: ((first: number, end: number) => void) | undefined;
   /** Has the height of the whole list, which sizes the scroll bar. */
   readonly #spacer: HTMLElement;
   readonly #rows: HTMLElement;
@@ -34,15 +40,20 @@ export class VirtualList {
   /** In a scaled list, the position that `scrollTop` is too coarse to represent. */
   #preciseTop: number | undefined;
 
-  /** @param header Stays above the rows while they scroll. */
+  /**
+   * @param header Stays above the rows while they scroll.
+   * @param beforeRender Receives the range of the rows in the viewport. `end` is exclusive.
+   */
   constructor(
     container: HTMLElement,
     renderRow: (index: number) => HTMLElement,
     header?: HTMLElement,
+    beforeRender?: (first: number, end: number) => void,
   ) {
     this.#container = container;
     this.#renderRow = renderRow;
     this.#header = header;
+    this.#beforeRender = beforeRender;
     const role = container.getAttribute("role") === "grid" ? "rowgroup" : "presentation";
     this.#rows = createElement("div", { class: "visible-rows", role });
     this.#spacer = createElement("div", { class: "spacer", role: "presentation" }, this.#rows);
@@ -106,10 +117,12 @@ export class VirtualList {
     const container = this.#container;
     const rowHeight = this.#rowHeight;
     const top = this.#top;
-    const first = Math.max(0, Math.floor(top / rowHeight) - OVERSCAN_ROWS);
-    const last = Math.ceil((top + this.#viewportHeight) / rowHeight) + OVERSCAN_ROWS;
+    const firstVisible = Math.min(this.#count, Math.floor(top / rowHeight));
+    const endVisible = Math.min(this.#count, Math.ceil((top + this.#viewportHeight) / rowHeight));
+    this.#beforeRender?.(firstVisible, endVisible);
+    const first = Math.max(0, firstVisible - OVERSCAN_ROWS);
     const rows: HTMLElement[] = [];
-    for (let index = first; index < Math.min(this.#count, last); index++) {
+    for (let index = first; index < Math.min(this.#count, endVisible + OVERSCAN_ROWS); index++) {
       const row = this.#renderRow(index);
       setAttributes(row, { id: `${container.id}-${index}`, "data-index": index });
       rows.push(row);
@@ -181,6 +194,24 @@ export function createGridHeader(columns: readonly GridColumn<never>[]): HTMLEle
   });
   const row = createElement("div", { class: "line", role: "row", "aria-rowindex": 1 }, ...cells);
   return createElement("div", { class: "grid-header", role: "rowgroup" }, row);
+}
+
+/** Makes the columns that have a `key` sortable, in a header from {@linkcode createGridHeader}. */
+export function addSortButtons<Key extends string>(
+  header: HTMLElement,
+  columns: readonly GridColumn<never, Key>[],
+  onSort: (sort: Sort<Key> | null) => unknown,
+): SortButtons<Key> {
+  const cells = header.querySelectorAll<HTMLElement>("[role=columnheader]");
+  const headings = columns.flatMap(({ key }, i) => {
+    const cell = cells[i]!;
+    return key ? [{ cell, column: key, isNumeric: cell.classList.contains("number") }] : [];
+  });
+  // Enter on a heading must not also activate the selected row.
+  header.addEventListener("keydown", (event) => {
+    if (event.key === "Enter") event.stopPropagation();
+  });
+  return new SortButtons(headings, onSort);
 }
 
 /** Creates a row of a grid. Its cells are empty while `row` is still loading. */

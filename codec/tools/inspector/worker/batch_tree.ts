@@ -17,7 +17,8 @@ import { findFieldDoc, formatScalar, getRecordTypeName, previewBytes } from "./f
 import type { LazyChildren, NodeSpec } from "./tree.ts";
 
 type AnyBatch = RecordBatch | LogBatchEvent;
-type AnyRecord = Omit<LogRecordEvent, "kind" | "id" | "batch">;
+/** A record of a message or of a log segment. */
+export type AnyRecord = Omit<LogRecordEvent, "kind" | "id" | "batch">;
 
 /** The last millisecond of the year 9999. */
 const MAX_DATE_MS = 253_402_300_799_999n;
@@ -144,6 +145,7 @@ export function createRecordNode(label: string, record: AnyRecord): NodeSpec {
   return {
     ...createValueNode(fields, [], findDoc, typeName === undefined ? formatPayload : previewBytes),
     label,
+    record,
     type: "record",
     value: typeName === undefined ? `offset ${offset}` : `offset ${offset}, ${typeName}`,
     severity: issues.length > 0 ? "error" : "normal",
@@ -184,6 +186,7 @@ export function createValueNode(
   return { ...node, value: needsQuotes ? JSON.stringify(value) : formatScalar(node.label, value) };
 }
 
-function formatTimestamp(ms: bigint): string {
+/** Returns a timestamp in ISO 8601 format, or as a number if it is not a valid date. */
+export function formatTimestamp(ms: bigint): string {
   return ms < 0n || ms > MAX_DATE_MS ? `${ms}` : new Date(Number(ms)).toISOString();
 }

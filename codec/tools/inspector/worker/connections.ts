@@ -4,16 +4,10 @@ import type { ExportConnectionOptions } from "../../../analysis/export/pcapng.ts
 import { CONNECTION_STATES } from "../../../analysis/text/event_formatter.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import { formatEndpoint } from "../../../capture/format.ts";
-import type { CaptureTime, TcpEndpoint } from "../../../capture/packet.ts";
-import { elapsedMs } from "../../../capture/time.ts";
-import type { ConnectionRow, Timeline, TimelineRequest } from "../protocol.ts";
-import { ABSENT } from "./columns.ts";
-import type { EventIndex } from "./event_index.ts";
-import { formatFrameTitle } from "./rows.ts";
+import type { TcpEndpoint } from "../../../capture/packet.ts";
+import type { ConnectionRow } from "../protocol.ts";
 
 const MAX_CONNECTIONS = 100_000;
-/** More bars than this would be narrower than a pixel. */
-const MAX_TIMELINE_REQUESTS = 2_000;
 
 class ConnectionTotals {
   client: TcpEndpoint | undefined;
@@ -81,35 +75,4 @@ export class ConnectionTracker {
       server: totals.server ? formatEndpoint(totals.server) : "",
     }));
   }
-}
-
-/** Returns the timeline of a connection. It is empty if the source has no timestamps. */
-export function buildTimeline(index: EventIndex, connection: number): Timeline {
-  const { columns } = index;
-  const requests: TimelineRequest[] = [];
-  const trackEndsMs: number[] = [];
-  let origin: CaptureTime | undefined;
-  let omitted = 0;
-  for (let row = 0; row < index.length; row++) {
-    if (columns.connection.get(row) !== connection) continue;
-    const time = index.getTime(row);
-    const isRequest = index.isFrame(row) && index.getDirection(row) === "request";
-    if (!time || !isRequest || index.isNested(row)) continue;
-    if (requests.length === MAX_TIMELINE_REQUESTS) {
-      omitted++;
-      continue;
-    }
-    origin ??= time;
-    const responseRow = columns.pairedRow.get(row);
-    const responseTime = responseRow === ABSENT ? undefined : index.getTime(responseRow);
-    const startMs = elapsedMs(origin, time);
-    const endMs = responseTime ? elapsedMs(origin, responseTime) : null;
-    const freeTrack = trackEndsMs.findIndex((trackEndMs) => trackEndMs <= startMs);
-    const track = freeTrack < 0 ? trackEndsMs.length : freeTrack;
-    trackEndsMs[track] = endMs ?? startMs;
-    const title = formatFrameTitle(index, row);
-    requests.push({ id: columns.id.get(row), title, startMs, endMs, track });
-  }
-  const durationMs = Math.max(0, ...requests.map(({ startMs, endMs }) => endMs ?? startMs));
-  return { durationMs, requests, omitted };
 }

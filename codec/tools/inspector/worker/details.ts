@@ -1,6 +1,6 @@
 // Builds the details pane, the field tree and the byte annotations for the selected event.
 
-import type { FrameEvent } from "../../../analysis/event_fields.ts";
+import { findErrors, type FrameEvent } from "../../../analysis/event_fields.ts";
 import { EventFormatter } from "../../../analysis/text/event_formatter.ts";
 import { describeMasking } from "../../../analysis/text/masking.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
@@ -8,15 +8,16 @@ import type { FrameFlag, UndecodableEvent } from "../../../capture/event.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findApi } from "../../../protocol/frame/headers.ts";
 import { formatPath } from "../../../protocol/wire/errors.ts";
-import type { EventDetails, Notice } from "../protocol.ts";
+import type { EventDetails, FieldMatch, Notice } from "../protocol.ts";
 import { createBatchNode, createRecordNode, getBatchHeaderSize } from "./batch_tree.ts";
 import { ABSENT } from "./columns.ts";
 import type { EventIndex } from "./event_index.ts";
 import type { DecodedBatch, DecodedFrame, EventReader } from "./event_reader.ts";
 import { buildSpanTree, findBodyCodec } from "./frame_trace.ts";
+import { listRecords, type LocatedRecord } from "./records.ts";
 import { formatLatency, formatRow } from "./rows.ts";
-import type { ByteAnnotations } from "./span_tree.ts";
-import { LazyTree } from "./tree.ts";
+import type { ByteAnnotations, SpanTree } from "./span_tree.ts";
+import { LazyTree, type NodeSpec } from "./tree.ts";
 
 /** The selected event. The worker keeps it until another one is selected. */
 export interface DecodedEvent {
@@ -24,6 +25,7 @@ export interface DecodedEvent {
   readonly tree: LazyTree;
   readonly bytes: Uint8Array;
   readonly annotations: ByteAnnotations;
+  readonly records: readonly LocatedRecord[];
 }
 
 /** If a body has at most this many fields and only one can be expanded, it starts expanded. */
@@ -78,7 +80,9 @@ function describeFrame(
   if (event.kind === "undecodable" && otherVersion === undefined) {
     notices.push(describeFailure(event) ?? { severity: "error", text: notes });
   }
-  const tree = new LazyTree(spanTree.getRoots());
+  const failure = createFailureNode(notices, bytes.length);
+  const tree = new LazyTree([...spanTree.getRoots(), ...failure ? [failure] : []]);
+  const records = otherVersion === undefined ? listRecords(event) : [];
   const codec = findBodyCodec(event);
   const isDecrypted = index.decryptedConnections.has(columns.connection.get(row));
   const extents = isDecrypted ? [] : index.getExtents(row);
@@ -110,13 +114,39 @@ function describeFrame(
     },
     roots: tree.roots,
     expanded: listInitiallyExpanded(tree),
+    errorField: failure ? findFailure(tree) : findErrorCode(event, spanTree, tree),
+    recordCount: records.length,
     // The first line of the CLI's output repeats the row, so it is dropped.
     failureReport: event.kind === "undecodable"
       ? new EventFormatter({ details: "all", width: 100 }).format(withoutHint).slice(1).join("\n")
       : undefined,
     isFrame: true,
   };
-  return { details, tree, bytes, annotations: spanTree };
+  return { details, tree, bytes, annotations: spanTree, records };
+}
+
+/** The field that cannot be decoded may have no bytes and so no span. This node stands for it. */
+function createFailureNode(notices: readonly Notice[], length: number): NodeSpec | undefined {
+  const { offset, text = "" } = notices.find(({ offset }) => offset !== undefined) ?? {};
+  if (offset === undefined) return undefined;
+  const range = { start: offset, end: Math.max(offset, Math.min(offset + 1, length)) };
+  return { label: "✗", value: text, severity: "error", range };
+}
+
+/** Returns the failure node, which is the last root, and opens the fields that lead up to it. */
+function findFailure(tree: LazyTree): FieldMatch {
+  const { id, range, value } = tree.roots.at(-1)!;
+  const bodyEnd = tree.roots.at(-2)?.range?.end ?? 0;
+  const { ancestors } = tree.findField(Math.min(range!.start, bodyEnd - 1));
+  return { nodeId: id, ancestors, range: range!, description: value };
+}
+
+/** Returns the first field of a response that holds an error code. */
+function findErrorCode(event: FrameEvent, spans: SpanTree, tree: LazyTree): FieldMatch | undefined {
+  const [error] = event.direction === "response" ? findErrors(event) : [];
+  const offset = error && spans.findOffset(error.path);
+  if (offset === undefined) return undefined;
+  return { ...tree.findField(offset), description: spans.describeByte(offset) };
 }
 
 function createReference(index: EventIndex, row: number, label: string) {
@@ -209,9 +239,10 @@ function describeLogEvent(
     fileOffset: index.columns.position.get(batchRow),
     roots: tree.roots,
     expanded: [tree.roots[0]!.id],
+    recordCount: records.length,
     isFrame: false,
   };
-  return { details, tree, bytes, annotations };
+  return { details, tree, bytes, annotations, records: records.map((record) => ({ record })) };
 }
 
 function describeWithoutBytes(index: EventIndex, row: number, notice: Notice): DecodedEvent {
@@ -225,10 +256,12 @@ function describeWithoutBytes(index: EventIndex, row: number, notice: Notice): D
       byteLength: 0,
       roots: [],
       expanded: [],
+      recordCount: 0,
       isFrame: false,
     },
     tree: new LazyTree([]),
     bytes: new Uint8Array(0),
+    records: [],
     annotations: {
       classifyByte: () => ({ role: undefined, isRedacted: false }),
       describeByte: () => "",

@@ -1,7 +1,12 @@
 // The index of a source. It has one row per event, with enough data to list and filter the events
 // and to find their bytes in the file again.
 
-import { findErrors, type FrameEvent, getThrottleTimeMs } from "../../../analysis/event_fields.ts";
+import {
+  findErrors,
+  type FrameEvent,
+  getFrameBody,
+  getThrottleTimeMs,
+} from "../../../analysis/event_fields.ts";
 import { describeFrame } from "../../../analysis/text/frames.ts";
 import { findShape } from "../../../analysis/text/layout.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
@@ -17,6 +22,7 @@ import type {
 } from "../../../capture/event.ts";
 import { getUnmaskedFrame } from "../../../capture/kafka/redaction.ts";
 import type { CaptureTime } from "../../../capture/packet.ts";
+import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { ABSENT, Float64Column, Int32Column, Int8Column } from "./columns.ts";
 import { getRecordTypeName } from "./format.ts";
 import { TextColumn } from "./text_column.ts";
@@ -65,6 +71,8 @@ export const RowFlag = {
   CONTROL_BATCH: 1 << 19,
   /** A valid NoOpRecord, or a valid batch that contains nothing else. */
   NO_OP: 1 << 20,
+  /** A Produce request whose `acks` is 0 or was not decoded. */
+  EXPECTS_NO_RESPONSE: 1 << 21,
 } as const;
 
 /** The events that are rare and small enough to be stored as objects. */
@@ -272,6 +280,8 @@ export class EventIndex {
     for (const flag of event.flags) flags |= 1 << FRAME_FLAGS.indexOf(flag);
     if (event.kind === "undecodable") columns.reason.set(row, REASONS.indexOf(event.reason));
     else flags |= this.#addMessage(event);
+    const isProduce = event.direction === "request" && event.apiKey === ApiKey.Produce;
+    if (isProduce && !getFrameBody(event)?.["acks"]) flags |= RowFlag.EXPECTS_NO_RESPONSE;
     columns.flags.set(row, flags);
 
     if (event.direction === "response") columns.firstErrorCode.set(row, findErrors(event)[0]?.code);

@@ -54,10 +54,15 @@ export class RowList {
     if (isComplete) this.#endRun(end);
   }
 
-  /** Returns a list in which the run at `position` is expanded. Call `update` to fill it. */
-  withExpandedRun(position: number): RowList {
+  /** Returns a list in which the run that starts at `row` is expanded. Call `update` to fill it. */
+  withExpandedRun(row: number): RowList {
+    return new RowList(this.#index, new Set([...this.#expandedRuns, row]));
+  }
+
+  /** Returns the row at a position. For a collapsed run, this is its first row. */
+  getRow(position: number): number {
     const entry = this.#getEntry(position);
-    return entry < 0 ? new RowList(this.#index, new Set([...this.#expandedRuns, ~entry])) : this;
+    return entry < 0 ? ~entry : entry;
   }
 
   /** Returns up to `count` formatted rows, starting at `position`. */
@@ -77,8 +82,7 @@ export class RowList {
     let high = this.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const entry = this.#getEntry(middle);
-      if ((entry < 0 ? ~entry : entry) <= row) low = middle + 1;
+      if (this.getRow(middle) <= row) low = middle + 1;
       else high = middle;
     }
     return low - 1;

@@ -27,7 +27,7 @@ export function formatRow(index: EventIndex, row: number): EventRow {
   const common: EventRow = {
     id: index.columns.id.get(row),
     kind,
-    time: formatTime(index, row),
+    time: getListedTime(index, row)?.toFixed(kind === "batch" || kind === "record" ? 0 : 6) ?? "",
     connection: connection === ABSENT ? "" : `${connection}`,
     direction: index.getDirection(row),
     title: kind,
@@ -76,15 +76,15 @@ export function formatLatency({ columns }: EventIndex, row: number): string {
 }
 
 /** Returns the seconds since the first packet or, in a log segment, the offset. */
-function formatTime(index: EventIndex, row: number): string {
+export function getListedTime(index: EventIndex, row: number): number | undefined {
   const kind = index.getKind(row);
-  if (kind === "batch" || kind === "record") return `${index.columns.logOffset.get(row)}`;
+  if (kind === "batch" || kind === "record") return index.columns.logOffset.get(row);
   const time = index.getTime(row);
   const { startTime } = index;
-  if (!time || !startTime) return "";
+  if (!time || !startTime) return undefined;
   const micros = (time.seconds - startTime.seconds) * 1e6 +
     Math.floor((time.nanoseconds - startTime.nanoseconds) / 1_000);
-  return (micros / 1e6).toFixed(6);
+  return micros / 1e6;
 }
 
 function describeFrame(index: EventIndex, row: number): Partial<EventRow> {

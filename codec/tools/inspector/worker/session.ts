@@ -5,10 +5,12 @@ import { explainEmptyCapture, explainEmptyFilter } from "../../../analysis/summa
 import { Summary } from "../../../analysis/summary/summary.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
 import { KeyLog } from "../../../capture/tls/key_log.ts";
+import { elapsedMsIfKnown } from "../../../capture/time.ts";
 import type {
   AnnotatedByte,
   CanarySettings,
   ConnectionRow,
+  EventColumn,
   EventDetails,
   EventRow,
   ExportedFile,
@@ -19,12 +21,15 @@ import type {
   PodsReport,
   Progress,
   ReadOptions,
+  RecordContents,
   SessionApi,
   SummaryReport,
-  Timeline,
+  WaterfallRow,
+  WaterfallTotals,
 } from "../protocol.ts";
+import type { Sort } from "../sort.ts";
 import { buildActivity } from "./activity.ts";
-import { buildTimeline, ConnectionTracker } from "./connections.ts";
+import { ConnectionTracker } from "./connections.ts";
 import { type DecodedEvent, decodeEvent } from "./details.ts";
 import { EventIndex } from "./event_index.ts";
 import { EventReader } from "./event_reader.ts";
@@ -33,7 +38,9 @@ import { filterIndex, suggestEventFilters, suggestFieldFilters } from "./filter.
 import { describeError } from "./format.ts";
 import { buildGroupsReport } from "./groups.ts";
 import { buildPodsReport, type ClusterScan, scanClusters } from "./pods.ts";
+import { describeRecord } from "./records.ts";
 import { RowList } from "./row_list.ts";
+import { SortedRows } from "./sorted_rows.ts";
 import {
   decodeSource,
   getSourceSize,
@@ -44,6 +51,7 @@ import {
 } from "./source.ts";
 import { buildSummaryReport } from "./summary.ts";
 import { ExtendedFile } from "./tls.ts";
+import { Waterfall } from "./waterfall.ts";
 
 const PROGRESS_INTERVAL_MS = 120;
 const EVENTS_PER_PROGRESS_CHECK = 4_096;
@@ -69,6 +77,10 @@ export class Session implements SessionApi {
   #filter = "";
   /** Incremented to abort the filter that is being evaluated. */
   #filterRun = 0;
+  #sort: Sort<EventColumn> | null = null;
+  /** Created on demand, and discarded when the rows change. */
+  #sortedRows: SortedRows | undefined;
+  #waterfall: Waterfall | undefined;
   #selected: DecodedEvent | undefined;
   #clusters: Promise<ClusterScan> | undefined;
   #phase: Progress["phase"] = "reading";
@@ -141,6 +153,11 @@ export class Session implements SessionApi {
     this.#invalidateRows();
   }
 
+  setSort(sort: Sort<EventColumn> | null): void {
+    this.#sort = sort;
+    this.#invalidateRows();
+  }
+
   getRows(position: number, count: number): EventRow[] {
     return this.#rows.slice(position, count);
   }
@@ -152,7 +169,7 @@ export class Session implements SessionApi {
 
   expandRun(position: number): void {
     if (this.#filteredRows) return; // A filtered list has no collapsed runs.
-    this.#allRows = this.#allRows.withExpandedRun(position);
+    this.#allRows = this.#allRows.withExpandedRun(this.#rows.getRow(position));
     this.#invalidateRows();
   }
 
@@ -185,6 +202,24 @@ export class Session implements SessionApi {
     );
   }
 
+  findRecord(nodeId: number | null): number {
+    if (!this.#selected) throw new Error("No event is selected.");
+    const { tree, records } = this.#selected;
+    // The first root of a record's event is the record itself.
+    const wanted = tree.getSpec(nodeId ?? -1)?.record ?? tree.getSpec(0)?.record;
+    return Math.max(0, records.findIndex(({ record }) => record === wanted));
+  }
+
+  getRecord(index: number): RecordContents {
+    const record = this.#selected?.records[index];
+    if (!record) throw new Error(`The selected event has no record ${index + 1}.`);
+    return describeRecord(record, this.#options.showRecords);
+  }
+
+  showRecords(): void {
+    this.#options = { ...this.#options, showRecords: true };
+  }
+
   suggestFilters(id: number, nodeId?: number): string[] {
     const field = nodeId === undefined ? undefined : this.#selected?.tree.getSpec(nodeId);
     return field?.path
@@ -209,8 +244,14 @@ export class Session implements SessionApi {
     return this.#connections.list();
   }
 
-  getTimeline(connection: number): Timeline {
-    return buildTimeline(this.#index, connection);
+  getWaterfall(connection: number): WaterfallTotals {
+    const endMs = elapsedMsIfKnown(this.#index.startTime, this.#summary?.read().to) ?? 0;
+    this.#waterfall = new Waterfall(this.#index, connection, endMs);
+    return this.#waterfall.getTotals();
+  }
+
+  getWaterfallRows(position: number, count: number): WaterfallRow[] {
+    return this.#waterfall?.slice(position, count) ?? [];
   }
 
   getOverview(): Overview {
@@ -249,8 +290,12 @@ export class Session implements SessionApi {
     return buildPodsReport(await this.#clusters, canary);
   }
 
-  get #rows(): RowList {
-    return this.#filteredRows ?? this.#allRows;
+  get #rows(): RowList | SortedRows {
+    const rows = this.#filteredRows ?? this.#allRows;
+    if (!this.#sort) return rows;
+    const isGrowing = this.#phase === "reading" || this.#phase === "filtering";
+    if (isGrowing) return new RowList(this.#index);
+    return this.#sortedRows ??= new SortedRows(this.#index, rows, this.#sort);
   }
 
   #getRow(id: number): number {
@@ -351,6 +396,7 @@ export class Session implements SessionApi {
   }
 
   #invalidateRows(): void {
+    this.#sortedRows = undefined;
     this.#generation = ++lastGeneration;
     this.#report();
   }

@@ -1,10 +1,11 @@
 // Builds the field tree of a frame from the spans of its trace, so every node has a byte range.
 
+import { isErrorCodeField } from "../../../analysis/event_fields.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
 import { ASTERISK, formatMask } from "../../../capture/kafka/redaction.ts";
 import { findFieldSpans, findSpanAt } from "../../../protocol/inspect/find_spans.ts";
 import type { Span } from "../../../protocol/inspect/span.ts";
-import { formatPath } from "../../../protocol/wire/errors.ts";
+import { formatPath, type Path } from "../../../protocol/wire/errors.ts";
 import type { AnnotatedByte } from "../protocol.ts";
 import type { FieldOverrides } from "./field_overrides.ts";
 import { findFieldDoc, formatScalar, previewBytes } from "./format.ts";
@@ -85,6 +86,14 @@ export class SpanTree implements ByteAnnotations {
     return [{ label: "length", type: "int32", value: `${prefix.value}`, range }, ...parts];
   }
 
+  /** Returns the offset of a field of the body, unless the trace omits it. */
+  findOffset(path: Path): number | undefined {
+    return this.#frame.spans.find((span) =>
+      span.part === "body" && span.path.length === path.length &&
+      span.path.every((step, i) => step === path[i])
+    )?.start;
+  }
+
   classifyByte(offset: number): Omit<AnnotatedByte, "value"> {
     const span = findSpanAt(this.#frame.spans, offset);
     const isInField = span && !(span.part === "frame" && span.role === "field");
@@ -122,7 +131,7 @@ export class SpanTree implements ByteAnnotations {
 
   #createNode(i: number): NodeSpec {
     const { spans, batches, schemaNames } = this.#frame;
-    const { start, end, path, type, part } = spans[i]!;
+    const { start, end, path, type, part, value } = spans[i]!;
     const name = path.at(-1) ?? part;
     const isBodyField = part === "body" && path.length > 0;
     const count = this.#childCount[i]!;
@@ -135,6 +144,7 @@ export class SpanTree implements ByteAnnotations {
       range: { start, end },
       path: isBodyField ? path : undefined,
       doc: findFieldDoc(schemaNames[part], path),
+      severity: value && isErrorCodeField(`${name}`) ? "error" : "normal",
       isEmpty: type === "tagged fields" && count === 0,
       children: (isBodyField ? batches.get(formatPath(path)) : undefined) ?? { count, get },
       ...isBodyField && this.#frame.overrides?.(path),

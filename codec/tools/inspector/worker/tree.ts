@@ -15,6 +15,8 @@ export interface NodeSpec {
   readonly doc?: string;
   readonly severity?: Severity;
   readonly isEmpty?: boolean;
+  /** The record that the node represents. Its descendants inherit it. */
+  readonly record?: object | undefined;
   readonly children?: LazyChildren;
 }
 
@@ -43,11 +45,14 @@ export class LazyTree {
   }
 
   getChildren(id: number): readonly FieldNode[] {
-    const children = this.#specs[id]?.children;
+    const { children, record } = this.#specs[id] ?? {};
     if (!children) return [];
     if (!this.#children.has(id)) {
       const { count, get } = groupChildren(children, 0, children.count);
-      this.#children.set(id, Array.from({ length: count }, (_, i) => this.#add(get(i))));
+      this.#children.set(
+        id,
+        Array.from({ length: count }, (_, i) => this.#add({ record, ...get(i) })),
+      );
     }
     return this.#children.get(id)!;
   }
@@ -80,6 +85,7 @@ export class LazyTree {
       doc,
       severity,
       isEmpty,
+      isInRecord: spec.record !== undefined,
     };
   }
 }

@@ -1,0 +1,53 @@
+// The records of the selected event, for the record viewer.
+
+import type { FrameEvent } from "../../../analysis/event_fields.ts";
+import { formatName, formatString } from "../../../analysis/text/strings.ts";
+import type { RecordContents, RecordPart } from "../protocol.ts";
+import { type AnyRecord, formatTimestamp } from "./batch_tree.ts";
+
+/** The viewer creates elements for each header. The field tree lists all of them. */
+const MAX_HEADERS = 100;
+
+/** A record and, if known, its partition, such as `orders-0`. */
+export interface LocatedRecord {
+  readonly record: AnyRecord;
+  readonly partition?: string | undefined;
+}
+
+/** Returns the records in all batches of a frame. */
+export function listRecords(event: FrameEvent): LocatedRecord[] {
+  const sets = event.kind === "message" ? event.records ?? [] : [];
+  return sets.flatMap(({ topic, partition, batches }) => {
+    const name = topic === undefined ? undefined : `${formatName(topic)}-${partition ?? "?"}`;
+    return batches.flatMap(({ records = [] }) =>
+      records.map((record) => ({ record, partition: name }))
+    );
+  });
+}
+
+/** Returns the key, value and headers of a record, as far as redaction has left them. */
+export function describeRecord(
+  { record, partition }: LocatedRecord,
+  showsRecords: boolean,
+): RecordContents {
+  const { key, value, headers, offset, time } = record;
+  // Posting a view would copy the whole buffer, with the other records and any secrets in it.
+  const createPart = (label: string, data: RecordPart["data"]): RecordPart => ({
+    label,
+    data: data instanceof Uint8Array ? new Uint8Array(data) : data,
+  });
+  const parts = [
+    createPart("Key", key),
+    createPart("Value", value),
+    ...headers.slice(0, MAX_HEADERS)
+      .map((header) => createPart(`Header ${formatString(header.key)}`, header.value)),
+  ];
+  const isMasked = parts.some(({ data }) => typeof data === "string");
+  return {
+    description: [partition, `offset ${offset}`, time >= 0n && formatTimestamp(time)]
+      .filter(Boolean).join(" · "),
+    parts,
+    omittedHeaders: Math.max(0, headers.length - MAX_HEADERS),
+    maskedAs: !isMasked ? undefined : showsRecords ? "secret" : "contents",
+  };
+}

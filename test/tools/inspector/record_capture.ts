@@ -1,0 +1,28 @@
+import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
+import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
+import { conversation, pcapFile } from "../../support/capture_writer.ts";
+import { request } from "../cli/frames.ts";
+import { utf8 } from "../cli/run_cli.ts";
+
+/** A value whose ID a JavaScript number cannot hold. */
+export const ORDER_JSON = `{"id":9007199254740993,"note":"${"long ".repeat(300)}end","tags":["a"]}`;
+
+/** Returns a Produce request for partition 0 of `orders`. */
+export function createProduceRequest(id: number, acks: number, records: Uint8Array | null) {
+  const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
+  return request(ApiKey.Produce, 9, id, { acks, topicData });
+}
+
+/** Returns a capture whose event 2 has a gzip batch with a JSON value, a binary one and a null. */
+export async function createRecordCapture(): Promise<Uint8Array> {
+  const headers = [{ key: "trace-id", value: utf8("abc") }];
+  const batch = await encodeBatch({
+    codec: "gzip",
+    records: [
+      { key: utf8("order-1"), value: utf8(ORDER_JSON), headers },
+      { key: null, value: Uint8Array.of(0, 0, 0, 0, 7, ...new Uint8Array(40).fill(0xfe)) },
+      { key: utf8("order-1"), value: null },
+    ].map((record) => ({ ...record, timestamp: 1_700_000_000_000n })),
+  });
+  return pcapFile(conversation({ requests: [createProduceRequest(1, 0, batch)] }));
+}
