@@ -273,7 +273,7 @@ describe("decodeCapture with log segments", () => {
     expect(events[3]).toMatchObject({ crcOk: false, issues: [{ error: { reason: "corrupt" } }] });
   });
 
-  it("returns the type, version and bytes of an unknown metadata record", async () => {
+  it("returns the type and version of an unknown metadata record, and masks its bytes", async () => {
     const topic = encodeMetadataRecord(TopicRecordCodec, { name: "foo", topicId: topicId(0) }, 0);
     const unknown = Uint8Array.of(1, 99, 3, 7, 7);
     const values = [topic, unknown].map((value) => ({ timestamp: 1n, value }));
@@ -290,7 +290,7 @@ describe("decodeCapture with log segments", () => {
       { control: { name: "SNAPSHOT_HEADER" } },
       { metadata: { name: "TopicRecord", data: { name: "foo" } } },
       {
-        metadata: { type: 99, version: 3, body: Uint8Array.of(7, 7) },
+        metadata: { type: 99, version: 3, body: new TextEncoder().encode("**") },
         issues: [{ path: ["value", "type"] }],
       },
       { control: { name: "SNAPSHOT_FOOTER" } },

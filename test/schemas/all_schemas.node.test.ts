@@ -168,6 +168,8 @@ describe("the schemas", () => {
       "IncrementalAlterConfigsRequest.Resources.Configs.Value",
       "DescribeConfigsResponse.Results.Configs.Value when Results.Configs.IsSensitive",
       "DescribeConfigsResponse.Results.Configs.Synonyms.Value when Results.Configs.IsSensitive",
+      "CreateTopicsRequest.Topics.Configs.Value",
+      "CreateTopicsResponse.Topics.Configs.Value when Topics.Configs.IsSensitive",
       "EnvelopeRequest.RequestData",
       "EnvelopeResponse.ResponseData",
       "PushTelemetryRequest.Metrics",

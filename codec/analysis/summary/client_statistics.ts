@@ -2,7 +2,7 @@ import { type FrameEvent, getClientSoftware } from "../event_fields.ts";
 import { getRequestVersion, isRemovedVersion } from "./api_statistics.ts";
 import type { SupportedVersions, VersionRange } from "./broker_versions.ts";
 import type { MemoryBudget } from "./counting.ts";
-import { TrafficStatistics } from "./traffic_statistics.ts";
+import type { TrafficStatistics } from "./traffic_statistics.ts";
 import type { ClientApiUsage, ClientSummary } from "./types.ts";
 
 const MAX_ADDRESSES = 20;

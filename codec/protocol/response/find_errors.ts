@@ -115,7 +115,10 @@ function findSubject(structs: readonly Struct[]): Subject {
     for (const [property, fields] of Object.entries(SUBJECT_FIELDS)) {
       for (const field of fields) {
         const value = field === "entity" ? formatQuotaEntity(struct[field]) : struct[field];
-        if (typeof value !== (property === "partition" ? "number" : "string")) continue;
+        const hasType = property === "partition"
+          ? typeof value === "number"
+          : typeof value === "string";
+        if (!hasType) continue;
         if (value !== "" && value !== ZERO_UUID) subject[property] = value;
       }
     }

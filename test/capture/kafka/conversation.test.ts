@@ -168,17 +168,21 @@ describe("The warning about requests without a response", () => {
     ]);
   });
 
-  it("explains that the ports were reused or the connection was evicted", async () => {
+  it("explains that the ports were reused", async () => {
     const prefix = "1700002000 No response after 2000.000 s to Metadata v12 (correlation ID 1). ";
     const limits = { idleMs: 1e9 };
     const reused = appendLatePacket(silent, { address: "10.0.0.1", port: 40_000 });
     expect(await collectUnanswered(reused, { limits })).toEqual([
       `${prefix}The connection was replaced by a new one with the same ports`,
     ]);
-    expect(
-      await collectUnanswered(appendLatePacket(silent), { limits: { ...limits, connections: 1 } }),
-    )
-      .toEqual([`${prefix}The connection was evicted (limits.connections)`]);
+  });
+
+  it("is not emitted for a connection that was evicted, whose response may still come", async () => {
+    const limits = { idleMs: 1e9, connections: 1 };
+    const events = await decodeAll(appendLatePacket(silent), { limits });
+    expect(events.filter(({ kind }) => kind === "warning")).toMatchObject([
+      { code: "responses-missing", text: expect.stringContaining("limits.connections") },
+    ]);
   });
 
   it("has the same waiting time as the summary", async () => {
