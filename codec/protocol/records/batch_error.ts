@@ -11,7 +11,10 @@ export function batchError(
   { offset, baseOffset, lastOffset }: BatchLocation,
   details: Omit<DecodeErrorDetails, "subject"> & { readonly problem: string },
 ): DecodeError {
-  const location = `batch at byte ${offset}, offsets ${baseOffset} to ${lastOffset}`;
+  // After a corrupt length, the "header" is part of a record, whose bytes must not be printed.
+  const isOffset = Number.isSafeInteger(Number(baseOffset));
+  const offsets = isOffset ? `, offsets ${baseOffset} to ${lastOffset}` : "";
+  const location = `batch at byte ${offset}${offsets}`;
   const problem = `${details.problem} (${location})`;
   return new DecodeError({ ...details, subject: "Batch", problem });
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ApiKey, ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { framed, heartbeatRequest } from "../../capture/support/frames.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { concat, request, response } from "./frames.ts";
@@ -56,4 +57,17 @@ it("kafka-wire decode does not take a long SASL token for a client ID", async ()
   const { out } = await runCli(["decode", "--ndjson", "a"], { a });
   expect(out).toContain("invalid-header");
   expect(out).not.toContain("secret");
+});
+
+it("kafka-wire decode does not print a record as the offset of a corrupt batch", async () => {
+  const value = utf8("s".repeat(200));
+  const valid = encodePlainBatch({ records: [{ timestamp: 1n, value }] });
+  const records = valid.slice();
+  new DataView(records.buffer).setInt32(8, 80); // The length of the batch.
+  const topicData = [{ name: "t", partitionData: [{ records }] }];
+  for (const a of [request(ApiKey.Produce, 7, 1, { topicData }), concat(valid, value)]) {
+    const { out, err } = await runCli(["decode", "--ndjson", "a"], { a });
+    expect(out).toContain("Batch.magic");
+    expect(out + err).not.toContain(`${new DataView(value.buffer).getBigInt64(0)}`);
+  }
 });
