@@ -17,8 +17,8 @@ export { type FilterField, filterFields, filterKeywords } from "./filter/fields.
 export { type FilterOptions, parseFilter } from "./filter/filter.ts";
 export type {
   GroupGeneration,
-  GroupMember,
   GroupSummary,
+  MemberIdentity,
   MembershipChange,
 } from "./groups/types.ts";
 export { formatEventAsJson, NdjsonFormatter } from "./ndjson.ts";

@@ -1,7 +1,7 @@
 // Describes the history of a group in text, for the CLI's summary and the inspector.
 
 import { escapeControls, formatFirst, formatString } from "../text/strings.ts";
-import type { GroupGeneration, GroupMember, GroupSummary } from "./types.ts";
+import type { GroupGeneration, GroupSummary, MemberIdentity } from "./types.ts";
 
 const MAX_RANGES = 8;
 const MAX_TOPICS = 4;
@@ -39,7 +39,7 @@ export function describeGroupHistory(group: GroupSummary): GroupHistoryEntry[] {
  * Returns a function that names a member by its instance ID or client ID. If members of one
  * generation share a client ID, it adds the end of the member ID.
  */
-function createMemberNames({ generations }: GroupSummary): (member: GroupMember) => string {
+function createMemberNames({ generations }: GroupSummary): (member: MemberIdentity) => string {
   const shared = new Set<string | undefined>();
   for (const { members } of generations) {
     const seen = new Set<string | undefined>();

@@ -2,7 +2,7 @@ import type { MessageEvent } from "../../capture/event.ts";
 import { limitName } from "../../capture/kafka/resources.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { MemoryBudget } from "../summary/counting.ts";
-import type { GroupGeneration, GroupMember, GroupSummary, MembershipChange } from "./types.ts";
+import type { GroupGeneration, GroupSummary, MemberIdentity, MembershipChange } from "./types.ts";
 
 const MAX_GENERATIONS = 1_000;
 const MAX_CHANGES = 1_000;
@@ -232,7 +232,7 @@ function countEntries(partitions: number): number {
   return 1 + Math.floor(partitions / 8);
 }
 
-function describeMember({ memberId, clientId, instanceId }: Member): GroupMember {
+function describeMember({ memberId, clientId, instanceId }: Member): MemberIdentity {
   return {
     memberId,
     ...(clientId && { clientId: limitName(clientId) }),

@@ -28,7 +28,7 @@ export interface GroupGeneration {
    * The members that were seen in this generation. Members on other hosts appear only if the
    * capture contains the traffic of the coordinator, or of a classic group's leader.
    */
-  readonly members: readonly (GroupMember & {
+  readonly members: readonly (MemberIdentity & {
     /**
      * The partitions that the member was assigned, or absent if the capture does not show them.
      * `topic` is the topic's name if the capture reveals it, and otherwise its ID.
@@ -43,7 +43,7 @@ export interface GroupGeneration {
 }
 
 /** Identifies a member of a group. */
-export interface GroupMember {
+export interface MemberIdentity {
   /** The member ID. */
   readonly memberId: string;
   /** The client ID, if the capture contains a request from this member. */
@@ -53,7 +53,7 @@ export interface GroupMember {
 }
 
 /** Something that a member did, or that happened to it, that starts a rebalance. */
-export interface MembershipChange extends GroupMember {
+export interface MembershipChange extends MemberIdentity {
   /**
    * What happened.
    *
