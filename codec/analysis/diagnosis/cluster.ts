@@ -19,6 +19,14 @@ const MAX_HISTORY = 10_000;
 const IPV4_ADDRESS = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
 const IPV6_ADDRESS = /^\[?([\da-f.]*:[\da-f.:]*)\]?$/i;
 
+/** The APIs that only a controller receives. */
+const CONTROLLER_APIS: ReadonlySet<number | undefined> = new Set([
+  ApiKey.BrokerHeartbeat,
+  ApiKey.BrokerRegistration,
+  ApiKey.Vote,
+  ApiKey.BeginQuorumEpoch,
+]);
+
 /** A broker's address as Metadata or FindCoordinator reports it. */
 export interface Listener {
   readonly nodeId: number;
@@ -49,6 +57,8 @@ export interface LeaderChange extends Moment {
 export class Cluster {
   readonly listeners: Table<string, Listener>;
   readonly leaderChanges: LeaderChange[] = [];
+  /** The partitions that were not with their preferred leader `from` when they first appeared. */
+  readonly earlierChanges: LeaderChange[] = [];
   /** The Metadata responses that no longer listed a broker, which means that it was fenced. */
   readonly removals: (Moment & { readonly nodeId: number })[] = [];
   readonly #budget: MemoryBudget;
@@ -59,6 +69,7 @@ export class Cluster {
   readonly #members: Table<string, { nodeIds: readonly number[] }>;
   /** The node IDs that servers revealed by acting as a leader, a coordinator or the only broker. */
   readonly #nodeIds: Table<string, { nodeId: number }>;
+  readonly #controllers: Table<string, true>;
   readonly #byPort = new Map<number, Listener[]>();
   #partitionCount = 0;
 
@@ -69,6 +80,7 @@ export class Cluster {
     this.#coordinators = new Table(budget, MAX_NAMES);
     this.#members = new Table(budget, 100);
     this.#nodeIds = new Table(budget, 2 * MAX_BROKERS);
+    this.#controllers = new Table(budget, MAX_BROKERS);
   }
 
   /** Returns the partitions of a topic, given its escaped name. */
@@ -98,6 +110,7 @@ export class Cluster {
 
   /** Returns text such as `broker 2 at 10.0.0.2:9092`, with the advertised address if it differs. */
   describe(server: Pick<Server, "name" | "endpoint">): string {
+    if (this.#controllers.has(server.name)) return `controller ${server.name}`;
     const nodeId = this.findNodeId(server);
     if (nodeId === undefined) return `broker ${server.name}`;
     const names = [...this.listeners.values()].filter((listener) => listener.nodeId === nodeId)
@@ -112,6 +125,7 @@ export class Cluster {
   addResponse({ server }: Connection, response: Response): Listener[] {
     const { event, body, errors, request } = response;
     if (body === undefined) return [];
+    if (CONTROLLER_APIS.has(event.apiKey)) this.#controllers.getOrAdd(server.name, () => true);
     if (event.apiKey === ApiKey.Metadata) return this.#addMetadata(server, response);
     if (event.apiKey === ApiKey.FindCoordinator) return this.#addCoordinators(server, response);
     if (errors.length > 0) {
@@ -152,6 +166,11 @@ export class Cluster {
         leaders.add(leaderId);
         if (!known.has(index) && this.#partitionCount++ < MAX_PARTITIONS) {
           known.set(index, { leader: leaderId, epoch: leaderEpoch, replicas: 0 });
+          const [from = leaderId] = replicaNodes;
+          if (from !== leaderId && this.earlierChanges.length < MAX_HISTORY) {
+            const partition = `${topic}-${index}`;
+            this.earlierChanges.push({ id, time, partition, from, to: leaderId });
+          }
         }
         const partition = this.#setLeader(topic, index, leaderId, leaderEpoch, response);
         if (partition) partition.replicas = replicaNodes.length;

@@ -18,6 +18,8 @@ const MIN_SILENCE_SECONDS = 1;
 const MAX_PENDING_PER_CONNECTION = 256;
 /** The maximum number of pending requests and of their batches, on all connections. */
 const MAX_PENDING = 100_000;
+/** A response in more packets than this may have been slow to transfer rather than late. */
+const MAX_RESPONSE_PACKETS = 50;
 
 /** The APIs with which a connection starts. A SASL listener allows no others before the login. */
 export const HANDSHAKE_APIS: ReadonlySet<number | undefined> = new Set([
@@ -253,6 +255,13 @@ export class Traffic {
 /** Returns whether a port is one that Kafka's listeners conventionally use. */
 export function isKafkaPort(port: number): boolean {
   return port % 10_000 >= 9_092 && port % 10_000 <= 9_098;
+}
+
+/** Returns whether the time of a response shows when the broker sent it. */
+export function hasReliableTime({ event }: Response): boolean {
+  // A frame that lost a segment gets the time at which the capture resumed.
+  const isInterrupted = event.kind === "undecodable" && event.reason === "lost-segment";
+  return !isInterrupted && event.packets.length <= MAX_RESPONSE_PACKETS;
 }
 
 /** Returns the silences of a server that overlap a period, including one that has not ended. */

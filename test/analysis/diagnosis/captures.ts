@@ -1,8 +1,22 @@
 import { readRepoFile } from "../../support/read_file.ts";
 
+interface Truth {
+  readonly kind: string;
+  readonly mentions: readonly string[];
+  readonly followedBy?: readonly string[];
+  readonly isInfo?: boolean;
+}
+
+const truth: [string, Truth][] = Object.entries(
+  JSON.parse(new TextDecoder().decode(await readCapture("incidents/truth.json"))),
+);
+
+/** The file names of the staged incidents, and what was staged. */
+export const INCIDENTS = truth.filter(([, { kind }]) => kind !== "healthy");
+
 /** The recordings in which nothing is wrong. */
 export const HEALTHY: readonly string[] = [
-  "incidents/healthy.pcap.gz",
+  ...truth.filter(([, { kind }]) => kind === "healthy").map(([name]) => `incidents/${name}`),
   ...[
     "client-franz.pcap",
     "client-kafka-python-old.pcap",

@@ -50,6 +50,14 @@ describe("Diagnosis of flawed captures", () => {
     });
   }
 
+  it("considers a crash if the capture starts after it and ends before the fencing", async () => {
+    const packets = await readPackets("incidents/killed-with-controller.pcap.gz");
+    const excerpt = pcapFile(packets.slice(packets.length / 4, packets.length / 2));
+    expect(listProblems(await diagnose(excerpt))).toMatchObject([
+      { detail: expect.stringContaining("that the broker has just gone down") },
+    ]);
+  });
+
   for (const name of ["auth-failure.pcap", "leader-killed.pcap.gz", "rebalance-storm.pcap.gz"]) {
     it(`returns well-formed findings for a corrupted ${name}`, async () => {
       const packets = await readPackets(`incidents/${name}`);

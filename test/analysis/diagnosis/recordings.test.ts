@@ -3,22 +3,17 @@ import { Diagnosis, formatDiagnosis } from "../../../codec/analysis/mod.ts";
 import { decodeCapture } from "../../../codec/capture/mod.ts";
 import { findErrors } from "../../../codec/client/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { readRepoFile } from "../../support/read_file.ts";
 import { connectionEvent, request, response } from "../events.ts";
-import { HEALTHY, readCapture } from "./captures.ts";
+import { HEALTHY, INCIDENTS, readCapture } from "./captures.ts";
 import { diagnose, listProblems } from "./scenario.ts";
 
-const truth: Record<string, { kind: string; mentions: string[] }> = JSON.parse(
-  new TextDecoder().decode(await readRepoFile("test/fixtures/captures/incidents/truth.json")),
-);
-
 describe("Diagnosis of recorded incidents", () => {
-  for (const [name, { kind, mentions }] of Object.entries(truth)) {
-    if (kind === "healthy") continue;
-    it(`reports ${kind} and nothing else for ${name}`, async () => {
-      const problems = listProblems(await diagnose(await readCapture(`incidents/${name}`)));
-      expect(problems.map(({ kind }) => kind)).toEqual([kind]);
-      const { title, detail } = problems[0]!;
+  for (const [name, { kind, mentions, followedBy = [], isInfo }] of INCIDENTS) {
+    it(`reports ${kind} for ${name}`, async () => {
+      const findings = (await diagnose(await readCapture(`incidents/${name}`))).read();
+      expect(findings.map(({ kind }) => kind)).toEqual([kind, ...followedBy]);
+      const { severity, title, detail } = findings[0]!;
+      expect(severity === "info").toBe(isInfo ?? false);
       for (const text of mentions) expect(`${title} ${detail}`).toContain(text);
     });
   }

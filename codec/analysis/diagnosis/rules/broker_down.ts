@@ -2,6 +2,7 @@
 // controlled shutdown may never try again, so a broker that closes its connections and disappears
 // from the metadata counts too.
 
+import type { LeaderChange } from "../cluster.ts";
 import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
 import { describeFailures, type Failures, mergeFailures, type Outage } from "../failed_attempts.ts";
 import type { Closure, Observations, Rule } from "../rule.ts";
@@ -146,16 +147,19 @@ export class BrokerDown implements Rule {
     const isInPeriod = ({ time }: Moment) =>
       time >= (after?.time ?? 0) - SHUTDOWN_SECONDS && time <= (until?.time ?? Infinity);
     const removal = cluster.removals.find((entry) => entry.nodeId === nodeId && isInPeriod(entry));
-    const changes = cluster.leaderChanges.filter((entry) =>
-      entry.from === nodeId && isInPeriod(entry)
-    );
+    const isLost = (change: LeaderChange) => change.from === nodeId && isInPeriod(change);
+    const observed = cluster.leaderChanges.filter(isLost);
+    // Clients that were already running request metadata only after the leaders have moved.
+    const changes = observed.length > 0 ? observed : cluster.earlierChanges.filter(isLost);
     for (const moment of [removal, changes[0]]) if (moment) evidence.cite(moment.id);
     const moved = changes.filter(({ to }) => to >= 0)
       .map(({ partition, to }) => `${partition} to broker ${to}`);
     const offline = changes.filter(({ to }) => to < 0).map(({ partition }) => partition);
     return joinSentences(
       removal && `Metadata no longer listed it at ${formatDuration(removal.time)}.`,
-      moved.length > 0 && `Leadership moved: ${new Names(moved)}.`,
+      moved.length > 0 &&
+        `Leadership moved${observed.length > 0 ? "" : ", judging by the preferred leaders"}: ` +
+          `${new Names(moved)}.`,
       offline.length > 0 && `${new Names(offline).after("partition")} had no leader.`,
     );
   }

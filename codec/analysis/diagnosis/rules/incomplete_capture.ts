@@ -4,7 +4,7 @@
 import type { CaptureEvent, CaptureStatistics } from "../../../capture/event.ts";
 import { formatCount } from "../../text/strings.ts";
 import { Evidence, Names } from "../evidence.ts";
-import type { Observations, Rule } from "../rule.ts";
+import type { Closure, Observations, Rule } from "../rule.ts";
 import type { Connection } from "../traffic.ts";
 import type { Finding } from "../types.ts";
 import { joinSentences } from "../wording.ts";
@@ -27,6 +27,8 @@ export class IncompleteCapture implements Rule {
   #tlsAdvice: string | undefined;
   #hasTimes = false;
   #isDamaged = false;
+  /** Whether a server closed a connection instead of responding, so that no response is missing. */
+  #hasRejections = false;
 
   constructor(observations: Observations, statistics: CaptureStatistics | undefined) {
     this.#observations = observations;
@@ -35,6 +37,10 @@ export class IncompleteCapture implements Rule {
 
   onEvent(event: CaptureEvent, time: number, connection: Connection | undefined): void {
     const counts = this.#counts;
+    this.#hasRejections ||= event.kind === "warning"
+      ? event.code === "tls-required"
+      : event.kind === "connection" && connection !== undefined &&
+        event.tls?.reason === "no-server-hello";
     if (event.kind === "message" || event.kind === "undecodable") {
       this.#frames[event.direction]++;
       this.#hasTimes ||= event.time !== undefined;
@@ -59,7 +65,8 @@ export class IncompleteCapture implements Rule {
     this.#evidence.add({ id: event.id, time });
   }
 
-  onClose(connection: Connection): void {
+  onClose(connection: Connection, { closedBy }: Closure): void {
+    this.#hasRejections ||= closedBy === "server" && connection.requests > 0;
     if (isOneWay(connection)) this.#counts.oneWay++;
   }
 
@@ -85,14 +92,15 @@ export class IncompleteCapture implements Rule {
     const unread = (skipped?.unsupportedLinkPackets ?? 0) + (skipped?.unreadablePackets ?? 0);
     const oneWay = this.#counts.oneWay + [...traffic.connections].filter(isOneWay).length;
     const isEmpty = requests + responses === 0;
-    const lacksDirection = !isEmpty && (requests === 0 || responses === 0);
+    const lacksDirection = !isEmpty &&
+      (requests === 0 || (responses === 0 && !this.#hasRejections));
     const unreachable = new Names(attempts.listUnreachable().map(({ name }) => name));
     const bothWays = "Capture both directions, with a filter such as 'tcp port 9092'.";
     const buffer = "Give tcpdump a larger buffer (-B) or a narrower filter.";
     const warnings = "Run kafka-wire decode to see what is affected.";
     return [
       [
-        isEmpty && encrypted === 0,
+        isEmpty && encrypted === 0 && !this.#hasRejections,
         "The input contains no Kafka requests or responses.",
         "Check the interface and the filter of the capture.",
       ],

@@ -5,7 +5,7 @@ import type { CaptureEvent } from "../../../capture/event.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import type { ApiVersionsResponse } from "../../../protocol/messages/api-versions.ts";
 import { formatCount } from "../../text/strings.ts";
-import { Evidence, type Moment, Names, Table } from "../evidence.ts";
+import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
 import type { Closure, Observations, Rule } from "../rule.ts";
 import {
   type Connection,
@@ -24,7 +24,8 @@ const SYMPTOMS = {
   "plaintext-client": {
     problem: "a plaintext client on a TLS port",
     evidence: "sent plaintext Kafka requests to a listener that uses TLS",
-    advice: "Set the client's security.protocol to SSL or SASL_SSL, or use a plaintext listener.",
+    advice: "Set the client's security.protocol to SSL or SASL_SSL, or use a plaintext listener. " +
+      "A Java client may report this mistake as an OutOfMemoryError.",
   },
   "tls-client": {
     problem: "a TLS client on a plaintext port",
@@ -135,10 +136,22 @@ export class ProtocolMismatch implements Rule {
   }
 
   read(): Finding[] {
-    return [...this.#mismatches.values()].flatMap((mismatch) => {
-      const { server, evidence, clients } = mismatch;
+    const assessed = [...this.#mismatches.values()].flatMap((mismatch) => {
       const verdict = this.#assess(mismatch);
-      if (verdict === undefined) return [];
+      return verdict ? { ...mismatch, verdict } : [];
+    });
+    // One mistake can have several symptoms, because some clients skip ApiVersions when they retry.
+    const mistakes = groupBy(
+      assessed,
+      ({ server, verdict }) => `${verdict.symptom} ${server.name}`,
+    );
+    return [...mistakes.values()].map((mismatches) => {
+      const { server, verdict } = mismatches[0]!;
+      const [evidence, clients] = [new Evidence(), new Names()];
+      for (const mismatch of mismatches) {
+        evidence.merge(mismatch.evidence);
+        clients.merge(mismatch.clients);
+      }
       const { problem, evidence: observation, advice } = SYMPTOMS[verdict.symptom];
       return {
         kind: "protocol-mismatch",
@@ -175,7 +188,9 @@ export class ProtocolMismatch implements Rule {
       case "no-response":
         if (this.#mismatches.has(`plaintext-client ${server.name}`)) return undefined;
         if (server.hasTls) return { symptom: "plaintext-client" };
-        if (usesSasl && skippedHandshake) return { symptom: "missing-sasl" };
+        if (skippedHandshake && (usesSasl || this.#mismatches.has(`missing-sasl ${server.name}`))) {
+          return this.#assess({ ...mismatch, symptom: "missing-sasl" });
+        }
         return hasResponded || evidence.count === 1
           ? undefined
           : { symptom, doubt: "this address never responded, and reported no reason" };

@@ -27,12 +27,36 @@ const MIN_UNEXPLAINED_REBALANCES = 5;
 /** A classic member ID is the client ID or instance ID, followed by a UUID. */
 const MEMBER_ID_SUFFIX = /-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
+/** By how the member departs, and whether it returns on a new connection or on the same one. */
+const ADVICE = {
+  "left": {
+    new: "Find out why the application restarts or creates new consumers. A group.instance.id " +
+      "lets a member restart without a rebalance.",
+    same: "A consumer leaves when processing takes longer than max.poll.interval.ms. Raise that " +
+      "interval or lower max.poll.records, and check whether it calls unsubscribe().",
+  },
+  "dropped out of": {
+    new: "A member is removed when it sends no heartbeat for session.timeout.ms. Check it for " +
+      "crashes, out-of-memory kills and network failures.",
+    same: "A member is removed when it sends no heartbeat for session.timeout.ms, or does not " +
+      "rejoin within max.poll.interval.ms. Check it for long pauses and slow processing.",
+  },
+} as const;
+
 type Change = MembershipChange & { readonly at: Moment; readonly client: string };
+
+/** Where and when the requests with one member ID were seen. */
+interface Activity {
+  readonly host: string;
+  readonly firstConnection: number;
+  lastConnection: number;
+  lastSeen: number;
+}
 
 /** The time that a member spent in the group. The capture may lack its start or its end. */
 interface Stay {
   readonly client: string;
-  readonly memberId: string;
+  readonly activity: Activity | undefined;
   readonly join: Change | undefined;
   departure?: Change;
   /** When it was last active, if it has ended. */
@@ -50,12 +74,12 @@ type Cause = Pick<Finding, "severity" | "detail" | "advice"> & {
 export class RebalanceStorm implements Rule {
   readonly #observations: Observations;
   readonly #history = new GroupHistory();
-  /** When each member ID last appeared in a request. */
-  readonly #lastSeen: Table<string, { time: number }>;
+  /** By member ID. */
+  readonly #activities: Table<string, Activity>;
 
   constructor(observations: Observations) {
     this.#observations = observations;
-    this.#lastSeen = new Table(observations.budget, 20_000);
+    this.#activities = new Table(observations.budget, 20_000);
   }
 
   onEvent(event: CaptureEvent): void {
@@ -63,10 +87,12 @@ export class RebalanceStorm implements Rule {
     if (this.#history.isIncomplete) this.#observations.budget.noteOmission();
   }
 
-  onRequest(_connection: Connection, { time }: Request, event: FrameEvent): void {
+  onRequest({ host }: Connection, { time }: Request, event: FrameEvent): void {
     const memberId = getFrameBody(event)?.["memberId"];
     if (typeof memberId !== "string" || memberId === "") return;
-    this.#lastSeen.getOrAdd(quote(memberId), () => ({ time })).time = time;
+    const latest = { lastConnection: event.connection, lastSeen: time };
+    const create = () => ({ host, firstConnection: event.connection, ...latest });
+    Object.assign(this.#activities.getOrAdd(quote(memberId), create), latest);
   }
 
   read(now: number): Finding[] {
@@ -105,24 +131,24 @@ export class RebalanceStorm implements Rule {
   #listStays(changes: readonly Change[], now: number): Stay[] {
     const stays: Stay[] = [];
     const current = new Map<string, Stay>();
-    const getLastSeen = (memberId: string) => this.#lastSeen.get(quote(memberId))?.time;
     for (const change of changes) {
       const { type, client, memberId, at } = change;
       if (type === "rejoined") continue;
       let stay = type === "joined" ? undefined : current.get(memberId);
       if (stay === undefined) {
         const join = type === "joined" ? change : undefined;
-        stays.push(stay = { client, memberId, join, end: Infinity, returns: 0 });
+        const activity = this.#activities.get(quote(memberId));
+        stays.push(stay = { client, activity, join, end: Infinity, returns: 0 });
         current.set(memberId, stay);
       }
       if (type === "joined") continue;
       // The replacement of a crashed member can join before the coordinator removes that member.
-      stay.end = Math.min(at.time, getLastSeen(memberId) ?? Infinity);
+      stay.end = Math.min(at.time, stay.activity?.lastSeen ?? Infinity);
       stay.departure = change;
       current.delete(memberId);
     }
     for (const stay of current.values()) {
-      const lastSeen = getLastSeen(stay.memberId) ?? now;
+      const lastSeen = stay.activity?.lastSeen ?? now;
       if (now - lastSeen > MAX_HEARTBEAT_SECONDS) stay.end = lastSeen;
     }
     return stays;
@@ -170,27 +196,38 @@ function findReturningMember(group: GroupSummary, stays: readonly Stay[]): Cause
     if (join && previous) evidence.add(join.at);
     if (departure) evidence.add(departure.at);
   }
-  const culprit = new Names(chain.map(({ client }) => client)).after("client");
   const ended = chain.slice(0, -1);
-  const reasons = new Names(ended.flatMap(({ departure }) => departure?.reason ?? []).map(quote));
-  const hasLeft = ended.some(({ departure }) => departure?.type === "left");
+  const isUsual = (test: (stay: Stay, index: number) => boolean) =>
+    2 * ended.filter(test).length > ended.length;
+  const departure = isUsual(({ departure }) => departure?.type === "left")
+    ? "left"
+    : "dropped out of";
+  const isRestarting = isUsual(({ activity }, index) =>
+    activity?.lastConnection !== chain[index + 1]!.activity?.firstConnection
+  );
+  // A short job that runs several times in an otherwise empty group disturbs no other member.
+  const isJob = !hasOthers && (ended.every(isClosed) || (departure === "left" && isRestarting));
+  const reasons = new Names(
+    ended.flatMap(({ departure }) => departure?.reason ?? [])
+      .filter((reason) => !reason.startsWith("missing from generation")).map(quote),
+  );
+  // The instances of an application often share a client ID.
+  const hosts = new Names(chain.flatMap(({ activity }) => activity?.host || []));
+  const culprit = new Names(chain.map(({ client }) => client)).after("client");
   return {
-    // A short job that runs several times in an otherwise empty group disturbs no other member.
-    severity: !hasOthers && (ended.every(isClosed) || !isEnough) ? "info" : "warning",
+    severity: isJob || (!hasOthers && !isEnough) ? "info" : "warning",
     culprit,
     evidence,
     detail: joinSentences(
-      `${culprit} ${hasLeft ? "left" : "dropped out of"} the group and joined again ` +
-        `${formatTimes(ended.length)}, and each change moves partitions between the members.`,
-      reasons.isEmpty
-        ? "The capture does not show why, so the advice lists the usual causes."
-        : `The reason was ${reasons}.`,
+      `${culprit}${hosts.isEmpty ? "" : ` on ${hosts}`} ${departure} the group and joined again ` +
+        `${formatTimes(ended.length)}.`,
+      isRestarting
+        ? "It returned on new connections, as a process does when it restarts."
+        : "It returned on the same connection, so its process kept running.",
+      !reasons.isEmpty && `The reason was ${reasons}.`,
+      isJob && "The capture shows no other member, so this may be a job that runs repeatedly.",
     ),
-    advice: hasLeft
-      ? "A consumer leaves when processing takes longer than max.poll.interval.ms, or when it is " +
-        "closed. Raise that interval or lower max.poll.records, and check whether it restarts."
-      : "A member is removed when it sends no heartbeat for session.timeout.ms, or does not rejoin " +
-        "within max.poll.interval.ms. Check it for crashes, long pauses and slow processing.",
+    advice: ADVICE[departure][isRestarting ? "new" : "same"],
   };
 }
 

@@ -1,15 +1,21 @@
-// A broker that enforces a quota reports the delay in `throttleTimeMs` (KIP-219).
+// A broker that enforces a quota reports the delay in `throttleTimeMs` (KIP-219). A Produce
+// request with `acks=0` has no response, so there the only sign is that later requests have to wait.
 
+import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { getThrottleTimeMs } from "../../event_fields.ts";
 import { formatCount } from "../../text/strings.ts";
 import { Evidence, Names, Table } from "../evidence.ts";
 import type { Observations, Rule } from "../rule.ts";
-import type { Connection, Response } from "../traffic.ts";
+import { type Connection, hasReliableTime, type Request, type Response } from "../traffic.ts";
 import type { Finding } from "../types.ts";
 import { formatDuration, joinSentences } from "../wording.ts";
 
 /** A client that loses fewer seconds than this has only touched its quota. */
 const MIN_WARNING_SECONDS = 0.5;
+/** A shorter wait behind requests with `acks=0` may be an ordinary backlog. */
+const MIN_UNREPORTED_SECONDS = 3;
+const ADVICE = "List the quotas of this client and its user with kafka-configs.sh --describe " +
+  "--entity-type clients (or users). Raise the quota, or reduce the client's traffic.";
 
 class Throttling {
   readonly evidence = new Evidence();
@@ -23,12 +29,22 @@ class Throttling {
 
 export class Throttled implements Rule {
   readonly #clients: Table<string, Throttling>;
+  /** The longest wait of each client behind its requests with `acks=0`. */
+  readonly #waits: Table<string, { server: string; evidence: Evidence }>;
+  readonly #unacknowledged = new WeakSet<Connection>();
 
   constructor({ budget }: Observations) {
     this.#clients = new Table(budget);
+    this.#waits = new Table(budget);
   }
 
-  onResponse({ client, server }: Connection, response: Response): void {
+  onRequest(connection: Connection, { acks }: Request): void {
+    if (acks === 0) this.#unacknowledged.add(connection);
+  }
+
+  onResponse(connection: Connection, response: Response): void {
+    const { client, server } = connection;
+    if (this.#unacknowledged.has(connection)) this.#addWait(connection, response);
     const delay = response.body ? getThrottleTimeMs(response.event) / 1_000 : 0;
     if (delay === 0) return;
     const state = this.#clients.getOrAdd(client, () => new Throttling());
@@ -43,6 +59,32 @@ export class Throttled implements Rule {
   }
 
   read(): Finding[] {
+    return [...this.#describeDelays(), ...this.#describeWaits()];
+  }
+
+  #addWait({ client, server: { name: server } }: Connection, response: Response): void {
+    const { request } = response;
+    if (request?.apiKey !== ApiKey.Metadata || !hasReliableTime(response)) return;
+    const evidence = new Evidence().add(request).add(response);
+    if (evidence.duration < MIN_UNREPORTED_SECONDS) return;
+    const longest = this.#waits.getOrAdd(client, () => ({ server, evidence }));
+    if (evidence.duration > longest.evidence.duration) Object.assign(longest, { server, evidence });
+  }
+
+  #describeWaits(): Finding[] {
+    return [...this.#waits].map(([client, { server, evidence }]) => ({
+      kind: "throttled",
+      severity: "warning",
+      title: `Client ${client} waited ${formatDuration(evidence.duration)}, probably for a quota`,
+      detail: `Broker ${server} took that long to reach a Metadata request behind the client's ` +
+        "Produce requests. The evidence is indirect: with acks=0 a broker does not report " +
+        "throttling, and a stalled broker looks the same.",
+      advice: ADVICE,
+      ...evidence.read(),
+    }));
+  }
+
+  #describeDelays(): Finding[] {
     return [...this.#clients].map(([client, { evidence, apis, servers, lost, longest }]) => ({
       kind: "throttled",
       severity: lost >= MIN_WARNING_SECONDS ? "warning" : "info",
@@ -52,8 +94,7 @@ export class Throttled implements Rule {
           `to ${apis}, for up to ${formatDuration(longest)} at a time.`,
         "A broker reads no further requests from a connection while it is throttled.",
       ),
-      advice: "List the quotas of this client and its user with kafka-configs.sh --describe " +
-        "--entity-type clients (or users). Raise the quota, or reduce the client's traffic.",
+      advice: ADVICE,
       ...evidence.read(),
     }));
   }

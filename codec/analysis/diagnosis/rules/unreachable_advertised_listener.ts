@@ -9,7 +9,7 @@ import type { TcpEndpoint } from "../../../capture/packet.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
 import { isAt, type Listener } from "../cluster.ts";
-import { Evidence, groupBy, Names, Table } from "../evidence.ts";
+import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
 import { describeFailures, type Failures, mergeFailures } from "../failed_attempts.ts";
 import type { Closure, Observations, Rule } from "../rule.ts";
 import type { Connection, Request, Response, Server } from "../traffic.ts";
@@ -37,6 +37,8 @@ class Client {
   readonly lookups = new Evidence();
   /** The leaders and coordinators that it looked up, each with the server that named it. */
   readonly needed = new Map<Listener, Server>();
+  /** The latest Metadata response without errors, and the server that sent it. */
+  bootstrap: (Moment & { readonly server: Server }) | undefined;
   hasProgressed = false;
   /** Whether it behaves like a producer or consumer, and not like a tool that lists metadata. */
   hasIntent = false;
@@ -79,9 +81,14 @@ export class UnreachableAdvertisedListener implements Rule {
 
   onResponse(connection: Connection, response: Response, referrals: readonly Listener[]): void {
     const client = this.#byConnection.get(connection);
-    if (client === undefined || referrals.length === 0) return;
+    if (client === undefined) return;
+    const { id, time, event, body, errors } = response;
+    if (event.apiKey === ApiKey.Metadata && body && errors.length === 0) {
+      client.bootstrap = { id, time, server: connection.server };
+    }
+    if (referrals.length === 0) return;
     // A request for all topics does not show which brokers the client needs.
-    if (response.event.apiKey === ApiKey.Metadata && !response.event.request?.topics.length) return;
+    if (event.apiKey === ApiKey.Metadata && !event.request?.topics.length) return;
     client.lookups.add(response);
     for (const listener of referrals) {
       if (client.needed.size < MAX_NEEDED_LISTENERS) client.needed.set(listener, connection.server);
@@ -104,7 +111,7 @@ export class UnreachableAdvertisedListener implements Rule {
       ),
       ({ listener }) => listener,
     );
-    return [...cluster.listeners.values()].flatMap((listener) => {
+    const findings = [...cluster.listeners.values()].flatMap((listener) => {
       const clients = (needs.get(listener) ?? []).map(({ client }) => client);
       const onPort = servers.get(listener.port) ?? [];
       const attempts = (unreachable.get(listener.port) ?? []).slice(0, MAX_ADDRESSES_PER_PORT)
@@ -112,13 +119,50 @@ export class UnreachableAdvertisedListener implements Rule {
       const failures = listener.addresses.length > 0
         ? matchByAddress(listener, attempts, onPort)
         : this.#matchByPort(listener, attempts, onPort, clients);
-      if (failures.length > 0) return this.#describeFailures(listener, failures, clients);
+      if (failures.length > 0) return this.#describeFailures(listener, failures, clients, now);
       const stuck = clients.filter((client) =>
         !client.hasProgressed &&
         this.#isStuck(client, listener, connected.has(client) ? now : client.lastClosed) &&
         !this.#hasReached(client, listener, onPort)
       );
       return stuck.length > 0 ? this.#describeSilence(listener, stuck) : [];
+    });
+    return findings.length > 0 ? findings : this.#describeUnusedListeners();
+  }
+
+  /**
+   * Many clients close the bootstrap connection, and send nothing more if the advertised name does
+   * not resolve. A tool that lists metadata does the same, so this is no proof of a problem.
+   */
+  #describeUnusedListeners(): Finding[] {
+    const { cluster, traffic } = this.#observations;
+    const workingHosts = new Set(
+      [...traffic.servers.values()].flatMap(({ hosts }) =>
+        [...hosts].flatMap(([host, didWork]) => didWork ? host : [])
+      ),
+    );
+    const idle = [...this.#clients.values()]
+      .filter(({ bootstrap, host }) => bootstrap && !workingHosts.has(host));
+    const bySource = groupBy(cluster.listeners.values(), ({ source }) => source);
+    return [...groupBy(idle, ({ bootstrap }) => bootstrap!.server)].flatMap(([source, clients]) => {
+      const listeners = bySource.get(source);
+      if (!listeners || !source.endpoint || cluster.findListeners(source.endpoint).length > 0) {
+        return [];
+      }
+      const addresses = new Names(listeners.map(({ name }) => name));
+      return {
+        kind: "unreachable-advertised-listener",
+        severity: "info",
+        title: `No client got past bootstrapping at ${source.name}, which advertises ${addresses}`,
+        detail: joinSentences(
+          `${new Names(clients.map(({ name }) => name)).after("client")} received the metadata, ` +
+            "and then did not produce, consume or join a group.",
+          "That is normal for a tool that only lists metadata. For a producer or consumer, it " +
+            "suggests that the advertised address does not resolve or has no route.",
+        ),
+        advice: `Try the address from the client's host. ${this.#advise(listeners[0]!, source)}`,
+        ...clients.reduce((all, { bootstrap }) => all.add(bootstrap!), new Evidence()).read(),
+      };
     });
   }
 
@@ -185,7 +229,12 @@ export class UnreachableAdvertisedListener implements Rule {
       lastSeen - start >= MIN_STALLED_SECONDS;
   }
 
-  #describeFailures(listener: Listener, all: Failures[], clients: readonly Client[]): Finding {
+  #describeFailures(
+    listener: Listener,
+    all: Failures[],
+    clients: readonly Client[],
+    now: number,
+  ): Finding {
     const { nodeId, name, addresses, advertised, source } = listener;
     const failures = mergeFailures(all);
     const stuck = clients.filter(({ hasProgressed }) => !hasProgressed);
@@ -214,11 +263,16 @@ export class UnreachableAdvertisedListener implements Rule {
         ...evidence.cite(removal.id).read(),
       };
     }
+    const mayBeDown = now - evidence.start < MAX_FENCING_SECONDS &&
+      this.#findServer(listener, source) === undefined;
     return {
       kind: "unreachable-advertised-listener",
       severity: addresses.length > 0 || stuck.length > 0 ? "error" : "warning",
       title: `Broker ${nodeId} advertises ${name}, which clients cannot reach`,
-      detail,
+      detail: joinSentences(
+        detail,
+        mayBeDown && "The capture is too short to rule out that the broker has just gone down.",
+      ),
       advice: this.#advise(listener, source),
       ...evidence.read(),
     };
@@ -244,17 +298,23 @@ export class UnreachableAdvertisedListener implements Rule {
     };
   }
 
-  #advise(listener: Listener, source: Server): string {
+  /** Returns an address at which a listener's broker has responded, preferably `source`. */
+  #findServer({ nodeId }: Listener, source: Server): Server | undefined {
     const { cluster, traffic } = this.#observations;
+    return [source, ...traffic.servers.values()].find((server) =>
+      server.endpoint && server.lastResponse && cluster.findNodeId(server) === nodeId
+    );
+  }
+
+  #advise(listener: Listener, source: Server): string {
+    const { cluster } = this.#observations;
     const { nodeId, name, port, addresses } = listener;
     const isSelectable = port > 0 && port <= 65_535 &&
       (addresses.length > 0 || SELECTABLE_NAME.test(name));
     const selector = isSelectable ? name : `node:${nodeId}`;
     const advice = "advertised.listeners to an address that its clients can reach. Until then, a " +
       "kafka-wire client can use this broker.redirector rule";
-    const known = [source, ...traffic.servers.values()].find((server) =>
-      server.endpoint && server.lastResponse && cluster.findNodeId(server) === nodeId
-    );
+    const known = this.#findServer(listener, source);
     if (known) return `Set the broker's ${advice}: ${selector} => ${known.name}`;
 
     // Brokers that differ by port usually share a host, such as the one that publishes their ports.

@@ -11,6 +11,7 @@ import type { Closure, Observations, Rule } from "../rule.ts";
 import {
   type Connection,
   findSilences,
+  hasReliableTime,
   type Request,
   type Response,
   type Server,
@@ -22,8 +23,6 @@ import { formatDuration, joinSentences } from "../wording.ts";
 const MIN_SILENT_SECONDS = 3;
 /** Shorter waits do not count, for example those of a client that is shutting down. */
 const MIN_WAIT_SECONDS = 0.9;
-/** A response in more packets than this may have been slow to transfer rather than late. */
-const MAX_RESPONSE_PACKETS = 50;
 /** The default of `offsets.commit.timeout.ms`, for which a coordinator waits for its replicas. */
 const COORDINATOR_WRITE_SECONDS = 5;
 
@@ -85,7 +84,7 @@ export class UnresponsiveBroker implements Rule {
     const { request, event, time } = response;
     const throttleSeconds = getThrottleTimeMs(event) / 1_000;
     // Before KIP-219, a broker delayed the throttled response itself.
-    if (request && throttleSeconds === 0 && event.packets.length <= MAX_RESPONSE_PACKETS) {
+    if (request && throttleSeconds === 0 && hasReliableTime(response)) {
       this.#addWaits(this.#waits, connection, request, response);
     }
     this.#readyAt.set(connection, throttleSeconds > 0 ? Infinity : time);
