@@ -39,9 +39,8 @@ const FLAWS: Record<string, (packets: Captured[]) => Captured[]> = {
 };
 
 describe("Diagnosis of flawed captures", () => {
-  for (
-    const name of HEALTHY.filter((name) => /healthy|franz|kafkajs|group-|transactions/.test(name))
-  ) {
+  const sample = /healthy\.|franz|client-kafkajs|group-|transactions|idle\.|replication|short-jobs/;
+  for (const name of HEALTHY.filter((name) => sample.test(name))) {
     it(`blames no client or broker for the flaws in a capture of ${name}`, async () => {
       const packets = await readPackets(name);
       for (const [flaw, apply] of Object.entries(FLAWS)) {
