@@ -37,7 +37,7 @@ export class TrafficStatistics {
   add(
     frame: FrameEvent,
     errors: readonly ResponseError[],
-    countsLatency = !isLongPoll(frame),
+    countsLatency: boolean = !isLongPoll(frame),
   ): void {
     const { direction, latencyMs, range } = frame;
     // The latency is negative if the packets were recorded out of order.

@@ -38,10 +38,11 @@ type RecordData = Pick<LogRecord, "key" | "value" | "headers">;
 const CREDENTIAL_FIELDS = /* @__PURE__ */ groupByMessage(secrets);
 
 /** The fields to mask, by message name: the credentials and the `records` fields. */
-export const SECRET_FIELDS = /* @__PURE__ */ groupByMessage<SecretField>([
-  ...secrets,
-  ...recordFields.map((field) => ({ ...field, when: null })),
-]);
+export const SECRET_FIELDS: ReadonlyMap<string, readonly SecretField[]> =
+  /* @__PURE__ */ groupByMessage<SecretField>([
+    ...secrets,
+    ...recordFields.map((field) => ({ ...field, when: null })),
+  ]);
 
 /** The byte that replaces each byte of a secret. */
 export const ASTERISK = 0x2a;

@@ -11,7 +11,7 @@ const SEQUENCE_BYTES = 8;
 /** With AES-GCM in TLS 1.2, each record starts with the last 8 bytes of its nonce (RFC 5288). */
 const EXPLICIT_NONCE_BYTES = 8;
 /** The size of an encrypted record without content. */
-export const MIN_ENCRYPTED_RECORD_BYTES = RECORD_HEADER_BYTES + TAG_BYTES;
+export const MIN_ENCRYPTED_RECORD_BYTES: number = RECORD_HEADER_BYTES + TAG_BYTES;
 
 /** The key of one direction. */
 export interface TrafficKey {
