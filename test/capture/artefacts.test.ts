@@ -2,7 +2,7 @@
 // the broker may be blamed for the result.
 
 import { describe, expect, it } from "vitest";
-import { Summary } from "../../codec/analysis/mod.ts";
+import { Diagnosis, Summary } from "../../codec/analysis/mod.ts";
 import { type CaptureEvent, decodeCapture } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { type Captured, pcapFile } from "../support/capture_writer.ts";
@@ -129,5 +129,26 @@ describe("decodeCapture with several files", () => {
   it("names the file that is not a capture", async () => {
     const reading = decodeCapture([pcapFile(recording), new Uint8Array(99)], registry);
     await expect(reading[Symbol.asyncIterator]().next()).rejects.toThrow("File 2: expected pcap");
+  });
+});
+
+describe("The diagnosis of a damaged recording", () => {
+  async function readAdvice(packets: readonly Captured[]): Promise<string[]> {
+    const events = decodeCapture(pcapFile(packets), registry);
+    const diagnosis = new Diagnosis(events);
+    for await (const _event of events);
+    return diagnosis.read().flatMap(({ kind, advice }) =>
+      kind === "incomplete-capture" ? advice : []
+    );
+  }
+
+  it("advises on the snap length only if packets were truncated", async () => {
+    expect(await readAdvice(snap(96))).toEqual(["Capture whole packets (tcpdump -s 0)."]);
+  });
+
+  it("advises on the buffer only if packets were lost", async () => {
+    const lost = recording.filter(hasPayload)[12];
+    expect(await readAdvice(recording.filter((packet) => packet !== lost)))
+      .toEqual(["Give tcpdump a larger buffer (-B) or a narrower filter."]);
   });
 });

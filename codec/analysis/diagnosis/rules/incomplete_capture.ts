@@ -15,6 +15,9 @@ const MIN_ONE_WAY_FRAMES = 3;
 const EMPTY_TLS_REASONS = ["no-server-hello", "handshake-failed", "no-data"];
 const DAMAGED_FILE_CODES = ["capture-truncated", "capture-corrupt"];
 
+const LOSSES = ["snaplen", "lost-segment", "encrypted", "discarded"] as const;
+
+type Loss = (typeof LOSSES)[number];
 type Limitation = readonly [isPresent: boolean, detail: string, advice: string];
 
 export class IncompleteCapture implements Rule {
@@ -22,7 +25,9 @@ export class IncompleteCapture implements Rule {
   readonly #statistics: CaptureStatistics | undefined;
   readonly #evidence = new Evidence();
   readonly #encrypted = new WeakSet<Connection>();
-  readonly #counts = { encrypted: 0, oneWay: 0, truncated: 0, gaps: 0, undecodable: 0 };
+  readonly #counts = { encrypted: 0, oneWay: 0, undecodable: 0 };
+  /** The messages and gaps whose bytes cannot be read, by cause. */
+  readonly #losses = { "snaplen": 0, "lost-segment": 0, "encrypted": 0, "discarded": 0 };
   readonly #frames = { request: 0, response: 0 };
   #tlsAdvice: string | undefined;
   #hasTimes = false;
@@ -47,11 +52,12 @@ export class IncompleteCapture implements Rule {
       const isUnread = event.kind === "message"
         ? !event.message || event.masked
         : event.reason !== "orphan";
-      if (event.range.missing > 0) counts.truncated++;
+      if (event.kind === "undecodable" && isLoss(event.reason)) this.#losses[event.reason]++;
+      else if (event.range.missing > 0) this.#losses["lost-segment"]++;
       else if (isUnread) counts.undecodable++;
       else return;
-    } else if (event.kind === "gap" && /lost-segment|snaplen|encrypted/.test(event.cause)) {
-      counts.gaps++;
+    } else if (event.kind === "gap" && isLoss(event.cause)) {
+      this.#losses[event.cause]++;
     } else if (event.kind === "warning" && DAMAGED_FILE_CODES.includes(event.code)) {
       this.#isDamaged = true;
     } else if (event.kind === "connection" && event.tls) {
@@ -86,7 +92,7 @@ export class IncompleteCapture implements Rule {
 
   #listLimitations(): Limitation[] {
     const { traffic, attempts, budget } = this.#observations;
-    const { encrypted, truncated, gaps, undecodable } = this.#counts;
+    const { encrypted, undecodable } = this.#counts;
     const { request: requests, response: responses } = this.#frames;
     const { lostPackets = 0, skipped } = this.#statistics ?? {};
     const unread = (skipped?.unsupportedLinkPackets ?? 0) + (skipped?.unreadablePackets ?? 0);
@@ -98,6 +104,14 @@ export class IncompleteCapture implements Rule {
     const bothWays = "Capture both directions, with a filter such as 'tcp port 9092'.";
     const buffer = "Give tcpdump a larger buffer (-B) or a narrower filter.";
     const warnings = "Run kafka-wire decode to see what is affected.";
+    const describeLoss = (cause: Loss, reason: string, advice: string): Limitation => {
+      const count = this.#losses[cause];
+      return [
+        count > 0,
+        `Data is missing in ${formatCount(count, "place")}, because ${reason}.`,
+        advice,
+      ];
+    };
     return [
       [
         isEmpty && encrypted === 0 && !this.#hasRejections,
@@ -120,12 +134,14 @@ export class IncompleteCapture implements Rule {
         `${formatCount(oneWay, "connection")} had messages in only one direction.`,
         bothWays,
       ],
-      [
-        truncated > 0,
-        `Bytes are missing from ${formatCount(truncated, "message")}.`,
+      describeLoss(
+        "snaplen",
+        "the snap length truncated the packets",
         "Capture whole packets (tcpdump -s 0).",
-      ],
-      [gaps > 0, `The connections have ${formatCount(gaps, "gap")}.`, buffer],
+      ),
+      describeLoss("lost-segment", "packets were not captured", buffer),
+      describeLoss("encrypted", "it could not be decrypted", warnings),
+      describeLoss("discarded", "a memory limit was reached", warnings),
       [lostPackets > 0, `The capture tool dropped ${formatCount(lostPackets, "packet")}.`, buffer],
       [undecodable > 0, `${formatCount(undecodable, "message")} could not be decoded.`, warnings],
       [unread > 0, `${formatCount(unread, "packet")} could not be read.`, warnings],
@@ -142,6 +158,10 @@ export class IncompleteCapture implements Rule {
       ],
     ];
   }
+}
+
+function isLoss(cause: string): cause is Loss {
+  return (LOSSES as readonly string[]).includes(cause);
 }
 
 function isOneWay({ requests, responses, pending }: Connection): boolean {
