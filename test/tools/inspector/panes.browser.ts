@@ -35,6 +35,7 @@ browserTest(
     const inspector = await openInspector();
     const { page } = inspector;
     await inspector.open(`${INCIDENTS}/frozen-broker.pcap.gz`);
+    await inspector.applyFilter("connection==0");
     await page.click("#tab-connections");
     await page.click("#connections [data-index='3']");
     await inspector.waitForText(

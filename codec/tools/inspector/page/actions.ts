@@ -139,8 +139,10 @@ export class Actions {
     byId("events").focus();
   }
 
-  /** Switches to the Events tab and selects an event. */
+  /** Switches to the Events tab and selects an event. A filter that hides it is cleared. */
   async showEvent(id: number): Promise<void> {
+    const [nearest] = await this.call("getRows", await this.call("findPosition", id), 1);
+    if (nearest?.id !== id) await this.applyFilter("");
     this.store.update({ tab: "events" });
     await this.selectEvent(id);
     byId("events").focus();
