@@ -75,7 +75,7 @@ const STATES:
     }],
     ["summary", async ({ page }) => {
       await page.click("#tab-summary");
-      await page.locator("caption").first().waitFor();
+      await page.locator("#panel-summary caption").first().waitFor();
     }],
     ["pods", async ({ page }) => {
       await page.click("#tab-pods");

@@ -205,6 +205,7 @@ browserTest(
     await inspector.drop({ name: "one", bytes: await createMisplacedLog() });
     await inspector.waitUntilRead();
     await page.focus("#tab-events");
+    await page.keyboard.press("ArrowLeft");
     await page.keyboard.press("ArrowLeft"); // Wraps around to the last tab.
     await page.locator("#tab-pods:focus").waitFor();
     for (const key of ["Tab", "Tab"]) await page.keyboard.press(key); // The panel, then the form.
