@@ -137,7 +137,7 @@ export function findErrors(event: CaptureEvent): ResponseError[] {
     let topic: string | undefined = ownTopic ?? resolveTopicId(event, error.topicId);
     let group: string | undefined = ownGroup ?? onlyGroup;
     let resource = ownResource;
-    // Only the request says whether a coordinator key or a config resource is a group or a topic.
+    // Only the request shows whether a coordinator key or a config resource is a group or a topic.
     if (groups.has(resource!)) [group, resource] = [resource, undefined];
     else if (topics.has(resource!)) [topic, group, resource] = [resource, ownGroup, undefined];
     else resource ??= event.request?.transactionalId;

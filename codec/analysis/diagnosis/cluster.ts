@@ -33,7 +33,7 @@ export interface Listener {
   /** The escaped host and the port. */
   readonly name: string;
   readonly port: number;
-  /** The IP addresses that the host stands for. It is empty for a name that needs DNS. */
+  /** The IP addresses of the host. Empty for a name that needs a DNS lookup. */
   readonly addresses: readonly string[];
   /** The first response that advertised it, and the server that sent that response. */
   readonly advertised: Moment;
@@ -47,7 +47,7 @@ export interface Partition {
   replicas: number;
 }
 
-/** A partition that lost its leader `from`. `to` is -1 if it has none. */
+/** A change of a partition's leader from node `from` to node `to`. -1 means no leader. */
 export interface LeaderChange extends Moment {
   readonly partition: string;
   readonly from: number;
@@ -57,7 +57,7 @@ export interface LeaderChange extends Moment {
 export class Cluster {
   readonly listeners: Table<string, Listener>;
   readonly leaderChanges: LeaderChange[] = [];
-  /** The partitions that were not with their preferred leader `from` when they first appeared. */
+  /** The partitions whose leader was not the preferred replica `from` when they first appeared. */
   readonly earlierChanges: LeaderChange[] = [];
   /** The Metadata responses that no longer listed a broker, which means that it was fenced. */
   readonly removals: (Moment & { readonly nodeId: number })[] = [];
@@ -88,12 +88,12 @@ export class Cluster {
     return this.#topics.get(topic);
   }
 
-  /** Returns the listeners that have a port. */
+  /** Returns the listeners that advertise `port`. */
   findByPort(port: number): readonly Listener[] {
     return this.#byPort.get(port) ?? [];
   }
 
-  /** Returns the listeners that lead to an endpoint without DNS. */
+  /** Returns the listeners that advertise `endpoint`, as far as is known without DNS. */
   findListeners(endpoint: TcpEndpoint): Listener[] {
     return this.findByPort(endpoint.port).filter((listener) => isAt(listener, endpoint));
   }

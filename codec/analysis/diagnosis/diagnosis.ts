@@ -85,7 +85,7 @@ export class Diagnosis {
     source?.observe((event) => this.add(event));
   }
 
-  /** How much traffic has been examined so far. Without any, no findings prove nothing. */
+  /** How much traffic has been examined so far. Check it before treating no findings as healthy. */
   get examined(): ExaminedTraffic {
     return {
       seconds: Math.round(this.#now * 1_000) / 1_000,
@@ -109,7 +109,7 @@ export class Diagnosis {
     if (connection === undefined) return;
 
     if (event.kind === "message" || event.kind === "undecodable") {
-      // The client's own connection has the same exchange as a forwarded one (KIP-590).
+      // A forwarded request (KIP-590) duplicates the one on the client's own connection.
       if (event.enclosedBy === undefined) this.#addFrame(connection, event, time);
     } else if (event.kind === "gap") {
       if (event.direction === "response") traffic.dropPending(connection);
@@ -175,7 +175,7 @@ export class Diagnosis {
   }
 }
 
-/** Encrypted traffic on these ports is not blamed on Kafka. */
+/** Returns whether a port is typical of HTTPS or a system service, and so unlikely to be Kafka's. */
 function isWebPort(port: number): boolean {
   return port < 1_024 || port % 1_000 === 443;
 }

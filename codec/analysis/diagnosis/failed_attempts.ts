@@ -18,7 +18,7 @@ import {
 
 const MAX_ENTRIES = 10_000;
 const MAX_HOSTS = 20;
-/** The seconds for which a broker must stay silent after a SYN without a response to be down. */
+/** A broker counts as down if it sends no response for this long after an unanswered SYN. */
 const MIN_UNANSWERED_SECONDS = 3;
 const MIN_REFUSED_SECONDS = 1;
 
@@ -29,7 +29,10 @@ export interface Failures {
   readonly evidence: Evidence;
   /** The addresses that the first attempts came from. */
   readonly hosts: Set<string>;
-  /** `dropped` is what a proxy or a forwarded port does if it cannot reach the broker behind it. */
+  /**
+   * The attempts by outcome. `dropped` means accepted and then closed without a response, as a
+   * proxy or a forwarded port does if it cannot reach the broker.
+   */
   readonly counts: Record<"refused" | "unanswered" | "dropped", number>;
 }
 

@@ -88,7 +88,7 @@ export interface Request extends Moment {
   readonly apiKey: number | undefined;
   readonly apiName: string;
   readonly version: number;
-  /** Whether the request was meant for this particular broker, unlike Metadata for example. */
+  /** Whether the request must go to this particular broker. Metadata, for example, need not. */
   readonly isWork: boolean;
   /** The seconds for which the request allows the broker to wait, if it has such a field. */
   readonly timeout: number | undefined;

@@ -3,15 +3,12 @@
 
 import type { MessageEvent } from "../../capture/event.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { MemberEpoch } from "../../protocol/enums.ts";
 import type {
   ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatResponse,
 } from "../../protocol/messages/consumer-group-heartbeat.ts";
 import type { Group, ResponseHandler } from "./group.ts";
-
-const JOIN_EPOCH = 0;
-const LEAVE_EPOCH = -1;
-const STATIC_LEAVE_EPOCH = -2;
 
 /** The three heartbeat APIs name their common fields alike. */
 type Request =
@@ -31,8 +28,10 @@ export function trackGroupHeartbeat(
   const request = { id, ...(time && { time }) };
   const subscription = subscribedTopicNames && [...subscribedTopicNames].sort().join();
   const sender = group.getMember(memberId, clientId, instanceId);
-  if (memberEpoch === LEAVE_EPOCH || memberEpoch === STATIC_LEAVE_EPOCH) {
-    const reason = memberEpoch === LEAVE_EPOCH ? undefined : "static member, keeps its partitions";
+  if (memberEpoch === MemberEpoch.LEAVE_GROUP || memberEpoch === MemberEpoch.LEAVE_GROUP_STATIC) {
+    const reason = memberEpoch === MemberEpoch.LEAVE_GROUP
+      ? undefined
+      : "static member, keeps its partitions";
     if (sender) group.addChange(sender, "left", request, reason);
     return undefined;
   }
@@ -43,10 +42,12 @@ export function trackGroupHeartbeat(
     const member = sender ?? group.getMember(response.memberId ?? "", clientId, instanceId);
     if (member === undefined) return;
     if (response.errorCode !== ErrorCode.NONE) {
-      if (memberEpoch !== JOIN_EPOCH) group.removeIfFenced(member, response.errorCode, event);
+      if (memberEpoch !== MemberEpoch.JOIN_GROUP) {
+        group.removeIfFenced(member, response.errorCode, event);
+      }
       return;
     }
-    if (memberEpoch === JOIN_EPOCH) {
+    if (memberEpoch === MemberEpoch.JOIN_GROUP) {
       group.addChange(member, member.state === "active" ? "rejoined" : "joined", request);
     } else if (subscription && member.subscription && subscription !== member.subscription) {
       group.addChange(member, "rejoined", request, "changed its subscription");

@@ -69,7 +69,7 @@ export class TopicStatistics {
     })).sort((a, b) => countBytes(b) - countBytes(a));
   }
 
-  /** Returns the counters of the topic and of the partition, as far as they are known and fit. */
+  /** Returns the counters of the topic and the partition, omitting any that exceed the budget. */
   #getCounters(topic: string | undefined, partition: number | undefined): Counters[] {
     const budget = this.#budget;
     if (topic === undefined || !budget.admit(this.#topics, topic, MAX_TOPICS)) return [];

@@ -13,8 +13,8 @@ const LONG_POLLS: ReadonlySet<number | undefined> = new Set([
   ApiKey.SyncGroup,
 ]);
 
-/** Returns whether the latency of a frame mostly measures a wait that the client asked for. */
-export function isLongPoll({ apiKey }: { readonly apiKey?: number }): boolean {
+/** Returns whether the latency of a frame mostly measures a wait that the client requested. */
+export function isLongPoll({ apiKey }: { readonly apiKey?: number | undefined }): boolean {
   return LONG_POLLS.has(apiKey);
 }
 

@@ -109,7 +109,7 @@ function listMessageNotes({ trailingBytes, issues }: MessageEvent): string[] {
 }
 
 /** Returns why a frame could not be decoded. */
-export function describeReason(
+function describeReason(
   { reason, version, apiKey, failedAt }: Pick<
     UndecodableEvent,
     "reason" | "version" | "apiKey" | "failedAt"

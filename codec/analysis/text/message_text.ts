@@ -2,8 +2,10 @@
 
 import type { MessageEvent } from "../../capture/event.ts";
 import { formatNumber } from "../../capture/format.ts";
-import { CoordinatorType, listGroups, toName, visitTopics } from "../../capture/kafka/resources.ts";
+import { listGroups, toName, visitTopics } from "../../capture/kafka/resources.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { CoordinatorType } from "../../protocol/enums.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import type { ResponseError } from "../../protocol/response/find_errors.ts";
 import {
   countRecords,
@@ -54,7 +56,8 @@ function formatErrorSubjects({ request }: FrameEvent, errors: readonly ResponseE
   const common = [request?.transactionalId, request?.groups.length === 1 && request.groups[0]];
   const findName = ({ topic, resource, group, path }: ResponseError) =>
     topic ?? [resource, group].find((name) => name && path.length > 1 && !common.includes(name));
-  const bySubject = [...groupBy(errors, findName)];
+  const bySubject = [...groupBy(errors, findName)]
+    .filter((entry): entry is [string, ResponseError[]] => entry[0] !== undefined);
   const subjects = bySubject.slice(0, MAX_NAMES).map(([name, errors]) => {
     const partitions = errors.flatMap(({ partition }) => partition ?? []);
     return partitions.length === 0 ? formatName(name) : formatPartitions(name, partitions);
@@ -152,18 +155,4 @@ function formatNames(names: readonly string[]): string {
 
 function formatMore(total: number): string {
   return total > MAX_NAMES ? ` … ${formatNumber(total - MAX_NAMES)} more` : "";
-}
-
-/** Groups items by a key, in order of appearance. Items without a key are dropped. */
-function groupBy<T>(
-  items: readonly T[],
-  getKey: (item: T) => string | undefined,
-): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const key = getKey(item);
-    if (key === undefined) continue;
-    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
-  }
-  return groups;
 }

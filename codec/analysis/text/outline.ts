@@ -34,7 +34,7 @@ interface Item {
   readonly partition: number | undefined;
 }
 
-/** The characters that a list gets even if the line is full. */
+/** The minimum width of a list in characters, even if the line is full. */
 const MIN_LIST_WIDTH = 90;
 /** Operators compare advertised addresses, so this fits those of a small cluster. */
 const MIN_BROKER_LIST_WIDTH = 200;
@@ -71,7 +71,7 @@ const NODE_ID_FIELDS = ["nodeId", "brokerId", "leaderId"];
 const SHOWN_ELSEWHERE = /^(?:topic|topicName|topicId|partition|partitionI\w+|index)$/;
 const ERROR_FIELD = /(?:^e|(?<!batchIndex)E)rror(?:Code|Message)$/;
 
-/** The arrays of topics whose name says nothing more than their elements do. */
+/** The arrays of topics that are printed without their field name, which adds no information. */
 const UNNAMED_LIST = /^(?:topics|topicData|responses|results\w*|topicResults|v3AndBelowTopics)$/;
 
 /** A member ID ends with a UUID, whose first eight digits are enough to tell members apart. */
@@ -81,7 +81,7 @@ const LIST_OFFSETS_TIMESTAMPS = new Map([[-1n, "latest"], [-2n, "earliest"]]);
 
 /**
  * Returns the fields of a message in about `width` characters. Topics, addresses and the other key
- * fields may exceed it by a bounded amount. `…` shows that more than minor fields are left out.
+ * fields may exceed it by a bounded amount. `…` marks omitted fields, other than minor ones.
  */
 export function formatOutline(message: Struct, context: OutlineContext, width: number): string {
   return new Outline(context).formatMessage(message, width);
@@ -287,7 +287,7 @@ function formatLeaders(partitions: readonly Struct[]): string {
     : `${text} ${formatNumber(underReplicated.length)} under-replicated`;
 }
 
-/** Returns the name of the field that lists a topic's partitions, if each deserves an item. */
+/** Returns the field that lists a topic's partitions, unless they are summarised as in Metadata. */
 function findPartitionsField(topic: Struct): string | undefined {
   for (const name in topic) {
     const value = topic[name];

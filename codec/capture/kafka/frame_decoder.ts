@@ -323,8 +323,9 @@ export class FrameDecoder {
 }
 
 /**
- * Returns whether a header has a known API and version, or else a plausible one of the two and a
- * readable client ID. Any other could be text, such as a SASL token or the value of a record.
+ * Returns whether a header has a known API and version, or else a readable client ID and a
+ * plausible API key or version. Anything else could be text, such as a SASL token or the value of
+ * a record.
  */
 function isRequestHeader({ apiKey, apiVersion, clientId }: ApiHeader): boolean {
   if (apiVersion >= 0 && apiVersion <= (findApi(apiKey)?.maxVersion ?? -1)) return true;

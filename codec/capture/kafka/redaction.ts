@@ -53,10 +53,13 @@ const MIN_TEXT_BYTES = 4;
 /** Control characters other than white space. The length prefixes of most fields contain them. */
 const BINARY_CHARACTER = /[^\P{Cc}\t\n\r]/u;
 
-/** Nearly every size prefix, header and PLAIN token has this character, and no real name does. */
+/**
+ * A string that contains NUL was probably read with a wrong length. Nearly every size prefix, header
+ * and PLAIN token contains NUL, and real names do not.
+ */
 const NUL = /\0/;
 
-/** The frame behind each masked `rawBytes`. */
+/** Maps each masked `rawBytes` to the original frame. */
 const unmaskedFrames = /* @__PURE__ */ new WeakMap<Uint8Array, Uint8Array>();
 
 /** Returns the placeholder for a secret of `length` bytes. */
@@ -70,7 +73,7 @@ function mask(secret: string | Uint8Array): string {
   );
 }
 
-/** Masks a name with control characters, whose corrupt length may cover the bytes after it. */
+/** Masks a name with control characters, because its length may be corrupt and cover a secret. */
 export function redactName(name: string): string {
   return /\p{Cc}/u.test(name) ? mask(name) : name;
 }
@@ -92,7 +95,8 @@ export interface Decoding {
 /** Returns how much of a frame to mask in addition to its secret fields, if anything. */
 export function chooseMasking(decoding: Decoding): Masking {
   const { codec: { name }, fields, fit } = decoding;
-  // Damage can move a secret into a string and still fit by chance. It then comes with a length.
+  // A corrupt frame can match the schema by chance, with a secret inside an ordinary string. That
+  // string then also contains the secret's length prefix, which shows as control characters.
   if (CREDENTIAL_FIELDS.has(name)) {
     if (fit === "mismatch") return "body";
     if (fit === "exact") {
@@ -115,7 +119,7 @@ function hasString(value: unknown, pattern: RegExp): boolean {
   return false;
 }
 
-/** Returns whether the bytes that were read as numbers and lengths spell text. */
+/** Returns whether the bytes that were read as numbers and lengths contain printable text. */
 function hasTextInNumbers({ codec, version, bytes, missing }: Decoding): boolean {
   const options = { allowTrailingBytes: true, missing };
   const { spans, omitted } = traceMessage(codec, bytes, version, options);
@@ -241,7 +245,7 @@ function isPrintable(byte: number): boolean {
   return byte >= 0x20 && byte < 0x7f;
 }
 
-/** An invalid length is quoted in the error, and may be text that was read as a length. */
+/** Masks the numbers in an error that may be text, because the error quotes an invalid length. */
 function redactFailure(failure: DecodeFailure): DecodeFailure {
   const redact = (text: string) =>
     text.replace(/\d{7,}/g, (digits) => maskTextualNumber(BigInt(digits)) ?? digits);

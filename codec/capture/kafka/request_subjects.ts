@@ -1,11 +1,12 @@
 // Remembers what each request is about until its response arrives. Many responses, such as
 // Heartbeat and SyncGroup, do not name their group or topics.
 
+import { CoordinatorType } from "../../protocol/enums.ts";
 import type { MessageEvent, RequestSubject } from "../event.ts";
 import { expandConsumerProtocol } from "./consumer_protocol.ts";
 import type { Struct } from "./fields.ts";
 import type { Mutable } from "./header.ts";
-import { CoordinatorType, listGroups, toName, visitTopics } from "./resources.ts";
+import { listGroups, toName, visitTopics } from "./resources.ts";
 
 /** The approximate size of one generation of subjects. */
 const MAX_BYTES = 8 * 1024 * 1024;

@@ -1,16 +1,11 @@
 // Finds the topics and groups that a message of any API refers to, by field name.
 
+import { AclResourceType, ConfigResourceType, CoordinatorType } from "../../protocol/enums.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import type { Struct } from "./fields.ts";
 
 /** Bounds recursion. Kafka's messages nest at most five structs deep. */
 export const MAX_DEPTH = 16;
-
-/** Kafka's `ResourceType` (for ACLs) and `ConfigResource.Type` agree only on topics. */
-const ResourceType = { TOPIC: 2, ACL_GROUP: 3, CONFIG_GROUP: 32 } as const;
-
-/** Kafka's `FindCoordinatorRequest.CoordinatorType`. */
-export const CoordinatorType = { GROUP: 0, TRANSACTION: 1 } as const;
 
 /** More than the longest topic name that Kafka allows. */
 export const MAX_NAME_LENGTH = 255;
@@ -45,7 +40,8 @@ export function limitName(name: string): string {
 export function getTopicName(struct: Struct, parent: string): string | undefined {
   const name = toName(struct["name"]);
   if (name === undefined) {
-    if (struct["resourceType"] === ResourceType.TOPIC) return toName(struct["resourceName"]);
+    // Topics have the same resource type in the config APIs and the ACL APIs.
+    if (struct["resourceType"] === ConfigResourceType.TOPIC) return toName(struct["resourceName"]);
     return toName(struct["topic"] ?? struct["topicName"] ?? struct["sinkTopic"]);
   }
   // Many structs have a `name`. The surrounding fields show whether it is a topic name.
@@ -63,7 +59,7 @@ export function getTopicId({ topicId }: Struct): string | undefined {
 /** Returns the ID of the group that a struct describes, if it has one. */
 export function getGroup(struct: Struct): string | undefined {
   const { resourceType } = struct;
-  if (resourceType === ResourceType.ACL_GROUP || resourceType === ResourceType.CONFIG_GROUP) {
+  if (resourceType === AclResourceType.GROUP || resourceType === ConfigResourceType.GROUP) {
     return toName(struct["resourceName"]);
   }
   if (struct["keyType"] === CoordinatorType.GROUP) return toName(struct["key"]);

@@ -38,8 +38,8 @@ function hasSecret(name: string, message: object): boolean {
 const MISMATCH = /* @__PURE__ */ Symbol("mismatch");
 
 /**
- * Gives up without creating an error, which would be most of the cost of a failed decode. Nearly
- * all probes fail, and a capture of one direction needs them for every response.
+ * A reader that fails without creating an error, which would be most of the cost of a failed decode.
+ * Nearly all probes fail, and a capture of one direction needs them for every response.
  */
 class ProbingReader extends Reader {
   override error(): never {

@@ -16,7 +16,8 @@ export type KeySource = (epoch: number, previous?: TrafficKey) => TrafficKey | u
 
 /** How many of the skipped records may have used another key, such as the handshake's. */
 const MAX_FOREIGN_RECORDS = 16;
-// Each record earns a few guesses, which bounds the time spent on a wrong key or a forged gap.
+// Each record adds a few guesses to a budget, which bounds the time spent on a wrong key or a
+// forged gap.
 const GUESSES_PER_RECORD = 4;
 const MAX_SAVED_GUESSES = 512;
 
@@ -82,7 +83,10 @@ export class Decryptor {
     return undefined;
   }
 
-  /** Assumes that `distance` records precede this one, since the last record or in the next epoch. */
+  /**
+   * Tries the current key, assuming that `distance` records were skipped since the last decrypted
+   * one. Then tries the next key, assuming that `distance` records of its epoch were skipped.
+   */
   #tryDistance(record: Uint8Array, distance: number): DecryptedRecord | undefined {
     const sequence = this.#sequence + distance;
     let content = this.#key?.decrypt(record, sequence);

@@ -15,13 +15,13 @@ const Extension = { SERVER_NAME: 0, SESSION_TICKET: 35, SUPPORTED_VERSIONS: 43 }
 
 export const MESSAGE_HEADER_BYTES = 4;
 const RANDOM_BYTES = 32;
-/** Far more than any real hello or ticket. */
+/** The size above which a message is skipped. Real hellos and tickets are far smaller. */
 const MAX_MESSAGE_BYTES = 131_072;
 /** The number of bytes at the end of a ticket that identify it. They are its MAC. */
 const TICKET_ID_BYTES = 32;
 const EMPTY = /* @__PURE__ */ new Uint8Array(0);
 
-/** A ClientHello or ServerHello. A HelloRetryRequest is a ServerHello that another one replaces. */
+/** A ClientHello or ServerHello. A HelloRetryRequest is read as a ServerHello. */
 export interface Hello {
   /** The highest version that the client offers, or the version that the server selects. */
   version: number;

@@ -15,8 +15,8 @@ const LABELS = [
  */
 export type SecretLabel = typeof LABELS[number];
 
-// A secret need not start a line. That finds the secrets after a line that a crashed client left
-// unfinished, after a logger's prefix, and inside a pcapng file.
+// The pattern is not anchored to the start of a line, so it also finds a secret after a line that a
+// crashed client left unfinished, after a logger's prefix, and inside a pcapng file.
 const SECRET_PATTERN = /* @__PURE__ */ new RegExp(
   `(${LABELS.join("|")})[: \\t]{1,8}([0-9a-fA-F]{64})[ \\t]{1,8}(?:Master-Key:)?` +
     "([0-9a-fA-F]{96}|[0-9a-fA-F]{64}(?![0-9a-fA-F]))",
@@ -25,7 +25,7 @@ const SECRET_PATTERN = /* @__PURE__ */ new RegExp(
 /** More than the longest text that the pattern matches. */
 const MAX_LINE_LENGTH = 256;
 const DECODE_BYTES = 1_048_576;
-/** They use about 160 MB, and cover 250,000 connections with TLS 1.3. */
+/** This many secrets take about 160 MB, and cover 250,000 TLS 1.3 connections. */
 export const MAX_SECRETS = 1_000_000;
 
 /**

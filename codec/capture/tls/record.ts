@@ -59,7 +59,8 @@ export interface RecordContent {
 
 /**
  * Returns the length of the record at `at`, including its header, or `undefined` if there is no
- * valid header. As the size of a Kafka frame, a valid header would be more than 320 MB.
+ * valid header. Plaintext Kafka is not mistaken for one, because read as a size prefix, a valid
+ * header would declare a frame of more than 320 MB.
  */
 export function readRecordLength(bytes: Uint8Array, at = 0): number | undefined {
   if (at + RECORD_HEADER_BYTES > bytes.length) return undefined;

@@ -25,8 +25,8 @@ export class RecordSplitter extends ByteQueue {
   }
 
   /**
-   * Returns the number of bytes that cannot start a record. Ciphertext resembles a header about once
-   * in 3 MB, which costs a few more records.
+   * Returns the number of bytes to skip before the next possible record header. Ciphertext resembles
+   * a header about once in 3 MB, and such a false match causes a few more records to be skipped.
    */
   #findHeader(): number {
     if (this.holeCause) {

@@ -32,7 +32,7 @@ type Sender = TlsAlert["sender"];
 
 /** Receives the output of a session. `seq` numbers the input that produced it. */
 export interface TlsListener {
-  /** Called once the outcome is known, and again if a connection can be decrypted after all. */
+  /** Called once the outcome is known, and again if keys that arrive late change it. */
   onOutcome(info: TlsInfo, seq: number): void;
   onAlert(alert: TlsAlert, t: CaptureTime | undefined, seq: number): void;
   /** Called with application data, or with a hole for the records that were not decrypted. */
@@ -116,7 +116,7 @@ export class TlsSession implements Buffering {
   /** Ends the connection. `closer` is the side that closed it, if one did. */
   end(seq: number, closer: Sender | undefined): void {
     const isRejected = closer === "server" && !this.#client.isEncrypted && this.#server.isSilent;
-    // OpenSSL responds to a closed connection with an alert, which is then not the cause.
+    // OpenSSL sends an alert when the server disconnects. It is a symptom then, and is not reported.
     if (this.#earlyAlert && !isRejected) this.#reportAlert(...this.#earlyAlert, seq);
     for (const stream of [this.#client, this.#server]) stream.holeCause ??= "stream-end";
     this.evict();
@@ -192,9 +192,9 @@ export class TlsSession implements Buffering {
       return this.#handleAlert({ sender: "client", name: "encrypted", fatal: true }, slice, seq);
     }
     // Wait for the end of the handshake, which may still fail or may use keys that were not logged.
-    const patience = stream.decryptor?.hasApplicationKey ? MAX_CLIENT_HANDSHAKE_RECORDS : 1;
+    const maxFailures = stream.decryptor?.hasApplicationKey ? MAX_CLIENT_HANDSHAKE_RECORDS : 1;
     const isStuck = this.#client.hello
-      ? isClient && this.#server.hello && stream.failures > patience
+      ? isClient && this.#server.hello && stream.failures > maxFailures
       : true;
     if (isStuck) this.#report(this.#findFailure(), seq);
   }

@@ -1,5 +1,5 @@
 // Converts Kafka's `security.*`, `sasl.*` and `ssl.*` properties to the `sasl` and `tls` options.
-// Ignoring one of them could leave a connection less protected than its owner believes, so each is
+// Ignoring one of them could leave a connection less protected than the user expects, so each is
 // either applied, known to have no effect, or reported. Messages never contain a property's value
 // unless it is a keyword or a file name.
 
@@ -162,7 +162,7 @@ function parseVersions(reader: SecurityProperties): TlsOptions {
   return first && !second ? { minVersion: first, maxVersion: first } : {};
 }
 
-/** Reads properties, and remembers which ones have been read. */
+/** Reads properties and tracks which ones were read, so that the others can be reported. */
 class SecurityProperties {
   readonly #properties: Properties;
   readonly #issues: OptionIssue[];

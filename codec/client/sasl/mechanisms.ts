@@ -31,7 +31,7 @@ async function getToken(options: OAuthBearerOptions, signal: AbortSignal): Promi
   } catch (error) {
     throw new Error(`sasl.token() failed: ${error instanceof Error ? error.message : error}`);
   }
-  // RFC 6750 allows fewer characters, but it is for the broker to reject those.
+  // RFC 6750 allows fewer characters, but validating the token is left to the broker.
   if (typeof token === "string" && /^[!-~]+$/.test(token)) return token;
   // The value may be a valid token with a line break, so it must not be shown.
   const found = typeof token !== "string" ? `a value of type ${typeof token}` : "another string";

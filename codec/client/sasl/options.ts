@@ -16,7 +16,7 @@ import type { SaslAuthenticator } from "./authenticator.ts";
 export type SaslOptions = PasswordOptions | OAuthBearerOptions | SaslAuthenticator;
 
 /**
- * Credentials for PLAIN (RFC 4616), which sends the password as it is, or for SCRAM (RFC 5802, RFC
+ * Credentials for PLAIN (RFC 4616), which sends the password itself, or for SCRAM (RFC 5802, RFC
  * 7677). As in Kafka, they are encoded as UTF-8 without SASLprep.
  */
 export interface PasswordOptions {
@@ -30,7 +30,7 @@ export interface PasswordOptions {
   readonly delegationToken?: boolean;
 }
 
-/** The settings of OAUTHBEARER (RFC 7628, KIP-255), which sends the token as it is. */
+/** The settings of OAUTHBEARER (RFC 7628, KIP-255), which authenticates with a bearer token. */
 export interface OAuthBearerOptions {
   /** The name of the mechanism. */
   readonly mechanism: "OAUTHBEARER";

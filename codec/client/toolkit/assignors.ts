@@ -1,6 +1,6 @@
 // The assignment strategies that the leader of a classic consumer group runs.
 
-import { groupBy } from "./group_by.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 
 /** A member of a classic consumer group: its IDs from JoinGroup, and its subscription. */
 export interface GroupMember {
@@ -29,7 +29,7 @@ export interface MemberAssignment {
  * Divides each topic into consecutive ranges of partitions, one for each of its subscribers, as
  * Kafka's `RangeAssignor` does. The name of this protocol in JoinGroup is `"range"`.
  *
- * It ignores racks. Kafka also does, unless members set `client.rack` (KIP-881).
+ * It ignores racks, so the result can differ from Kafka's if members set `client.rack` (KIP-881).
  *
  * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
  * @returns One assignment for each member, in the order of `members`.
@@ -85,7 +85,7 @@ export function assignRoundRobin(
 
 /**
  * Assigns the subscribed topics in the order of their names. `chooseOwners` returns the owner of
- * each partition of a topic. It knows members by their rank, which is their position after sorting.
+ * each partition of a topic. Members are identified by rank, which is their position after sorting.
  */
 function assignTopics(
   members: readonly GroupMember[],

@@ -1,4 +1,4 @@
-import { groupBy } from "./group_by.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import type { Route } from "../cluster/inputs.ts";
 import type { ClusterView } from "../cluster/view.ts";
 

@@ -83,7 +83,8 @@ export async function callWithRetries<Req, Res extends object>(
   const { clock = systemClock, timeoutMs = DEFAULT_API_TIMEOUT_MS, ...callOptions } = options;
   const deadlineMs = clock.nowMs() + timeoutMs;
   for (let attempts = 0, remainingMs = timeoutMs;; attempts++) {
-    // Passing on the default would extend the request timeout, which detects a frozen broker.
+    // `timeoutMs` also extends the request timeout, and so delays the detection of a frozen broker.
+    // It is therefore passed on only if the caller set it.
     const limit = options.timeoutMs !== undefined && { timeoutMs: remainingMs };
     const response = await client.call(api, request, {
       ...callOptions,
@@ -97,7 +98,7 @@ export async function callWithRetries<Req, Res extends object>(
     }
     const random = { draw: Math.random };
     const delayMs = exponentialBackoff(attempts, RETRY_BACKOFF_MS, RETRY_BACKOFF_MAX_MS, random);
-    // An attempt without time for its response would replace these errors with a bare timeout.
+    // If too little time is left for another attempt, report these errors rather than a timeout.
     if (clock.nowMs() + delayMs + RETRY_BACKOFF_MS > deadlineMs) {
       throw createError(
         `${api.name} did not succeed within ${timeoutMs} ms. It failed with`,

@@ -1,4 +1,4 @@
-import { groupBy } from "../../client/toolkit/group_by.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import {
   filterActive,
   getLeader,

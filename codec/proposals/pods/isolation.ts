@@ -5,7 +5,7 @@
 // and an unclaimed one outside every pod whose rule is in effect. Brokers without a pod may host
 // any partition.
 
-import { groupBy } from "../../client/toolkit/group_by.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import {
   aBoolean,
   anObject,

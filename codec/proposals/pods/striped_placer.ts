@@ -1,5 +1,5 @@
 import { Random } from "../../client/machine/random.ts";
-import { groupBy } from "../../client/toolkit/group_by.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import { filterActive, listIds, type PodBroker } from "./cluster.ts";
 import { randomIndex, shuffle } from "./collections.ts";
 import { PlacementError, type ReplicaPlacer } from "./placement.ts";

@@ -19,7 +19,7 @@ import { KeyLogFile } from "./key_log_file.ts";
 import type { Output } from "./output.ts";
 
 /** The options of the decoder that need no other file. {@linkcode parseCaptureOptions} reads them. */
-export const DECODER_OPTIONS: readonly Option[] = [
+const DECODER_OPTIONS: readonly Option[] = [
   ...BROKER_HINT_OPTIONS,
   {
     name: "limit",

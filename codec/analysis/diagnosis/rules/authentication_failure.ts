@@ -8,7 +8,7 @@ import type { Connection, Response, Server } from "../traffic.ts";
 import type { Finding } from "../types.ts";
 import { formatTimes, joinSentences, quote } from "../wording.ts";
 
-/** A connection that is closed later than this after a SASL token was just idle. */
+/** A disconnect counts as a rejection only within this many seconds of a SASL token. */
 const MAX_REJECTION_SECONDS = 10;
 const CERTIFICATE_ALERT = /certificate|^(?:unknown_ca|handshake_failure|access_denied|encrypted)$/;
 const CREDENTIALS_ADVICE = "Check the client's user name and password or token, and that the " +

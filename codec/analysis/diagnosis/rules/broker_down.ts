@@ -2,8 +2,9 @@
 // controlled shutdown may never try again, so a broker that closes its connections and disappears
 // from the metadata counts too.
 
+import { groupBy } from "../../../protocol/group_by.ts";
 import type { LeaderChange } from "../cluster.ts";
-import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
+import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import { describeFailures, type Failures, mergeFailures, type Outage } from "../failed_attempts.ts";
 import type { Closure, Observations, Rule } from "../rule.ts";
 import { type Connection, findSilences, isKafkaPort, type Server } from "../traffic.ts";
@@ -39,7 +40,7 @@ export class BrokerDown implements Rule {
   onClose({ server, client, responses }: Connection, closure: Closure): void {
     const key = server.lastResponse?.id;
     if (closure.closedBy !== "server" || key === undefined || responses === 0) return;
-    // Brokers close idle connections all the time, so forget those that no silence followed.
+    // Brokers routinely close idle connections, so keep only the disconnects before a silence.
     const previous = this.#latest.get(server) ?? key;
     if (previous !== key && !server.silences.some(({ after }) => after?.id === previous)) {
       this.#disconnections.delete(previous);

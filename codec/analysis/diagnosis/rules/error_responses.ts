@@ -2,8 +2,9 @@
 // so what matters is whether the same client keeps getting the same one for the same resource.
 
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import type { ResponseError } from "../../../protocol/response/find_errors.ts";
-import { Evidence, groupBy, Names, Table } from "../evidence.ts";
+import { Evidence, Names, Table } from "../evidence.ts";
 import type { Observations, Rule } from "../rule.ts";
 import { type Connection, HANDSHAKE_APIS, type Response } from "../traffic.ts";
 import type { Finding } from "../types.ts";
@@ -12,8 +13,9 @@ import { AUTHORIZATION_ERRORS } from "./authorization_failure.ts";
 import { isSizeError } from "./message_too_large.ts";
 
 const MIN_REPEATS = 3;
-/** The seconds for which a transient error must last if it ends, and if it does not. */
+/** A transient error that stops during the capture is reported if it lasted this long. */
 const MIN_RESOLVED_SECONDS = 10;
+/** A transient error that does not stop is reported if it has lasted this long. */
 const MIN_UNRESOLVED_SECONDS = 3;
 /** A transient error that returns this many seconds after a success is a new occurrence. */
 const MAX_PAUSE_SECONDS = 2;

@@ -1,12 +1,13 @@
 // One partition receives far more of a topic's records than the others.
 //
-// Keys are not read, so skew has to be told from the sticky partitioner (KIP-480, KIP-794), which
-// sends records without a key to one partition for a while. The rule estimates how often the
-// producers chose a partition, and warns only if chance cannot explain the result.
+// Keys are not read, so skewed keys must be distinguished from the sticky partitioner (KIP-480,
+// KIP-794), which sends records without a key to one partition for a while. The rule estimates how
+// often the producers chose a partition, and warns only if chance cannot explain the result.
 
 import { formatNumber } from "../../../capture/format.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import { type FrameEvent, getClientSoftware } from "../../event_fields.ts";
-import { Evidence, groupBy, Names, Table } from "../evidence.ts";
+import { Evidence, Names, Table } from "../evidence.ts";
 import type { Observations, Rule } from "../rule.ts";
 import type { Connection, Request, Response } from "../traffic.ts";
 import type { Finding } from "../types.ts";
@@ -14,7 +15,10 @@ import { joinSentences } from "../wording.ts";
 
 const MIN_RECORDS = 100;
 const MIN_BATCHES = 10;
-/** A hot partition has this many times the records of the average other one, and twice the next. */
+/**
+ * A hot partition has at least this many times the average record count of the other partitions, and
+ * twice the count of the next busiest.
+ */
 const MIN_RATIO = 4;
 const MAX_CHANCE = 0.001;
 const MAX_PARTITIONS = 50_000;

@@ -11,7 +11,7 @@ import { joinSentences } from "../wording.ts";
 
 /** A connection with fewer frames may just have been cut off by the start or end of the capture. */
 const MIN_ONE_WAY_FRAMES = 3;
-/** TLS connections that ended for these reasons had no traffic to hide. */
+/** TLS connections that ended for these reasons carried no application data. */
 const EMPTY_TLS_REASONS = ["no-server-hello", "handshake-failed", "no-data"];
 const DAMAGED_FILE_CODES = ["capture-truncated", "capture-corrupt"];
 

@@ -3,9 +3,10 @@
 
 import type { CaptureEvent } from "../../../capture/event.ts";
 import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import type { ApiVersionsResponse } from "../../../protocol/messages/api-versions.ts";
 import { formatCount } from "../../text/strings.ts";
-import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
+import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import type { Closure, Observations, Rule } from "../rule.ts";
 import {
   type Connection,

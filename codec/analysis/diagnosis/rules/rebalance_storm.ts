@@ -6,11 +6,12 @@
 // for long chains.
 
 import type { CaptureEvent } from "../../../capture/event.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
 import { GroupHistory } from "../../groups/group_history.ts";
 import type { GroupSummary, MembershipChange } from "../../groups/types.ts";
 import { formatCount } from "../../text/strings.ts";
-import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
+import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import type { Observations, Rule } from "../rule.ts";
 import type { Connection, Request } from "../traffic.ts";
 import type { Finding } from "../types.ts";
@@ -27,7 +28,7 @@ const MIN_UNEXPLAINED_REBALANCES = 5;
 /** A classic member ID is the client ID or instance ID, followed by a UUID. */
 const MEMBER_ID_SUFFIX = /-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
-/** By how the member departs, and whether it returns on a new connection or on the same one. */
+/** The advice, by how the member departs and whether it returns on a new or the same connection. */
 const ADVICE = {
   "left": {
     new: "Find out why the application restarts or creates new consumers. A group.instance.id " +
@@ -112,7 +113,7 @@ export class RebalanceStorm implements Rule {
       if (cause === undefined) return [];
       const { culprit, evidence, severity, detail, advice } = cause;
       const rebalances = generations.filter(({ time }) => time >= evidence.start);
-      // A static member that restarts within its session causes none, and neither does a lone one.
+      // Not every return is a rebalance: a static member can restart within its session timeout.
       if (rebalances.length < 2) return [];
       return {
         kind: "rebalance-storm",
@@ -184,7 +185,8 @@ function findReturningMember(group: GroupSummary, stays: readonly Stay[]): Cause
     members.some(({ memberId }) => memberId !== (leader ?? members[0]!.memberId))
   );
   const isClosed = ({ departure }: Stay) => /clos|unsubscr/.test(departure?.reason ?? "");
-  // Two returns are enough if they follow timeouts, or disturb others and are not plain restarts.
+  // Two returns are enough after a timeout, or if the group has other members and the consumer did
+  // not leave because it was closed.
   const isEnough = own.length > MIN_REPEATS ||
     (own.length === MIN_REPEATS && (own.some(hasTimedOut) || (hasOthers && !own.some(isClosed))));
   // Some clients generate a new client ID each time that they start.

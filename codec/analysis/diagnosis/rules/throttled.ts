@@ -10,7 +10,7 @@ import { type Connection, hasReliableTime, type Request, type Response } from ".
 import type { Finding } from "../types.ts";
 import { formatDuration, joinSentences } from "../wording.ts";
 
-/** A client that loses fewer seconds than this has only touched its quota. */
+/** Throttling that costs a client fewer seconds than this in total is not a warning. */
 const MIN_WARNING_SECONDS = 0.5;
 /** A shorter wait behind requests with `acks=0` may be an ordinary backlog. */
 const MIN_UNREPORTED_SECONDS = 3;

@@ -7,9 +7,10 @@
 
 import type { TcpEndpoint } from "../../../capture/packet.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import { type FrameEvent, getFrameBody } from "../../event_fields.ts";
 import { isAt, type Listener } from "../cluster.ts";
-import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
+import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import { describeFailures, type Failures, mergeFailures } from "../failed_attempts.ts";
 import type { Closure, Observations, Rule } from "../rule.ts";
 import type { Connection, Request, Response, Server } from "../traffic.ts";
@@ -252,7 +253,8 @@ export class UnreachableAdvertisedListener implements Rule {
         `${new Names(stuck.map(({ name }) => name)).after("client")} never got past bootstrapping.`,
     );
     const evidence = failures.evidence.cite(advertised.id);
-    // The broker died before the capture started. One with a wrong address would stay listed.
+    // A broker that only advertises a wrong address stays in the metadata. If it was removed, it
+    // died before the capture started.
     if (removal) {
       return {
         kind: "broker-down",

@@ -1,12 +1,15 @@
 // A broker is unresponsive if it sends nothing on any connection while a response is due.
 //
-// A broker handles one request per connection at a time, so only the oldest can be due, and only
-// after the time for which it lets the broker wait. A wait counts when it ends on its own
-// connection. By then the decoder has reported any lost packets, which cancel it.
+// A broker handles one request per connection at a time, so only the oldest pending request can be
+// overdue, and only after its own timeout, such as the `maxWaitMs` of a Fetch. A wait is recorded
+// when the response arrives or the connection ends. By then the decoder has reported any lost
+// packets, and a wait that they could explain is discarded.
 
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
+import { groupBy } from "../../../protocol/group_by.ts";
 import { getThrottleTimeMs } from "../../event_fields.ts";
-import { Evidence, groupBy, type Moment, Names, Table } from "../evidence.ts";
+import { isLongPoll } from "../../summary/traffic_statistics.ts";
+import { Evidence, type Moment, Names, Table } from "../evidence.ts";
 import type { Closure, Observations, Rule } from "../rule.ts";
 import {
   type Connection,
@@ -36,14 +39,6 @@ const IMMEDIATE_APIS: ReadonlySet<number | undefined> = new Set([
   ApiKey.Heartbeat,
   ApiKey.OffsetFetch,
   ApiKey.DescribeCluster,
-]);
-
-/** The APIs that wait for other members or for data, for a time that may not be known. */
-const LONG_POLL_APIS: ReadonlySet<number | undefined> = new Set([
-  ApiKey.Fetch,
-  ApiKey.ShareFetch,
-  ApiKey.JoinGroup,
-  ApiKey.SyncGroup,
 ]);
 
 /** The time for which one request was overdue during one silence of its server. */
@@ -76,7 +71,7 @@ export class UnresponsiveBroker implements Rule {
     if (connection.responses === 0 && !isOpening(connection)) {
       this.#oneWayServers.add(connection.server);
     }
-    // Without a response, a client is not told that it is being throttled.
+    // With acks=0, the broker may throttle the connection without any response that shows it.
     if (request.acks === 0) this.#readyAt.set(connection, Infinity);
   }
 
@@ -108,7 +103,7 @@ export class UnresponsiveBroker implements Rule {
     const silences = [...groupBy(waits, ({ server, silence }) => `${server.name} ${silence}`)]
       .flatMap(([key, waits]) => down.has(key) ? [] : this.#mergeWaits(waits) ?? []);
 
-    // Produce requests that wait for a dead or silent replica are a symptom of that.
+    // A Produce request that waits for a dead or silent replica is only a symptom of that failure.
     const causes = [
       ...outages.map(({ after, until }) => ({ start: after?.time ?? 0, end: until?.time ?? now })),
       ...silences.flatMap(({ needsReplicas, evidence }) => needsReplicas === "no" ? evidence : []),
@@ -123,10 +118,10 @@ export class UnresponsiveBroker implements Rule {
 
   #addPendingWaits(waits: Table<string, Wait>, connection: Connection, end: Closure): void {
     const [oldest] = connection.pending;
-    // The end of a connection that neither side was seen to close is probably not in the capture,
-    // unless the server is still silent.
+    // If neither side was seen to close the connection, the capture may lack its last packets. Only
+    // the time since the server's last response on any connection counts then.
     const from = end.closedBy ? 0 : connection.server.lastResponse?.time ?? 0;
-    // Otherwise, the capture may lack the connection's responses altogether.
+    // Several requests without any response suggest that the capture has only one direction.
     if (oldest && (connection.responses > 0 || isOpening(connection))) {
       this.#addWaits(waits, connection, oldest, end, from);
     }
@@ -164,7 +159,7 @@ export class UnresponsiveBroker implements Rule {
 
   #needsReplicas(request: Request, overdue: number): Wait["needsReplicas"] {
     const { apiKey, acks, batches, timeout = Infinity } = request;
-    if (IMMEDIATE_APIS.has(apiKey) || LONG_POLL_APIS.has(apiKey)) return "no";
+    if (IMMEDIATE_APIS.has(apiKey) || isLongPoll(request)) return "no";
     if (apiKey !== ApiKey.Produce) return "maybe";
     // A leader stops waiting for its replicas at the request's timeout.
     if (acks !== -1 || overdue > timeout + MIN_SILENT_SECONDS) return "no";
@@ -241,14 +236,15 @@ export class UnresponsiveBroker implements Rule {
   }
 }
 
-/** Returns whether a new connection has sent only its first request, which needs no response yet. */
+/** Returns whether a new connection has sent only ApiVersions, and is waiting for the response. */
 function isOpening({ isMidstream, requests, pending }: Connection): boolean {
   return !isMidstream && requests === 1 && pending[0]?.apiKey === ApiKey.ApiVersions;
 }
 
 /** Returns the seconds for which a healthy broker may hold a request. */
-function getAllowance({ apiKey, timeout }: Request): number {
+function getAllowance(request: Request): number {
+  const { apiKey, timeout } = request;
   if (apiKey === ApiKey.Produce || IMMEDIATE_APIS.has(apiKey)) return 0;
-  if (LONG_POLL_APIS.has(apiKey)) return timeout ?? Infinity;
+  if (isLongPoll(request)) return timeout ?? Infinity;
   return Math.max(timeout ?? 0, COORDINATOR_WRITE_SECONDS);
 }

@@ -1,5 +1,5 @@
-// Works out which broker a request is for. Kafka's schemas do not record this, so the lists here
-// follow the Java clients.
+// Selects the broker that a request is sent to. Kafka's schemas do not specify this, so the lists
+// here follow the Java clients.
 
 import { formatFirst } from "../../../analysis/text/strings.ts";
 import type { ClusterView, Route } from "../../../client/cluster/mod.ts";

@@ -97,7 +97,7 @@ function findApi(name: string): Api<object, object> {
   throw new CliError(`${problem} Run "kafka-wire call --fields" for a list.`, ExitStatus.USAGE);
 }
 
-/** Combines the options with the `--command-config` file, over which they take precedence. */
+/** Returns the client's options. Command-line options override the `--command-config` file. */
 function readClientOptions(args: Arguments, timeoutMs: number | undefined): ClusterClientOptions {
   args.rejectCombination("bootstrap-server", "bootstrap-controller");
   const path = args.get("command-config");
@@ -138,7 +138,7 @@ async function readStandardInput(io: CliIo): Promise<string> {
   }
 }
 
-/** The library's advice names its own options, so it is translated to those of this command. */
+/** Replaces the library's option names in error messages with the options of this command. */
 const OPTION_NAMES: readonly (readonly [RegExp, string])[] = [
   [/\bconnectTimeoutMs\b/g, "--connect-timeout"],
   [/\bthe tls (?:and sasl options|option)\b/g, "security.protocol in --command-config"],

@@ -33,7 +33,7 @@ export interface Tunnel {
 const CloseCode = { NORMAL: 1000, GOING_AWAY: 1001, NOT_BINARY: 1003, BROKER_FAILED: 4000 };
 const HttpStatus = { FORBIDDEN: 403, UPGRADE_REQUIRED: 426, BAD_GATEWAY: 502, UNAVAILABLE: 503 };
 
-/** With the limit on the size of a message, this bounds the memory. */
+/** Together with `MAX_MESSAGE_BYTES`, this bounds the memory use. */
 const MAX_CONNECTIONS = 1_000;
 const CONNECT_TIMEOUT_MS = 10_000;
 /** How long a broker has to accept the remaining bytes after the WebSocket has closed. */
@@ -49,7 +49,10 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
   const brokerSockets = new Set<Socket>();
   const accepted = new WeakMap<IncomingMessage, Socket>();
 
-  /** Connects before the handshake ends, so that a client sees a broker that is down as such. */
+  /**
+   * Checks the origin and the target, and connects to the broker before accepting the WebSocket.
+   * A broker that is down then causes a failure to connect rather than a disconnect.
+   */
   function verify(request: IncomingMessage, done: (isAccepted: boolean, status?: number) => void) {
     const { headers: { origin }, url: path = "", socket: client } = request;
     const reject = (status: number, reason: string) => {
