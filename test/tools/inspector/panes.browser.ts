@@ -171,5 +171,6 @@ browserTest(
     await inspector.waitForText("#record-parts", "binary, schema ID 7, 45 bytes");
     await page.keyboard.press("Escape");
     await page.locator("#record-dialog").waitFor({ state: "hidden" });
+    await page.locator("#tree:focus").waitFor();
   },
 );

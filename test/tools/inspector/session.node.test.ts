@@ -208,3 +208,29 @@ describe("The record viewer", () => {
     expect([view.isTruncated, view.getClipboardText().length]).toEqual([true, 2_000_001]);
   });
 });
+
+describe("Descriptions", () => {
+  it("say what is missing when only headers are decoded", async () => {
+    const bytes = readCapture("incidents/leader-killed.pcap.gz");
+    const session = await openSession(bytes, { decode: "headers" });
+    const notice = expect.stringMatching(/^Only headers were decoded/);
+    const { verdict, findings } = session.getOverview();
+    expect(verdict).toEqual([notice]);
+    expect(findings.map(({ kind }) => kind)).toEqual(["broker-down"]);
+    expect(session.getGroups().totals).toEqual([notice]);
+    expect(session.getSummary().totals).toContainEqual(notice);
+  });
+
+  it("name the state of a connection once", async () => {
+    const session = await openSession(readCapture("incidents/leader-killed.pcap.gz"));
+    expect(session.getConnections().slice(2, 5).map(({ state }) => state))
+      .toEqual(["closed: fin by client", "reset by server", "refused"]);
+  });
+
+  it("do not present the offset of a produced record as its offset in the log", async () => {
+    const session = await openSession(await createRecordCapture());
+    const { id } = session.getRows(0, 10).find(({ title }) => title.startsWith("Produce"))!;
+    await session.selectEvent(id);
+    expect(session.getRecord(1).description).toContain("offset 1 in its batch");
+  });
+});

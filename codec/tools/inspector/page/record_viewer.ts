@@ -31,7 +31,12 @@ export class RecordViewer {
       byId("record-close").focus();
     });
     byId("record-close").addEventListener("click", () => this.#dialog.close());
-    this.#dialog.addEventListener("close", () => store.update({ viewedRecord: null }));
+    this.#dialog.addEventListener("close", () => {
+      store.update({ viewedRecord: null });
+      // Showing record contents replaces the button that the browser would return the focus to.
+      const focused = document.activeElement;
+      if (focused === document.body || this.#dialog.contains(focused)) byId("tree").focus();
+    });
     store.subscribe(({ viewedRecord, details }, previous) => {
       if (viewedRecord !== previous.viewedRecord || details !== previous.details) this.#render();
     });

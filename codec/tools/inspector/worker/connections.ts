@@ -39,7 +39,7 @@ export class ConnectionTracker {
         totals.server ??= event.server;
         // How an encrypted connection ended is less important than why it has no messages.
         if (totals.advice && !event.tls) break;
-        totals.state = CONNECTION_STATES[event.state] + (event.detail ? `: ${event.detail}` : "");
+        totals.state = formatState(CONNECTION_STATES[event.state], event.detail);
         if (event.state === "refused" || event.state === "unanswered") totals.problems++;
         totals.advice = event.advice ?? "";
         break;
@@ -75,4 +75,10 @@ export class ConnectionTracker {
       server: totals.server ? formatEndpoint(totals.server) : "",
     }));
   }
+}
+
+/** Adds the detail to a state, unless it already names the state, as "reset by server" does. */
+function formatState(state: string, detail: string | undefined): string {
+  if (!detail) return state;
+  return detail.startsWith(`${state} `) ? detail : `${state}: ${detail}`;
 }

@@ -12,22 +12,25 @@ const MAX_HEADERS = 100;
 export interface LocatedRecord {
   readonly record: AnyRecord;
   readonly partition?: string | undefined;
+  /** Whether the record is in a request, so that the broker has yet to assign its offset. */
+  readonly isInRequest?: boolean;
 }
 
 /** Returns the records in all batches of a frame. */
 export function listRecords(event: FrameEvent): LocatedRecord[] {
   const sets = event.kind === "message" ? event.records ?? [] : [];
+  const isInRequest = event.direction === "request";
   return sets.flatMap(({ topic, partition, batches }) => {
     const name = topic === undefined ? undefined : `${formatName(topic)}-${partition ?? "?"}`;
     return batches.flatMap(({ records = [] }) =>
-      records.map((record) => ({ record, partition: name }))
+      records.map((record) => ({ record, partition: name, isInRequest }))
     );
   });
 }
 
 /** Returns the key, value and headers of a record, as far as redaction has left them. */
 export function describeRecord(
-  { record, partition }: LocatedRecord,
+  { record, partition, isInRequest }: LocatedRecord,
   showsRecords: boolean,
 ): RecordContents {
   const { key, value, headers, offset, time } = record;
@@ -43,8 +46,9 @@ export function describeRecord(
       .map((header) => createPart(`Header ${formatString(header.key)}`, header.value)),
   ];
   const isMasked = parts.some(({ data }) => typeof data === "string");
+  const position = isInRequest ? `offset ${offset} in its batch` : `offset ${offset}`;
   return {
-    description: [partition, `offset ${offset}`, time >= 0n && formatTimestamp(time)]
+    description: [partition, position, time >= 0n && formatTimestamp(time)]
       .filter(Boolean).join(" · "),
     parts,
     omittedHeaders: Math.max(0, headers.length - MAX_HEADERS),

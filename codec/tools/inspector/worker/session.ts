@@ -3,6 +3,7 @@ import { formatVerdict } from "../../../analysis/diagnosis/format_diagnosis.ts";
 import { parseFilter } from "../../../analysis/filter/filter.ts";
 import { explainEmptyCapture, explainEmptyFilter } from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
+import type { CaptureSummary } from "../../../analysis/summary/types.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
 import { KeyLog } from "../../../capture/tls/key_log.ts";
 import { elapsedMsIfKnown } from "../../../capture/time.ts";
@@ -57,6 +58,9 @@ const PROGRESS_INTERVAL_MS = 120;
 const EVENTS_PER_PROGRESS_CHECK = 4_096;
 /** Bounds the index, because a small log segment can hold millions of compressed records. */
 const MAX_RECORD_ROWS = 1_000_000;
+const HEADERS_ONLY_NOTICE =
+  "Only headers were decoded, so error codes, groups, topics and most findings are missing. " +
+  'To see them, click Open…, set Decode to "Full messages" and apply the options.';
 
 /** Shared by all sessions, so that reopening a source also invalidates the page's cached rows. */
 let lastGeneration = 0;
@@ -264,22 +268,27 @@ export class Session implements SessionApi {
         activity,
       };
     }
-    const findings = this.#diagnosis.read();
+    const hasSkippedBodies = this.#hasSkippedBodies;
+    // The diagnosis would blame the capture for the bodies that the user chose to skip.
+    const findings = this.#diagnosis.read()
+      .filter(({ kind }) => !hasSkippedBodies || kind !== "incomplete-capture");
     const isPartial = this.#isStopped || this.#error !== undefined;
     const verdict = [
       ...isPartial ? ["Only a part of the file was read."] : [],
-      ...formatVerdict(findings, this.#diagnosis.examined),
+      ...hasSkippedBodies
+        ? [HEADERS_ONLY_NOTICE]
+        : formatVerdict(findings, this.#diagnosis.examined),
       ...this.#emptyReasons,
     ];
     return { verdict, findings, activity };
   }
 
   getGroups(): SummaryReport {
-    return this.#summary ? buildGroupsReport(this.#summary.read()) : { totals: [], tables: [] };
+    return this.#buildReport(buildGroupsReport);
   }
 
   getSummary(): SummaryReport {
-    return this.#summary ? buildSummaryReport(this.#summary.read()) : { totals: [], tables: [] };
+    return this.#buildReport(buildSummaryReport);
   }
 
   async getPods(canary: CanarySettings | null): Promise<PodsReport> {
@@ -296,6 +305,17 @@ export class Session implements SessionApi {
     const isGrowing = this.#phase === "reading" || this.#phase === "filtering";
     if (isGrowing) return new RowList(this.#index);
     return this.#sortedRows ??= new SortedRows(this.#index, rows, this.#sort);
+  }
+
+  get #hasSkippedBodies(): boolean {
+    return this.#options.decode === "headers" &&
+      this.#connections.list().some(({ requests, responses }) => requests + responses > 0);
+  }
+
+  #buildReport(build: (summary: CaptureSummary) => SummaryReport): SummaryReport {
+    if (!this.#summary) return { totals: [], tables: [] };
+    const { totals, tables } = build(this.#summary.read());
+    return { totals: this.#hasSkippedBodies ? [...totals, HEADERS_ONLY_NOTICE] : totals, tables };
   }
 
   #getRow(id: number): number {
