@@ -107,6 +107,12 @@ describe("GroupHistory of a classic group", () => {
     });
     expect(player.changes).toEqual(["a rejoined: changed its subscription"]);
   });
+  it("gives no reason for a rejoin whose subscription cannot be decoded", () => {
+    const player = new Player();
+    player.join("a", 1, ["a"]);
+    player.join("a", 2, ["a"], { protocols: [{ metadata: Uint8Array.of(0) }] });
+    expect(player.changes).toEqual(["a rejoined"]);
+  });
   it("reports a removal once, however many requests are rejected", () => {
     const player = new Player();
     player.join("a", 1, ["a"]);

@@ -121,6 +121,12 @@ describe("readClientProperties", () => {
     expect(readClientProperties(path, { sasl })).toEqual({ tls: true, sasl });
   });
 
+  it("does not send the sasl option's credentials if the file's protocol has no login", () => {
+    const path = write("plaintext", "security.protocol=PLAINTEXT");
+    const sasl = { mechanism: "OAUTHBEARER", token: () => "t" } as const;
+    expect(() => readClientProperties(path, { sasl })).toThrow("PLAINTEXT has no login");
+  });
+
   const jks = write("a.jks", Uint8Array.of(0xfe, 0xed, 0xfe, 0xed, 0, 0, 0, 2));
   const pkcs12 = write("a.p12", Uint8Array.of(0x30, 0x82, 0x04, 0x00));
   const ERRORS: [lines: string[], setting: string, text: string][] = [

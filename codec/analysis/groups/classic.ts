@@ -32,7 +32,8 @@ export function trackJoinGroup(group: Group, event: MessageEvent): ResponseHandl
   if (sender?.state === "joining") {
     group.addChange(sender, "joined", request, sender.joinReason);
   } else if (sender?.state === "active" && !group.isRebalancing) {
-    const hasChanged = sender.subscription !== undefined && sender.subscription !== subscription;
+    const hasChanged = subscription !== undefined && sender.subscription !== undefined &&
+      sender.subscription !== subscription;
     const cause = reason || (hasChanged ? "changed its subscription" : undefined);
     group.addChange(sender, "rejoined", request, cause);
   }

@@ -52,6 +52,12 @@ export function parseSecurityProperties(
     issues.push(invalidOption("security.protocol", oneOf(...PROTOCOLS).expected, text));
     return {};
   }
+  if (context.sasl && !protocol.startsWith("SASL")) {
+    const problem =
+      `${protocol} has no login, but the sasl option is set. Use SASL_SSL or SASL_PLAINTEXT`;
+    reader.reject("security.protocol", problem);
+    return {};
+  }
   // As in the Java client, the settings of a layer that the protocol excludes are ignored.
   const tls = protocol.endsWith("SSL") && parseTls(reader);
   const sasl = context.sasl ?? (protocol.startsWith("SASL") ? parseSasl(reader) : undefined);
