@@ -1,4 +1,5 @@
 import { OptionsError } from "../../protocol/options/options_error.ts";
+import { isPromise } from "../../protocol/options/validate.ts";
 import { checkRules, checkTransport } from "./checks.ts";
 import type { RedirectRule, RedirectRules } from "./decision.ts";
 import { evaluateRules } from "./evaluate.ts";
@@ -62,7 +63,7 @@ export function parseRedirector(
     for (const text of splitRules(value)) addRule((issues) => parseRule(text, issues));
   } else if (Array.isArray(value)) {
     for (const rule of value) addRule(() => rule);
-  } else if (typeof value === "object" && !(value instanceof Promise)) {
+  } else if (typeof value === "object" && !isPromise(value)) {
     const entries = value instanceof Map ? value : Object.entries(value ?? {});
     for (const [from, to] of entries) addRule((issues) => parseMapEntry(from, to, issues));
   } else {

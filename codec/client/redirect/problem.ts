@@ -1,4 +1,5 @@
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import { isPromise } from "../../protocol/options/validate.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 
 const MAX_QUOTED_LENGTH = 100;
@@ -21,7 +22,7 @@ export class RedirectProblem extends Error {
 
 /** Formats a value for a message. Long strings are truncated, because a broker may send them. */
 export function quote(value: unknown): string {
-  if (value instanceof Promise) return "a promise";
+  if (isPromise(value)) return "a promise";
   if (typeof value === "object" && value !== null) return "an object";
   if (typeof value === "function") return "a function";
   if (typeof value !== "string") return String(value);

@@ -93,7 +93,7 @@ function unknownOption(name: string, known: readonly string[], prefix: string): 
 function describeValue(value: unknown, secret: boolean): string {
   if (value === null || value === undefined) return String(value);
   if (Array.isArray(value)) return "an array";
-  if (value instanceof Promise) return "a promise";
+  if (isPromise(value)) return "a promise";
   if (ArrayBuffer.isView(value)) return "bytes";
   if (typeof value === "object") {
     return Symbol.iterator in value ? "a Map or another collection" : "an object";
@@ -105,10 +105,15 @@ function describeValue(value: unknown, secret: boolean): string {
   return typeof value === "bigint" ? `${value}n` : String(value);
 }
 
+/** Returns whether a value is a promise, which usually means that the caller forgot to await it. */
+export function isPromise(value: unknown): boolean {
+  return value instanceof Promise;
+}
+
 /** A promise or a Map has no properties, so it would pass for an object that sets no option. */
 function isRecord(value: unknown): value is { readonly [name: string]: unknown } {
   return typeof value === "object" && value !== null && !(Symbol.iterator in value) &&
-    !(value instanceof Promise);
+    !isPromise(value);
 }
 
 /** Accepts any value, for an option that is validated elsewhere. */

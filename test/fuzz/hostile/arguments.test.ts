@@ -58,7 +58,7 @@ describe("bytes passed as an API key or a size limit", () => {
       () => requestHeaderVersion(SECRET as never, 0),
       () => new FrameReader({ maxSize: SECRET as never }),
     ];
-    for (const call of calls) expect(call).toThrow(/^(Cannot|Invalid) .*, found (an )?object$/);
+    for (const call of calls) expect(call).toThrow(/^(Cannot|Invalid) .*, found (object|bytes)$/);
   });
 });
 
