@@ -194,9 +194,10 @@ export const INVARIANTS: Record<string, (transition: Transition) => boolean> = {
       seen.attemptMs + options.socketConnectionSetupTimeoutMaxMs + 2 * options.requestTimeoutMs +
         seen.slackMs,
 
-  "A request ends within its timeout, plus throttle time and any grace period": (
-    { after: { seen }, nowMs },
-  ) => nowMs < seen.graceUntilMs || seen.requests.every(({ dueMs }) => nowMs < dueMs),
+  "A request ends within its timeout or that of an earlier request, plus throttle time and any grace period":
+    (
+      { after: { seen }, nowMs },
+    ) => nowMs < seen.graceUntilMs || seen.requests.every(({ dueMs }) => nowMs < dueMs),
 
   "A drain ends within its timeout, and a close ends immediately": (
     { after: { seen }, calls, nowMs },

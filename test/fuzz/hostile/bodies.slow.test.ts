@@ -54,9 +54,10 @@ describe("message codecs", () => {
     expect(fuzz(synthetic, mutants(2000)).failures).toEqual([]);
   });
 
+  // The deep suite has the exhaustive forms of the tests that use a sample.
   for (const [name, vectors] of Object.entries({ ...bodyFiles, ...frameFiles })) {
-    it(`reject or round-trip every single-bit flip of the vectors in ${name}`, () => {
-      const { inputs, accepted, failures } = fuzz(vectors, bitFlips);
+    it(`reject or round-trip every single-bit flip of every seventh vector in ${name}`, () => {
+      const { inputs, accepted, failures } = fuzz(vectors.filter((_, i) => i % 7 === 0), bitFlips);
       expect(failures).toEqual([]);
       expect(accepted / inputs).toBeGreaterThan(0.5);
     });
@@ -75,11 +76,11 @@ describe("message codecs", () => {
   }
 
   for (const codec of new Set(core.map(({ codec }) => codec))) {
-    it(`throw only DecodeError for every ${codec.name} of up to two bytes`, () => {
+    it(`throw only DecodeError for a sample of ${codec.name} of up to two bytes`, () => {
       const targets = core.filter((target) => target.codec === codec);
-      const { inputs, failures } = fuzz(targets, shortInputs(1));
+      const { inputs, failures } = fuzz(targets, shortInputs(16));
       expect(failures).toEqual([]);
-      expect(inputs).toBe(targets.length * (1 + 256 + 65_536));
+      expect(inputs).toBe(targets.length * (1 + 256 + 65_536 / 16));
     });
   }
 
