@@ -39,10 +39,10 @@ const PCAP_HEADER_BYTES = 24;
 interface Input {
   /** Yields the connections of the capture. `scale` is 1 for the full size. */
   create(scale: number): Iterable<ConversationOptions> | AsyncIterable<ConversationOptions>;
-  readonly formats: readonly (readonly string[])[];
+  readonly commands: readonly (readonly string[])[];
 }
 
-const TEXT_AND_SUMMARY = [[], ["--summary"]];
+const TEXT_AND_SUMMARY = [["decode"], ["decode", "--summary"]];
 
 const INPUTS: Readonly<Record<string, Input>> = {
   // Ten million records in one Produce request, in gzip batches of 10,000.
@@ -56,7 +56,10 @@ const INPUTS: Readonly<Record<string, Input>> = {
       const batches = concat(...Array.from({ length: Math.ceil(1_000 * scale) }, () => batch));
       yield { requests: [produceRecordsRequest(1, 9, batches)], segmentBytes: 60_000 };
     },
-    formats: [...TEXT_AND_SUMMARY, ["--details", "all", "--show-records"], ["--ndjson"]],
+    commands: [...TEXT_AND_SUMMARY, ["decode", "--details", "all", "--show-records"], [
+      "decode",
+      "--ndjson",
+    ]],
   },
   // 150,000 connections that each send one request and stay open.
   connections: {
@@ -72,7 +75,7 @@ const INPUTS: Readonly<Record<string, Input>> = {
         };
       }
     },
-    formats: TEXT_AND_SUMMARY,
+    commands: TEXT_AND_SUMMARY,
   },
   // The same connections, each with a handshake and a close.
   closed: {
@@ -82,7 +85,7 @@ const INPUTS: Readonly<Record<string, Input>> = {
         yield { client: getClient(i), start: timeAt(i * 1_000), requests };
       }
     },
-    formats: TEXT_AND_SUMMARY,
+    commands: TEXT_AND_SUMMARY,
   },
   // 1 GB of Produce and Metadata exchanges, on connections of about 1 MB.
   gigabyte: {
@@ -97,7 +100,7 @@ const INPUTS: Readonly<Record<string, Input>> = {
         yield { client: getClient(i), start: timeAt(i * 200_000), requests, responses };
       }
     },
-    formats: TEXT_AND_SUMMARY,
+    commands: [...TEXT_AND_SUMMARY, ["diagnose"]],
   },
 };
 
@@ -140,20 +143,19 @@ try {
   for (const name of names) {
     await writeCapture(capture, INPUTS[name]!, Number(values.scale));
     console.log(`${name} (${(statSync(capture).size / 1e6).toFixed(1)} MB)`);
-    for (const format of INPUTS[name]!.formats) {
+    for (const command of INPUTS[name]!.commands) {
       const args = [
         "--max-old-space-size=512",
         "--require",
         probe,
         cli,
-        "decode",
-        ...format,
+        ...command,
         capture,
       ];
       const start = performance.now();
       const { status, signal } = spawnSync("node", args, { stdio: "ignore" });
       const seconds = (performance.now() - start) / 1e3;
-      const label = `  ${(format.join(" ") || "text").padEnd(30)}`;
+      const label = `  ${command.join(" ").padEnd(38)}`;
       if (status !== 0) {
         console.log(`${label}failed with ${signal ?? `status ${status}`}`);
         process.exitCode = 1;

@@ -216,7 +216,18 @@ function maskField(struct: Struct, path: readonly string[], when: SecretField["w
 
 function maskUnknownTags(value: unknown, name?: string): unknown {
   if (name === "unknownTaggedFields") return maskText(value);
-  return value instanceof Uint8Array ? value : mapChildren(value, maskUnknownTags);
+  // Few messages have unknown tags, and searching for them is much faster than copying.
+  return hasUnknownTags(value) ? mapChildren(value, maskUnknownTags) : value;
+}
+
+function hasUnknownTags(value: unknown): boolean {
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
+  if (Array.isArray(value)) return value.some(hasUnknownTags);
+  for (const name in value) {
+    const child = (value as Struct)[name];
+    if (name === "unknownTaggedFields" ? child !== undefined : hasUnknownTags(child)) return true;
+  }
+  return false;
 }
 
 /** Masks all strings, UUIDs and bytes. */

@@ -99,8 +99,25 @@ export function findErrors(response: object): ResponseError[] {
     path.pop();
   }
 
-  visit(response as Struct);
+  // Most responses have no errors, and finding that out is much faster without tracking the path.
+  if (hasError(response)) visit(response as Struct);
   return errors;
+}
+
+function hasError(value: unknown): boolean {
+  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return false;
+  if (Array.isArray(value)) return value.some(hasError);
+  for (const field in value) {
+    const child = (value as Struct)[field];
+    if (
+      typeof child === "number"
+        ? child !== ErrorCode.NONE && isErrorCodeField(field)
+        : hasError(child)
+    ) {
+      return true;
+    }
+  }
+  return false;
 }
 
 /** Returns whether a field with this name holds a Kafka error code. */

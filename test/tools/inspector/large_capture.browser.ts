@@ -6,21 +6,30 @@ import { writeLargeCapture } from "./large_capture.ts";
 import { LARGE_CAPTURE_FOLDER } from "./build_page.ts";
 import { browserTest, CAPTURES, type InspectorPage, openInspector } from "./inspector_page.ts";
 
-const PATH = `${LARGE_CAPTURE_FOLDER}/200-MB.pcap`;
 const SIZE = 200_000_000;
+/** Large enough that filtering takes seconds. */
+const SMALLER_SIZE = 40_000_000;
 
 /** Returns the path of the capture, and generates it on first use. The global teardown deletes it. */
-function getLargeCapture(): string {
-  if (existsSync(PATH)) return PATH;
+function getLargeCapture(size = SIZE): string {
+  const path = `${LARGE_CAPTURE_FOLDER}/${size}.pcap`;
+  if (existsSync(path)) return path;
   mkdirSync(LARGE_CAPTURE_FOLDER, { recursive: true });
-  writeLargeCapture(PATH, `${CAPTURES}/tools.pcap`, SIZE);
-  return PATH;
+  writeLargeCapture(path, `${CAPTURES}/tools.pcap`, size);
+  return path;
+}
+
+/** Opens a page whose waits are long enough to read the capture on a busy machine. */
+async function openPatientInspector(): Promise<InspectorPage> {
+  const inspector = await openInspector();
+  inspector.page.setDefaultTimeout(240_000);
+  return inspector;
 }
 
 browserTest(
   "A 200 MB capture shows rows while it is read, and needs less than 300 MB of heap",
   async () => {
-    const inspector = await openInspector();
+    const inspector = await openPatientInspector();
     const { page } = inspector;
     const file = getLargeCapture();
     await page.setInputFiles("#file", file);
@@ -46,7 +55,7 @@ browserTest(
 );
 
 browserTest("Stopping a large capture keeps the events read so far", async () => {
-  const inspector = await openInspector();
+  const inspector = await openPatientInspector();
   const { page } = inspector;
   await page.setInputFiles("#file", getLargeCapture());
   await inspector.waitForText("#events [data-index='1'] .title", /./);
@@ -61,9 +70,9 @@ browserTest("Stopping a large capture keeps the events read so far", async () =>
 });
 
 browserTest("A new filter replaces one that is still reading the file", async () => {
-  const inspector = await openInspector();
+  const inspector = await openPatientInspector();
   const { page } = inspector;
-  await page.setInputFiles("#file", getLargeCapture());
+  await page.setInputFiles("#file", getLargeCapture(SMALLER_SIZE));
   await inspector.waitUntilRead();
   await page.fill("#filter", 'message.results.configs.name=="log.dirs"');
   await page.press("#filter", "Enter");
