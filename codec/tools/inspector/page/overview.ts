@@ -11,7 +11,9 @@ import { byId, createButton, createElement, setText } from "./dom.ts";
 import { getCurrentSource, isBusy, needsRefresh, type PageState } from "./state.ts";
 
 /** While a file is being read, updates slow the worker down, so they are spaced out. */
-const REFRESH_INTERVAL_MS = 1_000;
+const MIN_REFRESH_INTERVAL_MS = 1_000;
+/** An update takes longer as the index grows. The pause after it is this many times as long. */
+const PAUSE_FACTOR = 10;
 const MAX_FINDINGS = 100;
 
 export class OverviewTab {
@@ -20,7 +22,7 @@ export class OverviewTab {
   #sourceId = 0;
   /** The findings that are shown, as JSON. Rendering them again would close the open ones. */
   #shownFindings = "";
-  #lastRefreshTime = -Infinity;
+  #nextRefreshTime = 0;
 
   constructor(actions: Actions) {
     this.#actions = actions;
@@ -33,12 +35,15 @@ export class OverviewTab {
   async #update(state: PageState): Promise<void> {
     const source = getCurrentSource(state);
     if (source === undefined) return;
-    const isDue = performance.now() - this.#lastRefreshTime >= REFRESH_INTERVAL_MS;
+    const isDue = performance.now() >= this.#nextRefreshTime;
     if (isBusy(source.progress) && !isDue && source.id === this.#sourceId) return;
     this.#sourceId = source.id;
-    this.#lastRefreshTime = performance.now();
+    this.#nextRefreshTime = Infinity;
+    const start = performance.now();
     // The call fails if the source was closed meanwhile, and another update then follows.
     const overview = await this.#actions.call("getOverview").catch(() => undefined);
+    const end = performance.now();
+    this.#nextRefreshTime = end + Math.max(MIN_REFRESH_INTERVAL_MS, PAUSE_FACTOR * (end - start));
     if (overview === undefined || source.id !== this.#sourceId) return;
     this.#render(overview);
     this.#charts.showFilter(source.filter);
