@@ -43,7 +43,7 @@ export interface CaptureLimits extends Partial<DecodeLimits> {
    */
   readonly totalPendingBytes: number;
   /**
-   * The maximum number of connections tracked at once, at about 4 kB each. Beyond it, the one that
+   * The maximum number of connections tracked at once, at about 5 kB each. Beyond it, the one that
    * has been idle longest is closed, and continues as a new connection. Defaults to 20,000.
    */
   readonly connections: number;

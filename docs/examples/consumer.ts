@@ -26,7 +26,7 @@ process.once("SIGINT", () => isRunning = false);
 try {
   while (isRunning) {
     await joinAndConsume().catch((error) => {
-      // A member that the coordinator has removed gives up its partitions and joins again.
+      // A member that the coordinator has removed drops its partitions and joins again.
       if (!(error instanceof ClientError && FENCED.includes(error.errorCode))) throw error;
     });
   }

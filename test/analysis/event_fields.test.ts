@@ -9,7 +9,7 @@ import { RequestSubjects } from "../../codec/capture/kafka/request_subjects.ts";
 import { decodeRecording, request, response } from "./events.ts";
 
 describe("findGroups", () => {
-  it("gives every response of a recorded group the group of its request", async () => {
+  it("finds the request's group for every response of a recorded group", async () => {
     const frames = (await decodeRecording("group-classic.pcap")).filter((event) =>
       event.kind === "message"
     );

@@ -81,7 +81,7 @@ describe("The group history of a recording", () => {
   it("shows share groups", async () => {
     const { groups } = await summarizeFixture("broker-4.4/share-group.pcap");
     expect(groups[0]!.type).toBe("share");
-    expect(listHistory(groups[0])).toContain("Epoch 3; share-member orders-none[0]");
+    expect(listHistory(groups[0])).toContain("Epoch 3; share-member orders-none-0");
   });
 });
 
@@ -107,7 +107,7 @@ describe("GroupHistory of a classic group", () => {
     });
     expect(player.changes).toEqual(["a rejoined: changed its subscription"]);
   });
-  it("gives no reason for a rejoin whose subscription cannot be decoded", () => {
+  it("reports no reason for a rejoin whose subscription cannot be decoded", () => {
     const player = new Player();
     player.join("a", 1, ["a"]);
     player.join("a", 2, ["a"], { protocols: [{ metadata: Uint8Array.of(0) }] });
@@ -155,7 +155,7 @@ describe("GroupHistory of a KIP-848 group", () => {
       "a (…a1) joined",
       "Epoch 1; a (…a1) a[0-2]",
       "a (…a2) joined",
-      "Epoch 2; a (…a1) a[0,2]; a (…a2) a[1]",
+      "Epoch 2; a (…a1) a[0,2]; a (…a2) a-1",
     ]);
   });
   it("reports a fenced member and its return", () => {

@@ -97,7 +97,7 @@ describe("Summary with a filter", () => {
     const { groups } = await summarizeFixture(storm, "client==billing-3");
     expect(groups).toEqual((await summarizeFixture(storm)).groups);
   });
-  it("says when nothing matches", async () => {
+  it("reports that nothing matches", async () => {
     const lines = formatSummary(await summarizeFixture(storm, "client==nobody"));
     expect(lines).toContain("Nothing matches client==nobody");
   });

@@ -64,7 +64,7 @@ describe("artefacts of capturing", () => {
     });
   }
 
-  it("blames nobody for any single lost packet", async () => {
+  it("reports no client or broker fault for any single lost packet", async () => {
     for (const lost of recording.filter(hasPayload)) {
       const result = await decode(recording.filter((packet) => packet !== lost));
       expect([lost.number, findBlame(result)]).toEqual([lost.number, []]);
@@ -87,7 +87,7 @@ describe("artefacts of capturing", () => {
     ]);
   });
 
-  it("blames nobody if only the responses were captured", async () => {
+  it("reports no client or broker fault if only the responses were captured", async () => {
     const result = await decode(recording.filter((packet) => !isToBroker(packet)));
     expect(findBlame(result)).toEqual([]);
     const { apis, otherFrames } = result.summary;

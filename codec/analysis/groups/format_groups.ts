@@ -1,9 +1,9 @@
 // Describes the history of a group in text, for the CLI's summary and the inspector.
 
+import { formatPartitions } from "../text/outline.ts";
 import { escapeControls, formatFirst, formatString } from "../text/strings.ts";
 import type { GroupGeneration, GroupSummary, MemberIdentity } from "./types.ts";
 
-const MAX_RANGES = 8;
 const MAX_TOPICS = 4;
 
 /** One line in the history of a group. Its text is escaped. */
@@ -52,20 +52,10 @@ function createMemberNames({ generations }: GroupSummary): (member: MemberIdenti
   };
 }
 
-/** Returns text such as `orders[0-2,5], payments[1]`. */
+/** Returns text such as `orders[0-2,5], payments-1`. */
 function formatAssignment({ assignment }: GroupGeneration["members"][number]): string {
   if (assignment === undefined) return "assignment not seen";
   if (assignment.length === 0) return "no partitions";
-  const topics = assignment.map(({ topic, partitions }) => {
-    const ranges: string[] = [];
-    for (let first = 0, last = 0; first < partitions.length; first = ++last) {
-      while (partitions[last + 1] === partitions[last]! + 1) last++;
-      ranges.push(
-        first === last ? `${partitions[first]}` : `${partitions[first]}-${partitions[last]}`,
-      );
-    }
-    const omitted = ranges.length > MAX_RANGES ? ",…" : "";
-    return `${formatString(topic)}[${ranges.slice(0, MAX_RANGES).join()}${omitted}]`;
-  });
+  const topics = assignment.map(({ topic, partitions }) => formatPartitions(topic, partitions));
   return formatFirst(topics.sort(), MAX_TOPICS);
 }

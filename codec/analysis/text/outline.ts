@@ -74,7 +74,7 @@ const ERROR_FIELD = /(?:^e|(?<!batchIndex)E)rror(?:Code|Message)$/;
 /** The arrays of topics that are printed without their field name, which adds no information. */
 const UNNAMED_LIST = /^(?:topics|topicData|responses|results\w*|topicResults|v3AndBelowTopics)$/;
 
-/** A member ID ends with a UUID, whose first eight digits are enough to tell members apart. */
+/** A member ID ends with a UUID, whose first eight digits are enough to identify it. */
 const UUID_TAIL = /(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
 const LIST_OFFSETS_TIMESTAMPS = new Map([[-1n, "latest"], [-2n, "earliest"]]);

@@ -114,7 +114,7 @@ export class FrameDecoder {
    * Decodes a response with the API and version of its request.
    *
    * @param pairing How the request was found. `"uncertain"` means that it has the right correlation
-   * ID, but that lost frames or a repeated ID leave room for another request.
+   * ID, but frames were lost or the ID was repeated, so the response may belong to another request.
    */
   decodeResponse(
     frame: Frame,

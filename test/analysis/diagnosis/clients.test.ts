@@ -167,7 +167,7 @@ describe("error-responses", () => {
     expect(await stageErrors(ErrorCode.CONCURRENT_TRANSACTIONS, 12).findProblems()).toEqual([]);
   });
 
-  it("tells a missing topic from one that is being created", async () => {
+  it("distinguishes a missing topic from one that is being created", async () => {
     const scenario = new Scenario();
     const link = scenario.connect(0, BROKER);
     const errorCode = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;

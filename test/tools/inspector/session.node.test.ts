@@ -210,7 +210,7 @@ describe("The record viewer", () => {
 });
 
 describe("Descriptions", () => {
-  it("say what is missing when only headers are decoded", async () => {
+  it("report what is missing when only headers are decoded", async () => {
     const bytes = readCapture("incidents/leader-killed.pcap.gz");
     const session = await openSession(bytes, { decode: "headers" });
     const notice = expect.stringMatching(/^Only headers were decoded/);

@@ -100,7 +100,7 @@ export class BrokerDown implements Rule {
         closed && `It closed the connections of ${closed.clients.after("client")}.`,
         `${describeFailures(failures)}.`,
         failures.counts.refused === 0 &&
-          "The capture cannot tell a broker that is down from a broken network path to it.",
+          "A broken network path to the broker would look the same in the capture.",
         consequences,
         until
           ? `It responded ${after ? "again " : ""}at ${formatDuration(until.time)}.`
