@@ -47,7 +47,7 @@ export type {
 export type { BrokerOptions, ClusterClientOptions } from "./client/promises/platform.ts";
 export { parseRedirector } from "./client/redirect/mod.ts";
 export type { SaslOptions } from "./client/sasl/options.ts";
-export { tlsCrypto } from "./node_tls_crypto.ts";
+export { tlsCrypto } from "./platform/tls_crypto.ts";
 export { OptionsError } from "./protocol/options/options_error.ts";
 export { DecodeError, EncodeError } from "./protocol/wire/mod.ts";
 

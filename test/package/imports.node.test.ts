@@ -11,10 +11,10 @@ const ALLOWED: Record<string, readonly string[]> = {
   capture: ["protocol"],
   analysis: ["protocol", "capture"],
   testing: ["protocol", "client", "proposals"],
+  platform: ["protocol", "capture"],
   "mod.ts": ["protocol", "client"],
-  "node.ts": ["protocol", "client", "node_tls_crypto.ts"],
-  "node_tls_crypto.ts": ["capture"],
-  "deno.ts": ["protocol", "client", "node.ts"],
+  "node.ts": ["protocol", "client", "platform"],
+  "deno.ts": ["protocol", "client", "platform", "node.ts"],
 };
 
 const ownEntries: Record<string, string> = JSON.parse(readFileSync("deno.json", "utf8")).imports;
@@ -35,12 +35,12 @@ describe("imports", () => {
     expect(violations).toEqual([]);
   });
 
-  it("of the library name no package, and only the platform entries name Node modules", () => {
+  it("of the library name no package, and only platform code names Node modules", () => {
     const violations = libraryFiles.flatMap((file) => {
-      const isPlatformEntry = /^codec\/(node|deno)\w*\.ts$/.test(file);
+      const isPlatformCode = /^codec\/(node\.ts|deno\.ts|platform\/|testing\/node\/)/.test(file);
       return imports.get(file)!
         .filter((target) => !imports.has(target))
-        .filter((target) => !(isPlatformEntry && target.startsWith("node:")))
+        .filter((target) => !(isPlatformCode && target.startsWith("node:")))
         .map((target) => `${file} -> ${target}`);
     });
     expect(violations).toEqual([]);

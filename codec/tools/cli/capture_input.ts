@@ -8,7 +8,7 @@ import { detectCaptureFormat } from "../../capture/files/capture_format.ts";
 import { type CaptureOptions, LIMIT_NAMES } from "../../capture/options.ts";
 import { isKindEvident, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { containsSecret } from "../../capture/tls/key_log.ts";
-import { tlsCrypto } from "../../node_tls_crypto.ts";
+import { tlsCrypto } from "../../platform/tls_crypto.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import { parseLimits } from "../limits.ts";
 import type { Arguments, Option } from "./arguments.ts";

@@ -2,7 +2,7 @@
 // the clients.
 
 import { createDecipheriv, createHmac } from "node:crypto";
-import type { TlsCrypto } from "./capture/tls/crypto.ts";
+import type { TlsCrypto } from "../capture/tls/crypto.ts";
 
 const TAG_BYTES = 16;
 
