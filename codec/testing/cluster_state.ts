@@ -2,6 +2,8 @@ import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../protocol/enums.ts";
 import { formatUuid } from "../protocol/wire/uuid.ts";
 import { ConfigStore, type FakeConfigs } from "./config_store.ts";
+import { GroupCoordinator } from "./groups/group_coordinator.ts";
+import { OffsetStore } from "./groups/offset_store.ts";
 import { PartitionLog } from "./partition_log.ts";
 
 /** A broker as the cluster's metadata describes it. Tests can modify it at any time. */
@@ -82,6 +84,14 @@ export interface ClusterState {
   readonly topics: readonly FakeTopic[];
   /** The configs of topics, brokers and other resources. */
   readonly configs: ConfigStore;
+  /** The committed offsets of consumer groups. */
+  readonly offsets: OffsetStore;
+  /**
+   * The consumer groups.
+   *
+   * @internal
+   */
+  readonly groups: GroupCoordinator;
   /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
   controllerId: number;
   /** Returns the topic with this name. */
@@ -99,7 +109,7 @@ export interface ClusterState {
    * @throws {RangeError} If the topic exists, or the controller cannot place its replicas.
    */
   createTopic(init: FakeTopicInit): FakeTopic;
-  /** Deletes a topic with its records and configs. Returns `false` if it does not exist. */
+  /** Deletes a topic with its records, configs and offsets. Returns `false` if it does not exist. */
   deleteTopic(name: string): boolean;
   /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
   validatePlacement(init: FakeTopicInit): { errorCode: number; errorMessage: string } | undefined;
@@ -120,6 +130,8 @@ export class StaticClusterState implements ClusterState {
   readonly clusterId: string;
   readonly nodes: Map<number, FakeNode> = new Map();
   readonly configs: ConfigStore = new ConfigStore();
+  readonly offsets: OffsetStore = new OffsetStore();
+  readonly groups: GroupCoordinator = new GroupCoordinator();
   readonly #topics = new Map<string, FakeTopic>();
   #controllerId: number | undefined;
   #generatedTopicIds = 0;
@@ -180,6 +192,7 @@ export class StaticClusterState implements ClusterState {
 
   deleteTopic(name: string): boolean {
     this.configs.delete(ConfigResourceType.TOPIC, name);
+    this.offsets.delete((_, { topic }) => topic === name);
     return this.#topics.delete(name);
   }
 

@@ -309,6 +309,16 @@ export class FakeCluster implements ClusterState {
     return this.#state.configs;
   }
 
+  /** The committed offsets of consumer groups. */
+  get offsets(): ClusterState["offsets"] {
+    return this.#state.offsets;
+  }
+
+  /** @internal */
+  get groups(): ClusterState["groups"] {
+    return this.#state.groups;
+  }
+
   /** The node ID that brokers report as the controller. */
   get controllerId(): number {
     return this.#state.controllerId;

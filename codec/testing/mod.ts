@@ -32,6 +32,7 @@ export { FakeCluster, type FakeClusterOptions } from "./fake_cluster.ts";
 export { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
 export type { FakeSession } from "./fake_session.ts";
 export type { FakeAction, Fault } from "./faults.ts";
+export type { CommittedOffset, OffsetStore } from "./groups/offset_store.ts";
 export type { RequestContext } from "./handler.ts";
 export { memoryDial } from "./memory.ts";
 export type { FakeNodeOptions } from "./node_options.ts";
