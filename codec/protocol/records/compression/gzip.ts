@@ -62,10 +62,13 @@ export function inflateGzip(block: Uint8Array, maxBytes?: number): Uint8Array {
   return out.finish();
 }
 
-/** Preallocates the size in the trailer, but does not trust it beyond a ratio of 32. */
+/** Returns the size in the last trailer, but does not trust it beyond a ratio of 32. */
+export function estimateGzipSize(block: Uint8Array): number {
+  return Math.min(readUintLE(block, block.length - 4, 4), 32 * block.length);
+}
+
 function createOutput(block: Uint8Array, maxBytes: number | undefined): OutputBuffer {
-  const size = block.length < 4 ? 0 : readUintLE(block, block.length - 4, 4);
-  return new OutputBuffer(SUBJECT, maxBytes, Math.min(size, 32 * block.length));
+  return new OutputBuffer(SUBJECT, maxBytes, estimateGzipSize(block));
 }
 
 /** The native output can be verified only for a single member without a header checksum. */

@@ -70,7 +70,7 @@ function readHeader(block: Uint8Array, at: number, out: OutputBuffer): FrameHead
     throw out.corrupt(at + 4, "only version 1 frames without a dictionary are supported");
   }
   const end = at + HEADER_SIZE + (hasContentSize ? 8 : 0);
-  out.requireInput(0, block, end);
+  out.requireInput(end - at, block, at);
   verifyHeaderChecksum(block, at, end - 1, out);
   const size = hasContentSize ? readUintLE(block, at + 6, 8) : undefined;
   if (size !== undefined) out.checkDeclaredSize(size, at + 6);

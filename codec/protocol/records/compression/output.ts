@@ -56,6 +56,14 @@ export class OutputBuffer {
     this.length += bytes.length;
   }
 
+  /** Like `append`, but an empty buffer takes ownership of `bytes` instead of copying them. */
+  adopt(bytes: Uint8Array, offset: number): void {
+    if (this.length > 0) return this.append(bytes, offset);
+    this.checkDeclaredSize(bytes.length, offset);
+    this.bytes = bytes;
+    this.length = bytes.length;
+  }
+
   /** Counts one frame, block or table towards `maxParts`. */
   countPart(offset: number): void {
     if (++this.#parts <= this.maxParts) return;

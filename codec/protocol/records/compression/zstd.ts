@@ -68,23 +68,43 @@ export function createZstdDecompressor(
   validateOptions({ create }, { create: required(aFunction) });
   validateOptions(options, { maxWindow: aNumber(0) });
   const { maxWindow } = options;
-  return (block, { maxBytes }) => {
-    const out = new OutputBuffer(SUBJECT, maxBytes);
-    for (const { start, end, contentSize } of scanFrames(block, out, maxWindow)) {
-      const before = out.length;
-      const stream = create((chunk) => out.append(chunk, start));
-      try {
-        stream.push(block.subarray(start, end), true);
-      } catch (error) {
-        // A third-party error message could contain record data.
-        throw error instanceof DecodeError ? error : out.corrupt(start, "invalid zstd frame");
-      }
-      if (contentSize !== null && contentSize !== out.length - before) {
-        throw out.corrupt(start, "the content does not have the declared size");
-      }
+  return (block, { maxBytes }) =>
+    decompressZstd(block, { maxBytes, maxWindow }, ({ bytes, offset }, out) => {
+      create((chunk) => out.append(chunk, offset)).push(bytes, true);
+    });
+}
+
+/** A complete frame whose headers are valid. */
+export interface ZstdFrame {
+  readonly bytes: Uint8Array;
+  /** The position of the frame in the block. */
+  readonly offset: number;
+  readonly contentSize: number | null;
+}
+
+/**
+ * Validates a block and calls `readFrame` for each frame with content. Implementations differ in
+ * how they treat truncated input and further frames, so they are given one complete frame at a time.
+ */
+export function decompressZstd(
+  block: Uint8Array,
+  { maxBytes, maxWindow }: { readonly maxBytes: number; readonly maxWindow: number | undefined },
+  readFrame: (frame: ZstdFrame, out: OutputBuffer) => void,
+): Uint8Array {
+  const out = new OutputBuffer(SUBJECT, maxBytes);
+  for (const frame of scanFrames(block, out, maxWindow)) {
+    const before = out.length;
+    try {
+      readFrame(frame, out);
+    } catch (error) {
+      // A third-party error message could contain record data.
+      throw error instanceof DecodeError ? error : out.corrupt(frame.offset, "invalid zstd frame");
     }
-    return out.finish();
-  };
+    if (frame.contentSize !== null && frame.contentSize !== out.length - before) {
+      throw out.corrupt(frame.offset, "the content does not have the declared size");
+    }
+  }
+  return out.finish();
 }
 
 /**
@@ -103,15 +123,9 @@ export function validateZstdBlock(
   scanFrames(block, new OutputBuffer(SUBJECT, maxBytes), maxWindow);
 }
 
-interface Frame {
-  readonly start: number;
-  readonly end: number;
-  readonly contentSize: number | null;
-}
-
 /** Validates all frames and returns those with content. Like Kafka, it rejects trailing bytes. */
-function scanFrames(block: Uint8Array, out: OutputBuffer, maxWindow: number = MAX_WINDOW): Frame[] {
-  const frames: Frame[] = [];
+function scanFrames(block: Uint8Array, out: OutputBuffer, maxWindow = MAX_WINDOW): ZstdFrame[] {
+  const frames: ZstdFrame[] = [];
   let minSize = 0;
   for (let at = 0; at === 0 || at < block.length;) {
     out.countPart(at);
@@ -124,7 +138,7 @@ function scanFrames(block: Uint8Array, out: OutputBuffer, maxWindow: number = MA
     minSize += blocks.minSize;
     out.checkDeclaredSize(minSize, start);
     at = blocks.end;
-    frames.push({ start, end: at, contentSize: info.contentSize });
+    frames.push({ bytes: block.subarray(start, at), offset: start, contentSize: info.contentSize });
   }
   return frames;
 }
@@ -151,8 +165,9 @@ function readBlocks(block: Uint8Array, at: number, info: ZstdFrameHeader, out: O
     const size = header >> 3;
     last = header & 1;
     if (type > COMPRESSED || size > maxBlock) throw out.corrupt(at, "invalid block header");
-    at += 3 + (type === RLE ? 1 : size);
-    out.requireInput(0, block, at);
+    const length = 3 + (type === RLE ? 1 : size);
+    out.requireInput(length, block, at);
+    at += length;
     maxSize += type === COMPRESSED ? maxBlock : size;
     minSize += type === COMPRESSED ? 0 : size;
     copied += info.windowSize;
@@ -162,7 +177,7 @@ function readBlocks(block: Uint8Array, at: number, info: ZstdFrameHeader, out: O
     out.countPart(at);
   }
   const end = at + (info.checksum ? 4 : 0);
-  out.requireInput(0, block, end);
+  out.requireInput(end - at, block, at);
   const size = info.contentSize ?? minSize;
   if (size < minSize || size > maxSize) {
     throw out.corrupt(at, "the content does not have the declared size");
@@ -181,7 +196,7 @@ export function readZstdHeader(block: Uint8Array, at: number, out: OutputBuffer)
   const sizeAt = dictionaryAt + (4 >> 3 - (flags & 3));
   const sizeOfSize = flags < 64 ? Number(single) : 1 << (flags >> 6);
   const end = sizeAt + sizeOfSize;
-  out.requireInput(0, block, end);
+  out.requireInput(end - at, block, at);
   const size = readUintLE(block, sizeAt, sizeOfSize) + (sizeOfSize === 2 ? 256 : 0);
   return {
     headerSize: end - at,
