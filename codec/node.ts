@@ -8,7 +8,6 @@ import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { lookup } from "node:dns/promises";
 import { closeSync, openSync, readSync } from "node:fs";
 import { connect as connectTcp, type Socket } from "node:net";
-import { checkServerIdentity, connect as connectTls } from "node:tls";
 import { parseClusterSettings } from "./client/cluster/settings.ts";
 import { abortable } from "./client/dialers/abortable.ts";
 import type { Dialer, Duplex } from "./client/dialers/dialer.ts";
@@ -189,9 +188,13 @@ export function nodeDialer(tls: TlsOptions = {}): Dialer {
       return await waitUntilOpen(socket, "connect", signal);
     },
     async secure(duplex, { serverName, verifyName, alpn }, signal) {
+      // Importing this module takes Node 24 as long as importing the whole client.
+      const { checkServerIdentity, connect: connectTls } = await import("node:tls");
+      const { socket: tcpSocket } = duplex as SocketDuplex;
+      if (tcpSocket.destroyed) throw new Error("the connection closed before the TLS handshake");
       const socket = connectTls({
         ...settings,
-        socket: (duplex as SocketDuplex).socket,
+        socket: tcpSocket,
         servername: serverName ?? undefined,
         ALPNProtocols: [...alpn],
         checkServerIdentity: (_, certificate) =>

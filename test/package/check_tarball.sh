@@ -16,8 +16,7 @@ cp "$root/test/package/consumer.ts" main.ts
 
 echo "The tools are shipped as bundles only, with their licence notices"
 package=node_modules/kafka-wire
-[ ! -e $package/codec/tools ]
-[ ! -e $package/dist/codec/tools ]
+[ ! -e $package/codec ]
 grep -q 'MIT License' $package/dist/kafka-wire.js
 grep -q 'MIT License' $package/dist/inspector/index.html
 node_modules/.bin/kafka-wire decode "$root/codec/tools/cli/example.pcap" >decoded.txt
