@@ -1,6 +1,7 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../protocol/enums.ts";
 import { formatUuid } from "../protocol/wire/uuid.ts";
+import { ChangeNotifier } from "./change_notifier.ts";
 import { ConfigStore, type FakeConfigs } from "./config_store.ts";
 import { GroupCoordinator } from "./groups/group_coordinator.ts";
 import { OffsetStore } from "./groups/offset_store.ts";
@@ -92,6 +93,12 @@ export interface ClusterState {
    * @internal
    */
   readonly groups: GroupCoordinator;
+  /**
+   * Wakes the requests that are waiting.
+   *
+   * @internal
+   */
+  readonly changes: ChangeNotifier;
   /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
   controllerId: number;
   /** Returns the topic with this name. */
@@ -132,6 +139,7 @@ export class StaticClusterState implements ClusterState {
   readonly configs: ConfigStore = new ConfigStore();
   readonly offsets: OffsetStore = new OffsetStore();
   readonly groups: GroupCoordinator = new GroupCoordinator();
+  readonly changes: ChangeNotifier = new ChangeNotifier();
   readonly #topics = new Map<string, FakeTopic>();
   #controllerId: number | undefined;
   #generatedTopicIds = 0;
@@ -176,7 +184,8 @@ export class StaticClusterState implements ClusterState {
     const { name, topicId = this.nextTopicId(), isInternal = false, configs = {} } = init;
     this.checkTopicIsNew(name);
     let partitions: FakePartition[] | undefined;
-    const getPartitions = () => partitions ??= this.#assignReplicas(init).map(createPartition);
+    const getPartitions = () =>
+      partitions ??= this.#assignReplicas(init).map((ids, i) => this.createPartition(ids, i));
     const topic: FakeTopic = {
       name,
       topicId,
@@ -193,6 +202,7 @@ export class StaticClusterState implements ClusterState {
   deleteTopic(name: string): boolean {
     this.configs.delete(ConfigResourceType.TOPIC, name);
     this.offsets.delete((_, { topic }) => topic === name);
+    this.changes.notify();
     return this.#topics.delete(name);
   }
 
@@ -206,6 +216,11 @@ export class StaticClusterState implements ClusterState {
     let hash = 0; // Java's String.hashCode(), as in Kafka.
     for (let i = 0; i < key.length; i++) hash = Math.imul(hash, 31) + key.charCodeAt(i) | 0;
     return live[(hash & 0x7fffffff) % live.length];
+  }
+
+  protected createPartition(replicas: readonly number[], index: number): FakePartition {
+    const log = new PartitionLog(() => this.changes.notify());
+    return { index, log, leaderId: replicas[0] ?? -1, leaderEpoch: 0, replicas, isr: replicas };
   }
 
   protected nextTopicId(): string {
@@ -231,11 +246,6 @@ export class StaticClusterState implements ClusterState {
 export function createNode(init: FakeNodeInit): FakeNode {
   const { nodeId, host = "localhost", port = 9092, rack = null, pod = null } = init;
   return { nodeId, host, port, rack, pod, isFenced: init.isFenced ?? false };
-}
-
-export function createPartition(replicas: readonly number[], index: number): FakePartition {
-  const leaderId = replicas[0] ?? -1;
-  return { index, log: new PartitionLog(), leaderId, leaderEpoch: 0, replicas, isr: replicas };
 }
 
 /** Returns a deterministic UUID made of a prefix of up to 12 bytes and a number. */

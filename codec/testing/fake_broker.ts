@@ -194,9 +194,9 @@ export class FakeBroker {
     return this.#host.faults.add(fault);
   }
 
-  /** Accepts a connection and returns its session. */
-  accept(): FakeSession {
-    return new BrokerSession(this.#host);
+  /** Accepts a connection from a client with this IP address, and returns its session. */
+  accept(clientHost = "127.0.0.1"): FakeSession {
+    return new BrokerSession(this.#host, clientHost);
   }
 
   /**

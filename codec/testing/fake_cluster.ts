@@ -319,6 +319,15 @@ export class FakeCluster implements ClusterState {
     return this.#state.groups;
   }
 
+  /**
+   * Wakes the requests that are waiting.
+   *
+   * @internal
+   */
+  get changes(): ClusterState["changes"] {
+    return this.#state.changes;
+  }
+
   /** The node ID that brokers report as the controller. */
   get controllerId(): number {
     return this.#state.controllerId;

@@ -2,14 +2,13 @@ import { ApiKey, ErrorCode } from "../protocol/catalog/constants.ts";
 import { FrameReader } from "../protocol/frame/frame_reader.ts";
 import {
   decodeRequestFrame,
-  encodeResponseFrame,
   peekRequestFrame,
   splitRequestFrame,
 } from "../protocol/frame/frames.ts";
 import { findApi } from "../protocol/frame/headers.ts";
-import { DecodeError, EncodeError } from "../protocol/wire/errors.ts";
-import { FakeBrokerError } from "./fake_broker_error.ts";
-import { applyFault, type FakeAction, type FaultQueue } from "./faults.ts";
+import { DecodeError } from "../protocol/wire/errors.ts";
+import { Exchange } from "./exchange.ts";
+import { applyFault, type FakeAction, type Fault, type FaultQueue } from "./faults.ts";
 import type { ApiHandler, RequestContext } from "./handler.ts";
 import type { FakeNodeOptions } from "./node_options.ts";
 import { FAILED_AUTHENTICATION_DELAY_MS, SaslAuthenticator } from "./sasl.ts";
@@ -36,19 +35,33 @@ import { FAILED_AUTHENTICATION_DELAY_MS, SaslAuthenticator } from "./sasl.ts";
 export interface FakeSession {
   /** The outcome of the connection attempt: `open`, or the kind of an injected fault. */
   readonly opening: "open" | "refuse" | "blackHole" | "hangUp";
+  /** When to call `resume()` for a waiting request, in milliseconds, or `Infinity`. */
+  readonly deadlineMs: number;
   /**
    * Processes a chunk of the client's bytes and returns the resulting actions. Chunks do not need
    * to end at frame boundaries. Do not modify them afterwards: logged requests refer to them.
    *
+   * @param nowMs The time in milliseconds, on one clock for the whole cluster. Default 0.
    * @throws {FakeBrokerError} If a handler fails. The session ignores all later input.
    */
-  receive(bytes: Uint8Array): readonly FakeAction[];
+  receive(bytes: Uint8Array, nowMs?: number): readonly FakeAction[];
   /**
-   * Sets the callback for actions that no request caused, such as `FakeBroker.disconnect()`. The
-   * session counts towards `openConnections` from this call until `end()`.
+   * Retries the request that is waiting, such as a Fetch without records. If it completes, the
+   * requests after it are processed too.
+   *
+   * @throws {FakeBrokerError} If a handler fails. The session ignores all later input.
    */
-  drive(perform: (action: FakeAction) => void): void;
-  /** Notifies the broker that the connection has ended. */
+  resume(nowMs: number): readonly FakeAction[];
+  /**
+   * Sets the session's callbacks. The session counts towards `openConnections` from this call until
+   * `end()`.
+   *
+   * @param perform Receives actions that no request caused, such as `FakeBroker.disconnect()`.
+   * @param wake Called when the cluster changes while a request is waiting. Call `resume()` soon,
+   * but not from within this callback, because the change may still be in progress.
+   */
+  drive(perform: (action: FakeAction) => void, wake?: () => void): void;
+  /** Notifies the broker that the connection has ended, which drops a waiting request. */
   end(): void;
 }
 
@@ -82,53 +95,106 @@ export interface SessionHost {
 const SASL_MAX_RECEIVE_SIZE = 524_288;
 const SIZE_PREFIX_BYTES = 4;
 
+/** A request that cannot be completed yet. As in Kafka, it holds up the requests after it. */
+interface WaitingRequest {
+  readonly deadlineMs: number;
+  readonly retry: (nowMs: number) => FakeAction[];
+  readonly cancelWake: () => void;
+}
+
 export class BrokerSession implements FakeSession {
   readonly opening: FakeSession["opening"];
   readonly #host: SessionHost;
+  readonly #clientHost: string;
   readonly #sasl: SaslAuthenticator;
   readonly #reader = new FrameReader();
   #isClosed: boolean;
+  #waiting: WaitingRequest | undefined;
+  #wake: (() => void) | undefined;
 
-  constructor(host: SessionHost) {
+  constructor(host: SessionHost, clientHost: string) {
     this.#host = host;
+    this.#clientHost = clientHost;
     this.#sasl = new SaslAuthenticator(host.sasl);
     this.opening = host.faults.takeConnectFault() ?? "open";
     this.#isClosed = this.opening !== "open";
   }
 
-  receive(bytes: Uint8Array): readonly FakeAction[] {
+  get deadlineMs(): number {
+    return this.#waiting?.deadlineMs ?? Infinity;
+  }
+
+  receive(bytes: Uint8Array, nowMs = 0): readonly FakeAction[] {
     if (this.#isClosed) return [];
     this.#reader.push(bytes);
+    if (!this.#waiting) return this.resume(nowMs);
+    // Kafka stops reading from the socket instead, which a session cannot do.
+    const { maxRequestBytes } = this.#host;
+    if (this.#reader.buffered <= SIZE_PREFIX_BYTES + maxRequestBytes) return [];
+    return this.#close(`More than ${maxRequestBytes} bytes are queued behind a waiting request`);
+  }
+
+  resume(nowMs: number): readonly FakeAction[] {
     const actions: FakeAction[] = [];
+    const { changes } = this.#host.broker.cluster;
     try {
-      for (let frame; !this.#isClosed && (frame = this.#nextFrame());) {
-        const result = this.#sasl.expectsRawToken
-          ? this.#handleRawToken(frame)
-          : this.#handleRequest(frame);
-        if (result.some(({ type }) => type !== "send")) this.#isClosed = true;
+      while (!this.#isClosed) {
+        const waiting = this.#takeWaiting();
+        const result = waiting ? waiting.retry(nowMs) : this.#handleNextFrame(nowMs);
+        if (!result) break;
+        if (result.some(({ type }) => type !== "send")) this.#stop();
         actions.push(...result);
+        // If every retry counted as a change, two waiting requests would wake each other forever.
+        if (!waiting || !this.#waiting || nowMs >= waiting.deadlineMs) changes.notify();
+        if (this.#waiting) break;
       }
     } catch (error) {
-      this.#isClosed = true;
       actions.push(...this.#close((error as Error).message));
       if (!(error instanceof DecodeError)) throw error;
     }
     return actions;
   }
 
-  drive(perform: (action: FakeAction) => void): void {
-    this.#host.connections.set(this, perform);
+  drive(perform: (action: FakeAction) => void, wake?: () => void): void {
+    this.#wake = wake;
+    this.#host.connections.set(this, (action) => {
+      this.#stop();
+      perform(action);
+    });
   }
 
   end(): void {
-    this.#isClosed = true;
+    this.#stop();
     this.#host.connections.delete(this);
   }
 
-  #nextFrame(): Uint8Array | undefined {
+  #stop(): void {
+    this.#isClosed = true;
+    this.#takeWaiting();
+  }
+
+  #wait(retry: WaitingRequest["retry"], deadlineMs: number): FakeAction[] {
+    const cancelWake = this.#host.broker.cluster.changes.once(() => this.#wake?.());
+    this.#waiting = { retry, deadlineMs, cancelWake };
+    return [];
+  }
+
+  #takeWaiting(): WaitingRequest | undefined {
+    const waiting = this.#waiting;
+    this.#waiting = undefined;
+    waiting?.cancelWake();
+    return waiting;
+  }
+
+  /** Returns `undefined` if no complete frame has arrived. */
+  #handleNextFrame(nowMs: number): FakeAction[] | undefined {
     const saslLimit = this.#sasl.isAuthenticated ? Infinity : SASL_MAX_RECEIVE_SIZE;
     this.#reader.maxSize = Math.min(this.#host.maxRequestBytes, saslLimit);
-    return this.#reader.next();
+    const frame = this.#reader.next();
+    if (!frame) return undefined;
+    return this.#sasl.expectsRawToken
+      ? this.#handleRawToken(frame)
+      : this.#handleRequest(frame, nowMs);
   }
 
   /** After SaslHandshake v0, tokens have no header, so there is no way to send an error. */
@@ -142,7 +208,7 @@ export class BrokerSession implements FakeSession {
     return [{ type: "send", bytes, afterMs: 0 }];
   }
 
-  #handleRequest(frame: Uint8Array): FakeAction[] {
+  #handleRequest(frame: Uint8Array, nowMs: number): FakeAction[] {
     const { apiKey, apiVersion } = peekRequestFrame(frame);
     const supported = this.#host.findHandler(apiKey);
     if (!supported) {
@@ -168,10 +234,10 @@ export class BrokerSession implements FakeSession {
     const fault = this.#host.faults.takeResponseFault(apiName);
     if (fault?.kind === "silence") this.#isClosed = true;
 
-    const exchange = new Exchange(this.#host, this.#sasl, handler, request);
+    const connection = { clientHost: this.#clientHost, sasl: this.#sasl };
+    const exchange = new Exchange(this.#host, connection, handler, request);
     if (violation) {
-      exchange.delay(FAILED_AUTHENTICATION_DELAY_MS);
-      exchange.close(violation.reason);
+      exchange.close(violation.reason, FAILED_AUTHENTICATION_DELAY_MS);
       // These fields make a valid response for both SaslHandshake and ApiVersions.
       return exchange.send({
         errorCode: ErrorCode.ILLEGAL_SASL_STATE,
@@ -185,7 +251,15 @@ export class BrokerSession implements FakeSession {
       return applyFault(fault, exchange.send(response, 0));
     }
     if (apiKey === ApiKey.ApiVersions) this.#sasl.markApiVersionsSent();
-    const response = exchange.runHandler();
+    return this.#attempt(exchange, fault, nowMs);
+  }
+
+  #attempt(exchange: Exchange, fault: Fault | undefined, nowMs: number): FakeAction[] {
+    const response = exchange.attempt(nowMs);
+    const dropsResponse = ["silence", "close", "reset"].includes(fault?.kind ?? "");
+    if (exchange.deadlineMs !== undefined && !dropsResponse) {
+      return this.#wait((nowMs) => this.#attempt(exchange, fault, nowMs), exchange.deadlineMs);
+    }
     const { throttleTimeMs } = fault?.kind === "throttle" ? fault : this.#host.broker;
     const isThrottled = response !== null && throttleTimeMs > (response.throttleTimeMs ?? 0);
     return applyFault(
@@ -195,95 +269,8 @@ export class BrokerSession implements FakeSession {
   }
 
   #close(reason: string, afterMs = 0): FakeAction[] {
+    this.#stop();
     this.#host.logClose(reason);
     return [{ type: "close", afterMs }];
-  }
-}
-
-/** Runs the handlers for one request and turns their response into actions. */
-class Exchange implements RequestContext<unknown, unknown> {
-  readonly apiVersion: number;
-  readonly correlationId: number;
-  readonly clientId: string | null;
-  readonly node: RequestContext["node"];
-  readonly cluster: RequestContext["cluster"];
-  readonly sasl: SaslAuthenticator;
-  readonly #host: SessionHost;
-  readonly #body: unknown;
-  #current: ApiHandler;
-  #delayMs = 0;
-  #shouldClose = false;
-
-  constructor(
-    host: SessionHost,
-    sasl: SaslAuthenticator,
-    handler: ApiHandler,
-    request: ReceivedRequest,
-  ) {
-    this.apiVersion = request.apiVersion;
-    this.correlationId = request.correlationId;
-    this.clientId = request.clientId;
-    this.node = host.broker.node;
-    this.cluster = host.broker.cluster;
-    this.sasl = sasl;
-    this.#host = host;
-    this.#body = request.body;
-    this.#current = handler;
-  }
-
-  get supportedApis(): readonly SupportedApi[] {
-    return this.#host.broker.supportedApis;
-  }
-
-  next(request: unknown): unknown {
-    const caller = this.#current;
-    if (!caller.previous) throw this.#error("called next(), but there is no previous handler");
-    this.#current = caller.previous;
-    try {
-      return caller.previous.handle(request, this);
-    } finally {
-      this.#current = caller;
-    }
-  }
-
-  delay(delayMs: number): void {
-    this.#delayMs += delayMs;
-  }
-
-  close(reason: string): void {
-    this.#shouldClose = true;
-    this.#host.logClose(reason);
-  }
-
-  runHandler(): { readonly throttleTimeMs?: number } | null {
-    let response: unknown;
-    try {
-      response = this.#current.handle(this.#body, this);
-    } catch (error) {
-      throw error instanceof FakeBrokerError ? error : this.#error(`threw ${error}`, error);
-    }
-    if (typeof response === "object" && !(response instanceof Promise)) return response;
-    const found = response instanceof Promise ? "a promise" : typeof response;
-    throw this.#error(`returned ${found}. Return a response object, or null to send no response.`);
-  }
-
-  /** Returns the actions that send `response`, and close the connection if that was requested. */
-  send(response: object | null, version = this.apiVersion): FakeAction[] {
-    const afterMs = this.#delayMs;
-    if (response === null) return this.#shouldClose ? [{ type: "close", afterMs }] : [];
-    try {
-      const header = { correlationId: this.correlationId };
-      const bytes = encodeResponseFrame(this.#current.api, header, response, version);
-      const send = { type: "send", bytes, afterMs } as const;
-      return this.#shouldClose ? [send, { type: "close", afterMs: 0 }] : [send];
-    } catch (error) {
-      if (!(error instanceof EncodeError)) throw error;
-      throw this.#error(`returned an invalid response. ${error.message}`, error);
-    }
-  }
-
-  #error(problem: string, cause?: unknown): FakeBrokerError {
-    const request = `${this.#current.api.name} v${this.apiVersion}`;
-    return new FakeBrokerError(`The handler for ${request} ${problem}`, { cause });
   }
 }

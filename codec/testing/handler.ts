@@ -9,6 +9,10 @@ export interface RequestContext<Req = never, Res = unknown> {
   readonly correlationId: number;
   /** The client ID in the request header. */
   readonly clientId: string | null;
+  /** The client's IP address, such as `127.0.0.1`. */
+  readonly clientHost: string;
+  /** The time on the clock of `serve()`, in milliseconds. It is updated before each retry. */
+  readonly nowMs: number;
   /** The node that received the request. */
   readonly node: FakeNode;
   /** The cluster's nodes, topics and configs. */
@@ -37,15 +41,27 @@ export interface RequestContext<Req = never, Res = unknown> {
     ): { token?: Uint8Array; principal?: string; error?: string } | undefined;
   };
   /**
-   * Calls the handler that this one replaced, and returns its response.
+   * Calls the handler that this one replaced, and returns its response. If that handler waits, as
+   * Fetch and JoinGroup can, this one is interrupted and runs again for each retry.
    *
    * @throws {FakeBrokerError} If the API had no handler before.
    */
   next(request: Req): Res | null;
-  /** Delays the response by this many milliseconds. */
-  delay(delayMs: number): void;
-  /** Closes the connection after the response, and adds `reason` to the broker's `closeReasons`. */
-  close(reason: string): void;
+  /**
+   * Postpones the response. Return the result from the handler. As in Kafka, later requests on the
+   * connection wait their turn.
+   *
+   * @param retry Called in place of the handler after any change to the cluster, and at the
+   * deadline. It returns the response, or calls `wait()` again.
+   * @param deadlineMs A time on the same clock as `nowMs`. Default: none.
+   */
+  wait(retry: () => Res | null, deadlineMs?: number): null;
+  /**
+   * Closes the connection after the response, and adds `reason` to the broker's `closeReasons`.
+   *
+   * @param delayMs Delays both the response and the close. Default 0.
+   */
+  close(reason: string, delayMs?: number): void;
 }
 
 /** Returns the response to a request, or `null` to send none. */

@@ -18,8 +18,14 @@ type StoredBatch = Pick<
 export class PartitionLog {
   readonly #batches: StoredBatch[] = [];
   readonly #producers = new ProducerState();
+  readonly #onChange: () => void;
   #startOffset = 0n;
   #endOffset = 0n;
+
+  /** Creates an empty log that calls `onChange` after each append. */
+  constructor(onChange: () => void = () => {}) {
+    this.#onChange = onChange;
+  }
 
   /** The log start offset. */
   get startOffset(): bigint {
@@ -78,6 +84,7 @@ export class PartitionLog {
     this.#batches.push({ ...batch, bytes, baseOffset, lastOffset });
     this.#endOffset = lastOffset + 1n;
     this.#producers.update(batch, baseOffset);
+    this.#onChange();
     return { errorCode, baseOffset };
   }
 

@@ -1,4 +1,4 @@
-import { type Clock, systemClock } from "../client/promises/clock.ts";
+import { type Clock, DeadlineTimer, systemClock } from "../client/promises/clock.ts";
 import { aFunction, anObject, type Checks, validateOptions } from "../protocol/options/validate.ts";
 import type { FakeSession } from "./fake_session.ts";
 import type { FakeAction } from "./faults.ts";
@@ -13,9 +13,9 @@ export const SERVE_CHECKS: Checks<NonNullable<Parameters<typeof serve>[2]>> = {
  *
  * @param session The result of `broker.accept()`.
  * @param transport Callbacks that send bytes to the client, close the connection, and abort it.
- * @param options `clock` times the broker's delays and defaults to the system clock. `onError`
- * receives the error of a failed handler. By default that error becomes an unhandled rejection,
- * which fails the test run.
+ * @param options `clock` is the broker's time and defaults to the system clock. Use one clock for
+ * a whole cluster. `onError` receives the error of a failed handler. By default that error becomes
+ * an unhandled rejection, which fails the test run.
  * @returns Functions to call when the client sends bytes and when the connection has closed.
  * @throws {OptionsError} If an option is unknown or invalid.
  * @example
@@ -47,14 +47,14 @@ export function serve(
 } {
   validateOptions(options, SERVE_CHECKS);
   const { clock = systemClock, onError = (error) => void Promise.reject(error) } = options;
-  let isSilent = false;
+  const resume = () => run((nowMs) => session.resume(nowMs));
+  const timer = new DeadlineTimer(clock, resume);
   const queue = new ActionQueue(clock, (action) => {
     switch (action.type) {
       case "send":
         return transport.send(action.bytes);
       case "silence":
-        isSilent = true;
-        return;
+        return timer.set(Infinity);
       case "close":
         stop();
         return transport.close();
@@ -67,30 +67,29 @@ export function serve(
   });
   function stop(): void {
     queue.clear();
+    timer.set(Infinity);
     session.end();
+  }
+  function run(step: (nowMs: number) => readonly FakeAction[]): void {
+    try {
+      queue.push(step(clock.nowMs()));
+      timer.set(session.deadlineMs);
+    } catch (error) {
+      stop();
+      transport.fail(error as Error);
+      onError(error);
+    }
   }
 
   session.drive((action) => {
     queue.clear(); // A broker that goes down does not send its delayed responses.
     queue.push([action]);
-  });
+  }, () => void Promise.resolve().then(resume));
   // The transport is already open, so a reset is the closest thing to a refused connection.
   if (session.opening === "refuse") queue.push([{ type: "reset", afterMs: 0 }]);
   if (session.opening === "hangUp") queue.push([{ type: "close", afterMs: 0 }]);
 
-  return {
-    receive(bytes) {
-      if (isSilent) return;
-      try {
-        queue.push(session.receive(bytes));
-      } catch (error) {
-        stop();
-        transport.fail(error as Error);
-        onError(error);
-      }
-    },
-    closed: stop,
-  };
+  return { receive: (bytes) => run((nowMs) => session.receive(bytes, nowMs)), closed: stop };
 }
 
 /** Performs actions in order, waiting for each one's delay. */

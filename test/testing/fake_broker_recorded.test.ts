@@ -11,7 +11,7 @@ import { type Exchange, findTopics, readExchanges } from "./recordings.ts";
 const CLUSTER_ID = "a2Fma2Etd2lyZS10ZXN0MQ";
 
 function replayRequest(session: FakeSession, { frame }: Exchange): string | undefined {
-  const [action] = session.receive(frame);
+  const [action = session.resume(session.deadlineMs)[0]] = session.receive(frame);
   return action?.type === "send" ? toHex(action.bytes) : undefined;
 }
 

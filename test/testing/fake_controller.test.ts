@@ -605,8 +605,9 @@ describe("FakeController Fetch of the metadata log", () => {
     const controller = createController();
     const at = { fetchOffset: controller.log.endOffset, lastFetchedEpoch: 2 };
     const waits = (overrides: object, fields: object) => {
-      const [action] = send(controller, Fetch, request(overrides, fields));
-      return action?.afterMs;
+      const session = controller.accept();
+      const [action] = send(session, Fetch, request(overrides, fields));
+      return action?.afterMs ?? session.deadlineMs;
     };
     expect(waits({}, at)).toBe(500);
     expect(waits({ maxWaitMs: 0 }, at)).toBe(0);

@@ -51,24 +51,18 @@ describe("FakeBroker.on()", () => {
     expect(seen).toEqual([["Stable"], 4, 7, "test", 4, 0, null, 14]);
   });
   const RESPONSE = { errorCode: 0, groups: [] };
-  const rows: [what: string, handle: typeof respondLate, actions: [string, number][]][] = [
-    ["delays its response", respondLate, [["send", 30]]],
+  type Handle = (request: unknown, context: RequestContext) => typeof RESPONSE | null;
+  const rows: [what: string, handle: Handle, actions: [string, number][]][] = [
     ["closes the connection after its response", (_, context) => {
       context.close("enough");
       return RESPONSE;
     }, [["send", 0], ["close", 0]]],
     ["sends no response", () => null, []],
     ["closes after a delay without a response", (_, context) => {
-      context.delay(10);
-      context.delay(5);
-      context.close("enough");
+      context.close("enough", 15);
       return null;
     }, [["close", 15]]],
   ];
-  function respondLate(_: unknown, context: RequestContext): typeof RESPONSE | null {
-    context.delay(30);
-    return RESPONSE;
-  }
   for (const [what, handle, expected] of rows) {
     it(`supports a handler that ${what}`, () => {
       const broker = new FakeBroker().on(ListGroupsServer, handle);

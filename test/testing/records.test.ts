@@ -278,13 +278,15 @@ describe("FakeBroker Fetch", () => {
     expect(sizes(requested, { maxBytes: 4 * size })).toEqual([3 * size, size, 0]);
   });
   it("waits for maxWaitMs if fewer than minBytes are available", () => {
-    const late = (requested: readonly PartitionRequest[], minBytes: number) =>
-      send(createFilledBroker(), Fetch, fetchRequest(requested, { minBytes }), 12)
-        .map(({ afterMs }) => afterMs);
-    expect(late([{ offset: 6n }], 1)).toEqual([500]);
-    expect(late([{ offset: 0n }], 3 * size + 1)).toEqual([500]);
-    expect(late([{ offset: 0n }], 3 * size)).toEqual([0]);
-    expect(late([{ offset: 99n }], 1)).toEqual([0]); // Errors are returned immediately.
+    const getDeadline = (requested: readonly PartitionRequest[], minBytes: number) => {
+      const session = createFilledBroker().accept();
+      send(session, Fetch, fetchRequest(requested, { minBytes }), 12);
+      return session.deadlineMs;
+    };
+    expect(getDeadline([{ offset: 6n }], 1)).toBe(500);
+    expect(getDeadline([{ offset: 0n }], 3 * size + 1)).toBe(500);
+    expect(getDeadline([{ offset: 0n }], 3 * size)).toBe(Infinity);
+    expect(getDeadline([{ offset: 99n }], 1)).toBe(Infinity); // Errors are returned immediately.
   });
   it("creates no fetch session and rejects incremental requests", () => {
     const results = [[0, 0], [5, 1], [5, -1], [0, -1]].map(([sessionId = 0, sessionEpoch = 0]) => {

@@ -18,14 +18,15 @@ export function send<Req>(
   return session.receive(encodeRequestFrame(api, HEADER, message, version));
 }
 
-/** Sends a request and returns the decoded response. */
+/** Sends a request and returns the decoded response. A request that waits runs to its deadline. */
 export function call<Req, Res>(
   target: FakeBroker | FakeSession,
   api: Api<Req, Res>,
   message: Req,
   version: number = api.maxVersion,
 ): Res {
-  const [action] = send(target, api, message, version);
+  const session = "accept" in target ? target.accept() : target;
+  const [action = session.resume(session.deadlineMs)[0]] = send(session, api, message, version);
   if (action?.type !== "send") throw new Error(`Expected a response, found ${action?.type}`);
   const { header, body } = decodeResponseFrame(api, action.bytes, version);
   if (header.correlationId !== HEADER.correlationId) throw new Error("Wrong correlation ID");

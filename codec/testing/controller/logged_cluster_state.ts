@@ -30,7 +30,6 @@ import type { MessageCodec } from "../../protocol/wire/api.ts";
 import {
   type ApiError,
   createNode,
-  createPartition,
   type FakeNode,
   type FakeNodeInit,
   type FakePartition,
@@ -58,7 +57,7 @@ const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_g
  * then replayed from it, so the log and the state cannot disagree.
  */
 export class LoggedClusterState extends StaticClusterState {
-  readonly metadata: MetadataLog = new MetadataLog();
+  readonly metadata: MetadataLog = new MetadataLog(() => this.changes.notify());
   readonly registrations: Map<number, Registration> = new Map();
   /** The broker epoch of each broker that has sent a heartbeat and has not timed out. */
   readonly sessions: Map<number, bigint> = new Map();
@@ -215,7 +214,9 @@ export class LoggedClusterState extends StaticClusterState {
   #setPartition(record: PartitionRecord): void {
     const { topicId, partitionId, replicas, isr, leader, leaderEpoch } = record;
     const partitions = this.#getTopic(topicId).partitions as FakePartition[];
-    if (partitionId === partitions.length) partitions.push(createPartition(replicas, partitionId));
+    if (partitionId === partitions.length) {
+      partitions.push(this.createPartition(replicas, partitionId));
+    }
     const partition = this.#getPartition(topicId, partitionId);
     Object.assign(partition, { replicas, isr, leaderId: leader, leaderEpoch });
     this.#eligibleLeaders.set(partition, {

@@ -15,8 +15,12 @@ interface EpochEnd {
 
 /** The `__cluster_metadata` partition and its leader epochs. */
 export class MetadataLog {
-  readonly log: PartitionLog = new PartitionLog();
+  readonly log: PartitionLog;
   readonly #epochs: EpochEnd[] = [];
+
+  constructor(onChange: () => void) {
+    this.log = new PartitionLog(onChange);
+  }
 
   /** The epoch of the last batch, or 0 if the log is empty. */
   get leaderEpoch(): number {

@@ -1,23 +1,30 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { type FetchResponsePartitionDataInit, FetchServer } from "../../protocol/messages/fetch.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import {
+  type FetchRequest,
+  type FetchResponseInit,
+  type FetchResponsePartitionDataInit,
+  FetchServer,
+} from "../../protocol/messages/fetch.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
 import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
 
 const FIRST_CURRENT_LEADER_VERSION = 12;
 const FIRST_NODE_ENDPOINTS_VERSION = 16;
 const READ_COMMITTED = 1;
 
-/**
- * Behaves like a broker whose fetch session cache is full (KIP-227), so clients send full requests.
- *
- * If fewer than `minBytes` are available, the response is delayed by `maxWaitMs`. Unlike in Kafka,
- * it does not include records that are produced during that delay.
- */
+/** Behaves like a broker whose fetch session cache is full (KIP-227), so clients send full requests. */
 export const fetchHandler: ApiHandler = defineHandler(FetchServer, (request, context) => {
-  const { apiVersion } = context;
   const isIncremental = request.sessionEpoch > 0;
   if (isIncremental) return { errorCode: ErrorCode.FETCH_SESSION_ID_NOT_FOUND, responses: [] };
+  return fetch(request, context, context.nowMs + request.maxWaitMs);
+});
 
+function fetch(
+  request: FetchRequest,
+  context: RequestContext,
+  deadlineMs: number,
+): FetchResponseInit | null {
+  const { apiVersion } = context;
   let totalBytes = 0;
   const responses = request.topics.map(({ topic, topicId, partitions }) => ({
     topic,
@@ -58,10 +65,12 @@ export const fetchHandler: ApiHandler = defineHandler(FetchServer, (request, con
 
   const partitions = responses.flatMap((response) => response.partitions);
   const hasError = partitions.some(({ errorCode }) => errorCode !== ErrorCode.NONE);
-  if (totalBytes < request.minBytes && !hasError) context.delay(request.maxWaitMs);
+  if (totalBytes < request.minBytes && !hasError && context.nowMs < deadlineMs) {
+    return context.wait(() => fetch(request, context, deadlineMs), deadlineMs);
+  }
   const hasEndpoints = apiVersion >= FIRST_NODE_ENDPOINTS_VERSION;
   return { responses, nodeEndpoints: hasEndpoints ? getLeaderEndpoints(context, partitions) : [] };
-});
+}
 
 function createPartitionError(
   partitionIndex: number,

@@ -15,8 +15,7 @@ export const saslAuthenticateHandler: ApiHandler = defineHandler(
     }
     const { token = EMPTY, principal, error } = result;
     if (error !== undefined) {
-      context.delay(FAILED_AUTHENTICATION_DELAY_MS);
-      context.close(error);
+      context.close(error, FAILED_AUTHENTICATION_DELAY_MS);
       return {
         errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED,
         errorMessage: error,

@@ -12,8 +12,7 @@ export const saslHandshakeHandler: ApiHandler = defineHandler(
     const canAuthenticate = mechanisms.length > 0 && (!isAuthenticated || sessionLifetimeMs > 0);
     if (!canAuthenticate) return { errorCode: ErrorCode.ILLEGAL_SASL_STATE, mechanisms: [] };
     if (sasl.start(mechanism, apiVersion === 0)) return { errorCode: ErrorCode.NONE, mechanisms };
-    context.delay(FAILED_AUTHENTICATION_DELAY_MS);
-    context.close(`Unsupported SASL mechanism "${mechanism}"`);
+    context.close(`Unsupported SASL mechanism "${mechanism}"`, FAILED_AUTHENTICATION_DELAY_MS);
     return { errorCode: ErrorCode.UNSUPPORTED_SASL_MECHANISM, mechanisms };
   },
 );

@@ -4,7 +4,7 @@ import {
   type ClientOptions,
   connectBroker,
 } from "../../../codec/client/promises/mod.ts";
-import { Fetch, FetchServer } from "../../../codec/protocol/messages/fetch.ts";
+import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { Heartbeat, HeartbeatServer } from "../../../codec/protocol/messages/heartbeat.ts";
 import { JoinGroup, JoinGroupServer } from "../../../codec/protocol/messages/join-group.ts";
 import { ListGroups, ListGroupsServer } from "../../../codec/protocol/messages/list-groups.ts";
@@ -25,12 +25,9 @@ for (const kind of ["broker", "cluster"] as const) {
   describe(`a ${kind} client`, () => {
     it("waits longer than requestTimeoutMs for a Fetch with a larger timeoutMs", async () => {
       const world = new ClusterWorld({}, [{}]);
-      world.broker(1).on(FetchServer, ({ maxWaitMs }, context) => {
-        context.delay(maxWaitMs);
-        return { responses: [] };
-      });
+      world.broker(1).injectFault({ kind: "slow", api: "Fetch", delayMs: 3000 });
       const client = await connect(world, { requestTimeoutMs: 1500 });
-      const request = { maxWaitMs: 3000, minBytes: 1, topics: [] };
+      const request = { maxWaitMs: 3000, minBytes: 0, topics: [] };
       const response = await world.run(client.call(Fetch, request, { timeoutMs: 10_000 }));
       expect(response.errorCode).toBe(0);
       await world.run(client.close());
@@ -39,10 +36,10 @@ for (const kind of ["broker", "cluster"] as const) {
     it("waits for JoinGroup as long as the rebalance may take", async () => {
       const world = new ClusterWorld({}, [{}]);
       world.broker(1).on(HeartbeatServer, () => ({ errorCode: 0 }));
-      world.broker(1).on(JoinGroupServer, ({ rebalanceTimeoutMs }, context) => {
-        context.delay(rebalanceTimeoutMs);
+      world.broker(1).on(JoinGroupServer, () => {
         return { errorCode: 0, protocolName: "range", leader: "m", memberId: "m", members: [] };
       });
+      world.broker(1).injectFault({ kind: "slow", api: "JoinGroup", delayMs: 300_000, times: 2 });
       const client = await connect(world, {});
       const request = {
         groupId: "g",

@@ -2,10 +2,11 @@ import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import {
   type FetchRequest,
   type FetchRequestPartition,
+  type FetchResponseInit,
   type FetchResponsePartitionDataInit,
   FetchServer,
 } from "../../../protocol/messages/fetch.ts";
-import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../../handler.ts";
 import type { MetadataLog } from "../metadata_log.ts";
 import type { Quorum } from "../quorum.ts";
 
@@ -17,44 +18,56 @@ const MAX_FETCH_BYTES = 8_388_608;
 
 /** Serves the metadata log to any client, as a KRaft leader serves an observer (KIP-595). */
 export function fetchHandler(quorum: Quorum): ApiHandler {
-  const { metadata } = quorum.cluster;
-  return defineHandler(FetchServer, (request, context) => {
-    const { clusterId, topics, maxWaitMs } = request;
-    if (clusterId !== null && clusterId !== quorum.cluster.clusterId) {
-      return { errorCode: ErrorCode.INCONSISTENT_CLUSTER_ID, responses: [] };
-    }
-    const [topic] = topics;
-    const requested = topic?.partitions[0];
-    if (
-      topics.length !== 1 || topic?.topicId !== METADATA_TOPIC_ID ||
-      topic.partitions.length !== 1 || requested?.partition !== 0
-    ) {
-      return { errorCode: ErrorCode.INVALID_REQUEST, responses: [] };
-    }
+  return defineHandler(
+    FetchServer,
+    (request, context) => fetch(quorum, request, context, context.nowMs + request.maxWaitMs),
+  );
+}
 
-    const { log, leaderEpoch } = metadata;
-    const { nodeId, host, port, rack } = quorum.leader;
-    const errorCode = quorum.isLeader(context.node)
-      ? validateFetch(request, requested, leaderEpoch)
-      : ErrorCode.NOT_LEADER_OR_FOLLOWER;
-    const result = errorCode === ErrorCode.NONE ? readLog(metadata, request, requested) : undefined;
-    if (result?.records?.length === 0) context.delay(maxWaitMs);
-    const partition = {
-      partitionIndex: 0,
-      errorCode,
-      highWatermark: result ? log.endOffset : -1n,
-      logStartOffset: log.startOffset,
-      currentLeader: { leaderId: nodeId, leaderEpoch },
-      abortedTransactions: [],
-      records: new Uint8Array(0),
-      ...result,
-    };
-    const hasEndpoints = context.apiVersion >= FIRST_NODE_ENDPOINTS_VERSION;
-    return {
-      responses: [{ topicId: METADATA_TOPIC_ID, partitions: [partition] }],
-      nodeEndpoints: hasEndpoints ? [{ nodeId, host, port, rack }] : [],
-    };
-  });
+function fetch(
+  quorum: Quorum,
+  request: FetchRequest,
+  context: RequestContext,
+  deadlineMs: number,
+): FetchResponseInit | null {
+  const { metadata } = quorum.cluster;
+  const { clusterId, topics } = request;
+  if (clusterId !== null && clusterId !== quorum.cluster.clusterId) {
+    return { errorCode: ErrorCode.INCONSISTENT_CLUSTER_ID, responses: [] };
+  }
+  const [topic] = topics;
+  const requested = topic?.partitions[0];
+  if (
+    topics.length !== 1 || topic?.topicId !== METADATA_TOPIC_ID ||
+    topic.partitions.length !== 1 || requested?.partition !== 0
+  ) {
+    return { errorCode: ErrorCode.INVALID_REQUEST, responses: [] };
+  }
+
+  const { log, leaderEpoch } = metadata;
+  const { nodeId, host, port, rack } = quorum.leader;
+  const errorCode = quorum.isLeader(context.node)
+    ? validateFetch(request, requested, leaderEpoch)
+    : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+  const result = errorCode === ErrorCode.NONE ? readLog(metadata, request, requested) : undefined;
+  if (result?.records?.length === 0 && context.nowMs < deadlineMs) {
+    return context.wait(() => fetch(quorum, request, context, deadlineMs), deadlineMs);
+  }
+  const partition = {
+    partitionIndex: 0,
+    errorCode,
+    highWatermark: result ? log.endOffset : -1n,
+    logStartOffset: log.startOffset,
+    currentLeader: { leaderId: nodeId, leaderEpoch },
+    abortedTransactions: [],
+    records: new Uint8Array(0),
+    ...result,
+  };
+  const hasEndpoints = context.apiVersion >= FIRST_NODE_ENDPOINTS_VERSION;
+  return {
+    responses: [{ topicId: METADATA_TOPIC_ID, partitions: [partition] }],
+    nodeEndpoints: hasEndpoints ? [{ nodeId, host, port, rack }] : [],
+  };
 }
 
 function validateFetch(

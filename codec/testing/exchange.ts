@@ -1,0 +1,118 @@
+import { encodeResponseFrame } from "../protocol/frame/frames.ts";
+import { EncodeError } from "../protocol/wire/errors.ts";
+import { FakeBrokerError } from "./fake_broker_error.ts";
+import type { ReceivedRequest, SessionHost } from "./fake_session.ts";
+import type { FakeAction } from "./faults.ts";
+import type { ApiHandler, RequestContext } from "./handler.ts";
+
+/** Thrown by `next()` to interrupt a handler when the one that it replaced waits. */
+const INTERRUPTION = new Error("The previous handler is waiting. Do not catch this error.");
+
+/** Runs the handlers for one request and turns their response into actions. */
+export class Exchange implements RequestContext<unknown, unknown> {
+  readonly apiVersion: number;
+  readonly correlationId: number;
+  readonly clientId: string | null;
+  readonly clientHost: string;
+  readonly node: RequestContext["node"];
+  readonly cluster: RequestContext["cluster"];
+  readonly sasl: RequestContext["sasl"];
+  nowMs = 0;
+  /** Set if the last attempt ended with `wait()`. */
+  deadlineMs: number | undefined;
+  readonly #host: SessionHost;
+  readonly #body: unknown;
+  /** The functions that take the place of handlers that have called `wait()`. */
+  readonly #retries = new Map<ApiHandler, () => unknown>();
+  #current: ApiHandler;
+  #closeAfterMs: number | undefined;
+
+  constructor(
+    host: SessionHost,
+    connection: Pick<RequestContext, "clientHost" | "sasl">,
+    handler: ApiHandler,
+    request: ReceivedRequest,
+  ) {
+    this.apiVersion = request.apiVersion;
+    this.correlationId = request.correlationId;
+    this.clientId = request.clientId;
+    this.clientHost = connection.clientHost;
+    this.node = host.broker.node;
+    this.cluster = host.broker.cluster;
+    this.sasl = connection.sasl;
+    this.#host = host;
+    this.#body = request.body;
+    this.#current = handler;
+  }
+
+  get supportedApis(): RequestContext["supportedApis"] {
+    return this.#host.broker.supportedApis;
+  }
+
+  next(request: unknown): unknown {
+    const { previous } = this.#current;
+    if (!previous) throw this.#error("called next(), but there is no previous handler");
+    const response = this.#call(previous, request);
+    if (this.deadlineMs !== undefined) throw INTERRUPTION;
+    return response;
+  }
+
+  wait(retry: () => unknown, deadlineMs: number = Infinity): null {
+    this.#retries.set(this.#current, retry);
+    this.deadlineMs = deadlineMs;
+    return null;
+  }
+
+  close(reason: string, delayMs = 0): void {
+    this.#closeAfterMs = delayMs;
+    this.#host.logClose(reason);
+  }
+
+  /** Runs the handler once. Afterwards, `deadlineMs` shows whether it is waiting. */
+  attempt(nowMs: number): { readonly throttleTimeMs?: number } | null {
+    this.nowMs = nowMs;
+    this.deadlineMs = undefined;
+    let response: unknown;
+    try {
+      response = this.#call(this.#current, this.#body);
+    } catch (error) {
+      if (error === INTERRUPTION) return null;
+      throw error instanceof FakeBrokerError ? error : this.#error(`threw ${error}`, error);
+    }
+    if (typeof response === "object" && !(response instanceof Promise)) return response;
+    const found = response instanceof Promise ? "a promise" : typeof response;
+    throw this.#error(`returned ${found}. Return a response object, or null to send no response.`);
+  }
+
+  /** Returns the actions that send `response`, and close the connection if that was requested. */
+  send(response: object | null, version: number = this.apiVersion): FakeAction[] {
+    const shouldClose = this.#closeAfterMs !== undefined;
+    const afterMs = this.#closeAfterMs ?? 0;
+    if (response === null) return shouldClose ? [{ type: "close", afterMs }] : [];
+    try {
+      const header = { correlationId: this.correlationId };
+      const bytes = encodeResponseFrame(this.#current.api, header, response, version);
+      const send = { type: "send", bytes, afterMs } as const;
+      return shouldClose ? [send, { type: "close", afterMs: 0 }] : [send];
+    } catch (error) {
+      if (!(error instanceof EncodeError)) throw error;
+      throw this.#error(`returned an invalid response. ${error.message}`, error);
+    }
+  }
+
+  #call(handler: ApiHandler, request: unknown): unknown {
+    const caller = this.#current;
+    this.#current = handler;
+    try {
+      const retry = this.#retries.get(handler);
+      return retry ? retry() : handler.handle(request, this);
+    } finally {
+      this.#current = caller;
+    }
+  }
+
+  #error(problem: string, cause?: unknown): FakeBrokerError {
+    const request = `${this.#current.api.name} v${this.apiVersion}`;
+    return new FakeBrokerError(`The handler for ${request} ${problem}`, { cause });
+  }
+}
