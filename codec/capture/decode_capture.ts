@@ -202,7 +202,7 @@ class SourceDecoder {
 
   async *#decodeLog(chunks: AsyncIterable<Uint8Array>): EventBatches {
     const registry = this.#registry;
-    const { decompressors = {}, topic } = this.#options;
+    const { crc32c, decompressors, topic } = this.#options;
     const { messageRecords: elements, decompressedBytes, batchBytes, budget } = captureLimits(
       this.#options.limits,
     );
@@ -214,6 +214,7 @@ class SourceDecoder {
     };
     const options = {
       registry,
+      crc32c,
       decompressors,
       limits,
       replaceInvalidUtf8: true,

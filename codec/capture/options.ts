@@ -14,7 +14,7 @@ import {
   required,
   validateOptions,
 } from "../protocol/options/validate.ts";
-import type { Decompress } from "../protocol/records/mod.ts";
+import type { Crc32c, Decompress } from "../protocol/records/mod.ts";
 import type { DecodeLimits } from "../protocol/wire/mod.ts";
 import type { FrameHeader } from "./event.ts";
 import type { TlsCrypto } from "./tls/crypto.ts";
@@ -106,6 +106,8 @@ export interface CaptureOptions {
   readonly decompressors?: Partial<
     Readonly<Record<"gzip" | "snappy" | "lz4" | "zstd", Decompress>>
   >;
+  /** Replaces the built-in implementation of the checksum of record batches. */
+  readonly crc32c?: Crc32c;
   /** The user-defined link types (147 to 162) whose packets are Kafka frames. */
   readonly userLinkTypes?: readonly number[];
   /** Whether to mask credentials and record data. Defaults to `true`. */
@@ -183,6 +185,7 @@ const CHECKS: Checks<CaptureOptions> = {
   records: oneOf("batches", "records", "internal"),
   topic: aString,
   decompressors: anObject({ gzip: aFunction, snappy: aFunction, lz4: aFunction, zstd: aFunction }),
+  crc32c: aFunction,
   userLinkTypes: anArrayOf(anInteger(0, 65_535)),
   redact: aBoolean,
   showRecords: aBoolean,

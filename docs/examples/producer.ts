@@ -7,8 +7,7 @@ import process from "node:process";
 import { createInterface } from "node:readline";
 import { callWithRetries, partitionForKey } from "kafka-wire/client";
 import { InitProducerId, Produce } from "kafka-wire/messages";
-import { connectCluster } from "kafka-wire/node";
-import { encodePlainBatch } from "kafka-wire/records";
+import { connectCluster, encodePlainBatch } from "kafka-wire/node";
 
 const [bootstrapServers, topic] = process.argv.slice(2);
 if (!bootstrapServers || !topic) throw new Error("Usage: producer.ts HOST:PORT,… TOPIC");

@@ -4,6 +4,7 @@
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import {
   type Batch,
+  type Crc32c,
   type FieldIssue,
   type LogRecord,
   readBatches,
@@ -52,7 +53,12 @@ export function readRecordSets(
   messageName: string,
   message: object,
   issues: FieldIssue[],
-  { topics, redact, maxBatches }: { topics: TopicNames; redact: boolean; maxBatches: number },
+  { topics, redact, maxBatches, crc32c }: {
+    topics: TopicNames;
+    redact: boolean;
+    maxBatches: number;
+    crc32c: Crc32c | undefined;
+  },
 ): readonly RecordSet[] | undefined {
   const fieldNames = RECORDS_PATHS.get(messageName);
   if (fieldNames === undefined) return undefined;
@@ -69,7 +75,7 @@ export function readRecordSets(
     // In FetchSnapshot, only the part at position 0 is known to start at a batch boundary.
     if ((parent["position"] ?? 0n) === 0n) {
       try {
-        for (const batch of readBatches(value, { crc: "report" })) {
+        for (const batch of readBatches(value, { crc: "report", crc32c })) {
           if (!batch.crcValid) count += ERROR_WEIGHT - 1;
           if (++count > maxBatches) break;
           if (content === "metadata") topics.addMetadataBatch(batch);
@@ -211,7 +217,7 @@ class BatchOpener {
     const original = parseBatch(
       setBytes.subarray(fileOffset, fileOffset + size),
       fileOffset,
-      "skip",
+      { crc: "skip" },
     );
     const elements = Math.max(0, messageRecords - this.#elements);
     const limits = {

@@ -1,5 +1,5 @@
 // CRC-32 (gzip and legacy message sets) and CRC-32C (record batches), computed with the
-// slicing-by-8 algorithm.
+// slicing-by-16 algorithm.
 
 let crc32Table: Int32Array | undefined;
 let crc32cTable: Int32Array | undefined;
@@ -18,20 +18,25 @@ export function crc32(
   return update(crc32Table ??= buildTable(0xedb88320), previous, bytes, start, end);
 }
 
-/** Returns the CRC-32C (Castagnoli) of `bytes` from `start` to `end`, as a uint32. */
-export function crc32c(bytes: Uint8Array, start = 0, end: number = bytes.length): number {
-  return update(crc32cTable ??= buildTable(0x82f63b78), 0, bytes, start, end);
+/** Like {@linkcode crc32}, for CRC-32C (Castagnoli). */
+export function crc32c(
+  bytes: Uint8Array,
+  start = 0,
+  end: number = bytes.length,
+  previous = 0,
+): number {
+  return update(crc32cTable ??= buildTable(0x82f63b78), previous, bytes, start, end);
 }
 
-/** Builds eight tables. Entry `256 * k + b` is the CRC of byte `b` followed by `k` zero bytes. */
+/** Builds 16 tables. Entry `256 * k + b` is the CRC of byte `b` followed by `k` zero bytes. */
 function buildTable(polynomial: number): Int32Array {
-  const table = new Int32Array(2_048);
+  const table = new Int32Array(4_096);
   for (let b = 0; b < 256; b++) {
     let c = b;
     for (let bit = 0; bit < 8; bit++) c = c & 1 ? (c >>> 1) ^ polynomial : c >>> 1;
     table[b] = c;
   }
-  for (let i = 256; i < 2_048; i++) {
+  for (let i = 256; i < 4_096; i++) {
     const c = table[i - 256]!;
     table[i] = (c >>> 8) ^ table[c & 255]!;
   }
@@ -39,14 +44,23 @@ function buildTable(polynomial: number): Int32Array {
 }
 
 function update(t: Int32Array, crc: number, bytes: Uint8Array, start: number, end: number): number {
-  let c = ~crc;
+  // Loading words through a DataView is faster than assembling them from bytes.
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  let state = ~crc;
   let i = start;
-  for (const last = end - 8; i <= last; i += 8) {
-    c ^= bytes[i]! | bytes[i + 1]! << 8 | bytes[i + 2]! << 16 | bytes[i + 3]! << 24;
-    c = t[1_792 + (c & 255)]! ^ t[1_536 + (c >>> 8 & 255)]! ^ t[1_280 + (c >>> 16 & 255)]! ^
-      t[1_024 + (c >>> 24)]! ^ t[768 + bytes[i + 4]!]! ^ t[512 + bytes[i + 5]!]! ^
-      t[256 + bytes[i + 6]!]! ^ t[bytes[i + 7]!]!;
+  for (const last = end - 16; i <= last; i += 16) {
+    const a = view.getInt32(i, true) ^ state;
+    const b = view.getInt32(i + 4, true);
+    const c = view.getInt32(i + 8, true);
+    const d = view.getInt32(i + 12, true);
+    state = lookUp(t, 3_072, a) ^ lookUp(t, 2_048, b) ^ lookUp(t, 1_024, c) ^ lookUp(t, 0, d);
   }
-  for (; i < end; i++) c = (c >>> 8) ^ t[(c ^ bytes[i]!) & 255]!;
-  return ~c >>> 0;
+  for (; i < end; i++) state = (state >>> 8) ^ t[(state ^ bytes[i]!) & 255]!;
+  return ~state >>> 0;
+}
+
+/** Returns the CRC of a little-endian word, from the four tables that start at `at`. */
+function lookUp(t: Int32Array, at: number, word: number): number {
+  return t[at + 768 + (word & 255)]! ^ t[at + 512 + (word >>> 8 & 255)]! ^
+    t[at + 256 + (word >>> 16 & 255)]! ^ t[at + (word >>> 24)]!;
 }

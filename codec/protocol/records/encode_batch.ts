@@ -1,4 +1,4 @@
-import { validateOptions } from "../options/validate.ts";
+import { aFunction, type Checks, validateOptions } from "../options/validate.ts";
 import { type Bytes, EncodeError, isBytes, runEncode, type Writer } from "../wire/mod.ts";
 import { byteCount } from "../wire/writer.ts";
 import type { BatchInit, Codec, Compress } from "./batch.ts";
@@ -6,7 +6,7 @@ import { compressGzip } from "./compression/gzip.ts";
 import { compressLz4 } from "./compression/lz4.ts";
 import { compressSnappy } from "./compression/snappy.ts";
 import { V2_HEADER_SIZE } from "./layout.ts";
-import { codecFunctions } from "./options.ts";
+import { codecFunctions, type EncodeBatchOptions } from "./options.ts";
 import { fieldError, finishBatch, writeBatch } from "./write_batch.ts";
 import { writeMessageSet, writeWrapper } from "./write_legacy.ts";
 
@@ -16,10 +16,11 @@ const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
   lz4: compressLz4,
 };
 
+const CHECKS: Checks<EncodeBatchOptions> = { compressors: codecFunctions, crc32c: aFunction };
+
 /**
  * Encodes a record batch or, for magic 0 and 1, a legacy message set.
  *
- * @param options `compressors` adds to or replaces the built-in gzip, snappy and lz4 compressors.
  * @throws {EncodeError} If a value is invalid for the magic, or the codec has no compressor.
  * @throws {OptionsError} If an option is unknown or invalid.
  * @throws {TypeError} If a compressor does not return a `Uint8Array`.
@@ -33,14 +34,11 @@ const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
  * assert.equal(batch?.codec, "lz4");
  * ```
  */
-export async function encodeBatch(
-  init: BatchInit,
-  options?: { readonly compressors?: { readonly [codec in Codec]?: Compress } },
-): Promise<Bytes> {
-  if (options !== undefined) validateOptions(options, { compressors: codecFunctions });
+export async function encodeBatch(init: BatchInit, options?: EncodeBatchOptions): Promise<Bytes> {
+  if (options !== undefined) validateOptions(options, CHECKS);
   const plain = encodeUncompressed(init);
   const { codec = "none", magic = 2, records } = init;
-  if (codec === "none" || magic === 2 && records.length === 0) return plain;
+  if (codec === "none" || magic === 2 && records.length === 0) return finish(plain, init, options);
 
   const compress = options?.compressors?.[codec] ?? BUILT_IN[codec];
   if (compress === undefined) {
@@ -56,7 +54,7 @@ export async function encodeBatch(
   const batch = new Uint8Array(V2_HEADER_SIZE + block.length);
   batch.set(plain.subarray(0, V2_HEADER_SIZE));
   batch.set(block, V2_HEADER_SIZE);
-  return finishBatch(batch);
+  return finishBatch(batch, options?.crc32c);
 }
 
 /**
@@ -64,10 +62,15 @@ export async function encodeBatch(
  * the compression codecs to a bundle.
  *
  * @throws {EncodeError} If a value is invalid for the magic, or `codec` is not `"none"`.
+ * @throws {OptionsError} If an option is unknown or invalid.
  */
-export function encodePlainBatch(init: BatchInit): Bytes {
+export function encodePlainBatch(
+  init: BatchInit,
+  options?: Pick<EncodeBatchOptions, "crc32c">,
+): Bytes {
+  if (options !== undefined) validateOptions(options, CHECKS);
   const plain = encodeUncompressed(init);
-  if ((init.codec ?? "none") === "none") return plain;
+  if ((init.codec ?? "none") === "none") return finish(plain, init, options);
   throw new EncodeError(
     "Batch",
     ["codec"],
@@ -78,12 +81,17 @@ export function encodePlainBatch(init: BatchInit): Bytes {
 /** Encodes the batch as it is before compression, or the message set that goes into a wrapper. */
 function encodeUncompressed(init: BatchInit): Bytes {
   const magic = init?.magic ?? 2; // If `init` is not an object, the encoder reports it.
-  if (magic === 2) return finishBatch(encode(init, writeBatch));
+  if (magic === 2) return encode(init, writeBatch);
   return encode(init, (w) => {
     w.at("magic");
     if (magic !== 0 && magic !== 1) throw fieldError(w, "the magic must be 0, 1 or 2");
     writeMessageSet(w, init, magic);
   });
+}
+
+/** Adds the length and checksum of magic 2. The messages of a legacy set have theirs already. */
+function finish(plain: Bytes, init: BatchInit, options: EncodeBatchOptions | undefined): Bytes {
+  return (init.magic ?? 2) === 2 ? finishBatch(plain, options?.crc32c) : plain;
 }
 
 function encode(init: BatchInit, write: (w: Writer, init: BatchInit) => void): Bytes {

@@ -68,7 +68,7 @@ export function readFetchedRecords(
   const fetched = {
     nextOffset: fetchOffset,
     async *[Symbol.asyncIterator]() {
-      const batches = new BatchReader(partition.records ?? new Uint8Array(0), checked.crc);
+      const batches = new BatchReader(partition.records ?? new Uint8Array(0), checked);
       const aborted = new AbortedTransactions(partition.abortedTransactions);
       for (const batch of batches) {
         const isAborted = aborted.includes(batch);

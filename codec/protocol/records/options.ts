@@ -8,7 +8,7 @@ import {
   oneOf,
   validateOptions,
 } from "../options/validate.ts";
-import type { Codec, Decompress } from "./batch.ts";
+import type { Codec, Compress, Crc32c, Decompress } from "./batch.ts";
 
 /** Options for `openBatch`. `readBatches` and `readRecords` use those that apply to them. */
 export interface OpenBatchOptions {
@@ -18,6 +18,8 @@ export interface OpenBatchOptions {
    * the messages inside a compressed message set of magic 0 or 1.
    */
   readonly crc?: "throw" | "report" | "skip";
+  /** Replaces the built-in implementation of the checksum of magic 2, such as with a native one. */
+  readonly crc32c?: Crc32c | undefined;
   /** Adds to or replaces the built-in gzip, snappy and lz4 decompressors. zstd needs one. */
   readonly decompressors?: { readonly [codec in Codec]?: Decompress } | undefined;
   /** Limits for one batch. */
@@ -36,6 +38,12 @@ export interface OpenBatchOptions {
   readonly replaceInvalidUtf8?: boolean;
 }
 
+/** Options for `encodeBatch`. `encodePlainBatch` uses `crc32c`. */
+export interface EncodeBatchOptions extends Pick<OpenBatchOptions, "crc32c"> {
+  /** Adds to or replaces the built-in gzip, snappy and lz4 compressors. zstd needs one. */
+  readonly compressors?: { readonly [codec in Codec]?: Compress } | undefined;
+}
+
 /** Checks an object of compressors or decompressors. */
 export const codecFunctions: Check = anObject({
   gzip: aFunction,
@@ -52,6 +60,7 @@ export const LIMIT_CHECKS: Checks<NonNullable<OpenBatchOptions["limits"]>> = {
 
 const CHECKS: Checks<OpenBatchOptions> = {
   crc: oneOf("throw", "report", "skip"),
+  crc32c: aFunction,
   decompressors: codecFunctions,
   limits: anObject(LIMIT_CHECKS),
   replaceInvalidUtf8: aBoolean,

@@ -21,7 +21,7 @@ import {
 } from "./layout.ts";
 import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
 
-type CrcMode = NonNullable<OpenBatchOptions["crc"]>;
+type ChecksumOptions = Pick<OpenBatchOptions, "crc" | "crc32c">;
 
 /**
  * Returns the batches in a `records` field, a log segment or a snapshot. It decodes only their
@@ -47,9 +47,9 @@ type CrcMode = NonNullable<OpenBatchOptions["crc"]>;
  */
 export function readBatches(
   records: Uint8Array | null,
-  options?: Pick<OpenBatchOptions, "crc">,
+  options?: Pick<OpenBatchOptions, "crc" | "crc32c">,
 ): Iterable<Batch> & { readonly partial: number } {
-  return new BatchReader(records ?? new Uint8Array(0), checkBatchOptions(options).crc);
+  return new BatchReader(records ?? new Uint8Array(0), checkBatchOptions(options));
 }
 
 /** Iterates over batches. Each iteration starts at the beginning. */
@@ -58,12 +58,12 @@ export class BatchReader implements Iterable<Batch> {
   partial: number = 0;
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
-  readonly #crc: CrcMode;
+  readonly #options: ChecksumOptions;
 
-  constructor(records: Uint8Array, crc: CrcMode = "throw") {
+  constructor(records: Uint8Array, options: ChecksumOptions) {
     this.#view = toDataView(records);
     this.#bytes = new Uint8Array(records.buffer, records.byteOffset, records.byteLength);
-    this.#crc = crc;
+    this.#options = options;
   }
 
   *[Symbol.iterator](): Generator<Batch, void, undefined> {
@@ -76,7 +76,7 @@ export class BatchReader implements Iterable<Batch> {
         this.partial = end - offset;
         return;
       }
-      yield parseBatch(this.#bytes.subarray(offset, offset + size), offset, this.#crc);
+      yield parseBatch(this.#bytes.subarray(offset, offset + size), offset, this.#options);
       offset += size;
     }
   }
@@ -111,9 +111,10 @@ function isAllZeros(view: DataView, start: number): boolean {
 }
 
 /** Decodes and validates the header of one complete batch, found at `offset` in the input. */
-export function parseBatch(bytes: Uint8Array, offset: number, crc: CrcMode): Batch {
+export function parseBatch(bytes: Uint8Array, offset: number, options: ChecksumOptions): Batch {
+  const { crc = "throw", crc32c } = options;
   const view = toDataView(bytes);
-  const crcValid = crc === "skip" ? null : computeChecksum(bytes) === readChecksum(view);
+  const crcValid = crc === "skip" ? null : computeChecksum(bytes, crc32c) === readChecksum(view);
   const isV2 = bytes[MAGIC_OFFSET] === 2;
   const batch = isV2
     ? parseV2Header(bytes, view, offset, crcValid)

@@ -188,9 +188,9 @@ function readMessage(r: Reader, start: number, message: Batch): MutableRecord {
 }
 
 /** Reads the decompressed message set of a wrapper message. */
-function readMessageSet(r: Reader, wrapper: Batch, { crc }: OpenBatchOptions): LogRecord[] {
+function readMessageSet(r: Reader, wrapper: Batch, options: OpenBatchOptions): LogRecord[] {
   const records: MutableRecord[] = [];
-  const messages = new BatchReader(r.bytes, crc);
+  const messages = new BatchReader(r.bytes, options);
   r.at("records");
   for (const message of messages) {
     const { codec, magic, offset } = message;

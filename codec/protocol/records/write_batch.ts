@@ -12,10 +12,10 @@ import {
   writeInt64,
   type Writer,
 } from "../wire/mod.ts";
-import type { BatchInit, RecordHeader, RecordInit } from "./batch.ts";
-import { crc32c } from "./crc32.ts";
+import type { BatchInit, Crc32c, RecordHeader, RecordInit } from "./batch.ts";
 import {
   CODECS,
+  computeChecksum,
   CONTROL,
   DELETE_HORIZON,
   LOG_APPEND_TIME,
@@ -53,10 +53,10 @@ export function writeBatch(w: Writer, init: BatchInit): void {
 }
 
 /** Fills in the length and checksum of an otherwise complete batch. */
-export function finishBatch<T extends Uint8Array>(batch: T): T {
+export function finishBatch<T extends Uint8Array>(batch: T, crc32c?: Crc32c): T {
   const view = toDataView(batch);
   view.setInt32(8, batch.length - LOG_OVERHEAD);
-  view.setUint32(17, crc32c(batch, 21));
+  view.setUint32(17, computeChecksum(batch, crc32c));
   return batch;
 }
 

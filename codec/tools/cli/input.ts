@@ -4,6 +4,7 @@ import type { CaptureEvent } from "../../capture/event.ts";
 import { UNRECOGNIZED } from "../../capture/files/capture_format.ts";
 import { formatNumber } from "../../capture/format.ts";
 import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
+import { decompressors as nativeDecompressors } from "../../platform/compression.ts";
 import { readChunks } from "../../protocol/records/byte_source.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
 import { createZstdDecompressor } from "../../protocol/records/mod.ts";
@@ -12,8 +13,11 @@ import { BrokenPipeError, CliError } from "./errors.ts";
 import type { CliIo, InputFile } from "./io.ts";
 import type { Output } from "./output.ts";
 
-/** The CLI bundles zstd, the one compression codec that the library does not include. */
-export const decompressors = { zstd: createZstdDecompressor((ondata) => new Decompress(ondata)) };
+/** The CLI bundles fzstd for the runtimes that have no zstd. */
+export const decompressors = {
+  zstd: createZstdDecompressor((ondata) => new Decompress(ondata)),
+  ...nativeDecompressors,
+};
 
 const MAX_WARNINGS_PER_CODE = 10;
 const EVENTS_PER_PROGRESS_CHECK = 1_024;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { xxhash32 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { crc32, crc32c } from "../../../codec/protocol/records/crc32.ts";
+import { crc32c as platformCrc32c } from "../../../codec/platform/crc32c.ts";
 import { Random } from "../../support/random.ts";
 
 const ascii = (text: string) => new TextEncoder().encode(text);
@@ -22,6 +23,39 @@ describe("crc32c()", () => {
     expect(differences(crc32c, 0x82f63b78)).toEqual([]);
   });
 });
+
+/** Each implementation, with the number of bytes that it loads at a time. */
+const IMPLEMENTATIONS = [["portable", crc32c, 4], ["WebAssembly", platformCrc32c, 16]] as const;
+
+for (const [name, checksum, wordSize] of IMPLEMENTATIONS) {
+  describe(`the ${name} CRC-32C`, () => {
+    it("matches a bitwise reference at every length up to 20,000 and every alignment", () => {
+      const data = new Random(1).bytes(20_000);
+      const shifted = Array.from({ length: wordSize }, (_, alignment) => {
+        const copy = new Uint8Array(alignment + data.length).subarray(alignment);
+        copy.set(data);
+        return copy;
+      });
+      const wrong: string[] = [];
+      for (let length = 0, expected = 0; length <= data.length; length++) {
+        for (const copy of shifted) {
+          if (checksum(copy.subarray(0, length)) !== expected) {
+            wrong.push(`${length} at ${copy.byteOffset}`);
+          }
+        }
+        expected = computeBitwiseCrc(data.subarray(length, length + 1), 0x82f63b78, expected);
+      }
+      expect(wrong).toEqual([]);
+    });
+    it("matches a bitwise reference on inputs larger than the kernel's memory", () => {
+      const data = new Random(2).bytes(1_000_003);
+      for (const length of [65_536 + 208, 65_536 + 209, 65_536 + 210, 1_000_000]) {
+        const part = data.subarray(3, 3 + length);
+        expect(checksum(part)).toBe(computeBitwiseCrc(part, 0x82f63b78));
+      }
+    });
+  });
+}
 
 describe("crc32()", () => {
   it("continues from the checksum of the preceding bytes", () => {
@@ -59,8 +93,8 @@ function differences(crc: typeof crc32, polynomial: number): string[] {
   return wrong;
 }
 
-function computeBitwiseCrc(all: Uint8Array, polynomial: number): number {
-  let c = -1;
+function computeBitwiseCrc(all: Uint8Array, polynomial: number, previous = 0): number {
+  let c = ~previous;
   for (const byte of all) {
     c ^= byte;
     for (let bit = 0; bit < 8; bit++) c = c & 1 ? (c >>> 1) ^ polynomial : c >>> 1;

@@ -12,7 +12,11 @@ import {
   type CommittedRecord,
   readCommittedRecords,
 } from "../../../protocol/records/committed_records.ts";
-import { type ByteSource, type Decompress, readSegment } from "../../../protocol/records/mod.ts";
+import {
+  type ByteSource,
+  readSegment,
+  type ReadSegmentOptions,
+} from "../../../protocol/records/mod.ts";
 
 /** The types of the metadata records that affect brokers and partitions. */
 const RecordType = {
@@ -46,9 +50,9 @@ type PartitionState = Pick<PartitionRecord, "replicas" | "removingReplicas" | "i
  */
 export async function readClusterFromLog(
   source: ByteSource,
-  { decompressors }: { readonly decompressors?: { readonly zstd: Decompress } },
+  options: Pick<ReadSegmentOptions, "crc32c" | "decompressors">,
 ): Promise<PodCluster> {
-  const events = readSegment(source, { registry, decompressors, topic: "__cluster_metadata" });
+  const events = readSegment(source, { ...options, registry, topic: "__cluster_metadata" });
   const types = new Set<number>(Object.values(RecordType));
   const records = await readCommittedRecords(events, (type) => types.has(type));
   return {

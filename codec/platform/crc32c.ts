@@ -1,0 +1,59 @@
+// CRC-32C with WebAssembly SIMD, for runtimes that may compile code.
+//
+// A CRC is the remainder of a polynomial division, so adding a multiple of the divisor to the input
+// does not change it. x^209 + x^144 + x^54 + x^39 + x^14 + 1 is such a multiple, and so is its
+// eighth power, which has the same terms counted in bytes instead of bits. A byte can therefore be
+// removed by XOR-ing it into the bytes 65, 155, 170, 195 and 209 positions later. That needs no
+// table and works on 16 bytes at once. Only the last 209 bytes remain for the portable function.
+// The idea is that of the Chorba algorithm (arXiv:2412.16398).
+
+import { crc32c as portableCrc32c } from "../protocol/records/crc32.ts";
+import { KERNEL } from "./crc32c_kernel.ts";
+
+/** The degree of the multiple: how far a byte reaches, and how many bytes remain. */
+const SPAN = 209;
+/** Below this size, the portable function is faster. */
+const MIN_SIZE = 768;
+/** The input passes through the kernel's memory in chunks that fit in the CPU's level 1 cache. */
+const CHUNK_SIZE = 16_384;
+
+interface Kernel {
+  readonly memory: Uint8Array;
+  readonly fold: (to: number, length: number) => void;
+}
+
+/** Compiled on first use. It is `null` if that failed. */
+let kernel: Kernel | null | undefined;
+
+/** Returns the CRC-32C of `bytes` as a uint32, with or without WebAssembly. */
+export function crc32c(bytes: Uint8Array): number {
+  if (bytes.length < MIN_SIZE) return portableCrc32c(bytes);
+  if (kernel === undefined) kernel = compileKernel();
+  if (kernel === null) return portableCrc32c(bytes);
+
+  // The memory starts with the last SPAN bytes that were removed, and the next chunk follows them.
+  // The four bytes of 0xff reach the start of the input, which CRC-32C inverts.
+  const { memory, fold } = kernel;
+  memory.fill(0xff, 0, 4).fill(0, 4, SPAN);
+  const end = bytes.length - SPAN;
+  for (let start = 0; start < end; start += CHUNK_SIZE) {
+    const length = Math.min(CHUNK_SIZE, end - start);
+    memory.set(bytes.subarray(start, start + length), SPAN);
+    fold(SPAN, length);
+    memory.copyWithin(0, length, length + SPAN);
+  }
+  // The remaining bytes are not removed, so zeros take their place as the source.
+  memory.fill(0, SPAN, 2 * SPAN).set(bytes.subarray(end), 2 * SPAN);
+  fold(2 * SPAN, SPAN);
+  return portableCrc32c(memory, 2 * SPAN, 3 * SPAN, 0xffff_ffff); // Without a second inversion.
+}
+
+function compileKernel(): Kernel | null {
+  try {
+    const { exports } = new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.from(KERNEL)));
+    const { buffer } = exports["memory"] as WebAssembly.Memory;
+    return { memory: new Uint8Array(buffer), fold: exports["fold"] as Kernel["fold"] };
+  } catch {
+    return null; // WebAssembly or SIMD is missing or forbidden, as with `node --jitless`.
+  }
+}
