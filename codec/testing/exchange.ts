@@ -29,7 +29,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
 
   constructor(
     host: SessionHost,
-    connection: Pick<RequestContext, "clientHost" | "sasl">,
+    connection: Pick<RequestContext, "clientHost" | "sasl" | "cluster">,
     handler: ApiHandler,
     request: ReceivedRequest,
   ) {
@@ -38,7 +38,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
     this.clientId = request.clientId;
     this.clientHost = connection.clientHost;
     this.node = host.broker.node;
-    this.cluster = host.broker.cluster;
+    this.cluster = connection.cluster;
     this.sasl = connection.sasl;
     this.#host = host;
     this.#body = request.body;

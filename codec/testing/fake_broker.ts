@@ -67,7 +67,7 @@ const SECURITY_PROTOCOL_PLAINTEXT = 0;
  *
  * | APIs | Limits |
  * | --- | --- |
- * | ApiVersions, Metadata, DescribeCluster, FindCoordinator | Topics are never auto-created. |
+ * | ApiVersions, Metadata, DescribeCluster, FindCoordinator | Topics are auto-created only if `auto.create.topics.enable` is set. |
  * | CreateTopics, DeleteTopics | Topic names are not validated. |
  * | DescribeConfigs, IncrementalAlterConfigs | Config names and values are not validated. |
  * | SaslHandshake, SaslAuthenticate | Only PLAIN is built in. |
@@ -115,7 +115,9 @@ export class FakeBroker {
     for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
     this.#host = {
       broker: this,
-      faults: new FaultQueue(),
+      faults: new FaultQueue(
+        "faults" in this.cluster ? this.cluster.faults as FaultQueue : undefined,
+      ),
       sasl: options.sasl,
       maxRequestBytes: options.socketRequestMaxBytes ?? DEFAULT_SOCKET_REQUEST_MAX_BYTES,
       connections: new Map(),

@@ -6,6 +6,7 @@ import {
   either,
   validateOptions,
 } from "../protocol/options/validate.ts";
+import type { OpenBatchOptions } from "../protocol/records/options.ts";
 import {
   type ClusterState,
   type FakeNode,
@@ -27,7 +28,9 @@ import {
   FakeController,
   type FakeControllerOptions,
 } from "./fake_controller.ts";
+import { type Fault, FaultQueue } from "./faults.ts";
 import { type FakeNodeOptions, pickOptions } from "./node_options.ts";
+import { appendRecords, type FakeRecord, type FakeRecordInit, readTopic } from "./topic_records.ts";
 
 /**
  * The options of a {@linkcode FakeCluster}. `sasl`, `versions` and `throttleTimeMs` are defaults
@@ -66,7 +69,7 @@ const QUORUM_OPTIONS = [
   "placer",
 ] as const;
 const aNodeList = either(anInteger(0), anArrayOf(anObject()));
-const CLUSTER_CHECKS: Checks<FakeClusterOptions> = {
+export const CLUSTER_CHECKS: Checks<FakeClusterOptions> = {
   ...pickOptions(BROKER_CHECKS, [...NODE_DEFAULTS, "topics", "nodes", "defaultConfigs"]),
   ...pickOptions(CONTROLLER_CHECKS, QUORUM_OPTIONS),
   brokers: aNodeList,
@@ -98,6 +101,8 @@ const MAX_DEFAULT_REPLICATION_FACTOR = 3;
  * ```
  */
 export class FakeCluster implements ClusterState {
+  /** @internal */
+  readonly faults: FaultQueue = new FaultQueue();
   readonly #state: ClusterState;
   readonly #nodeDefaults: FakeNodeOptions;
   readonly #brokers: FakeBroker[] = [];
@@ -124,7 +129,7 @@ export class FakeCluster implements ClusterState {
       );
     }
     this.#state = this.#controllers[0]?.cluster ?? new StaticClusterState(options.clusterId);
-    for (const node of toNodeList(brokers ?? 0)) this.addBroker(node);
+    for (const node of toNodeList(brokers ?? 0)) this.#addBroker(node);
     const replicationFactor = Math.min(MAX_DEFAULT_REPLICATION_FACTOR, this.#brokers.length) || 1;
     populateCluster(this, {
       ...options,
@@ -178,22 +183,7 @@ export class FakeCluster implements ClusterState {
    * @throws {RangeError} If the ID is already in use.
    */
   addBroker(options: FakeNodeOptions = {}): FakeBroker {
-    const ids = this.#brokers.map(({ node }) => node.nodeId);
-    const { nodeId = Math.max(0, ...ids) + 1, host = `broker-${nodeId}` } = options;
-    if (ids.includes(nodeId)) {
-      throw new RangeError(`Cannot add broker ${nodeId}: the ID is already in use.`);
-    }
-    const broker = new FakeBroker({
-      ...this.#nodeDefaults,
-      ...options,
-      cluster: this,
-      nodeId,
-      host,
-    });
-    this.#findActiveController()?.register(broker);
-    this.#brokers.push(broker);
-    this.#brokers.sort((a, b) => a.node.nodeId - b.node.nodeId);
-    return broker;
+    return this.#addBroker(options);
   }
 
   /**
@@ -250,6 +240,50 @@ export class FakeCluster implements ClusterState {
   /** Returns whether a node is running, that is, neither stopped nor frozen. */
   isUp(nodeId: number): boolean {
     return !this.#downNodes.has(this.#getNode(nodeId));
+  }
+
+  /**
+   * Makes upcoming connections or responses fail on whichever broker receives them. `times` counts
+   * across all brokers.
+   *
+   * @returns A function that removes the fault.
+   * @throws {OptionsError} If the fault is invalid.
+   */
+  injectFault(fault: Fault): () => void {
+    return this.faults.add(fault);
+  }
+
+  /**
+   * Appends records to a topic, as a producer would. A string is short for `{ value }`.
+   *
+   * @throws {RangeError} If the topic or a partition does not exist. Nothing is appended.
+   * @throws {OptionsError} If a record is invalid. Nothing is appended.
+   * @example
+   * ```ts
+   * import assert from "node:assert/strict";
+   * import { FakeCluster } from "kafka-wire/testing";
+   *
+   * const cluster = new FakeCluster({ brokers: 1, topics: [{ name: "orders" }] });
+   * cluster.appendRecords("orders", ["created", { key: "42", value: "paid" }]);
+   *
+   * const records = await cluster.readRecords("orders");
+   * assert.deepEqual(records.map(({ value }) => value), ["created", "paid"]);
+   * ```
+   */
+  appendRecords(topic: string, records: readonly (string | FakeRecordInit)[]): void {
+    appendRecords(this.#getTopic(topic), records);
+  }
+
+  /**
+   * Returns the records of a topic, ordered by partition and offset. Like a `read_committed`
+   * consumer, it omits those of open and aborted transactions.
+   *
+   * @param options The options of `openBatch()`, such as `decompressors`.
+   * @throws {RangeError} If the topic does not exist.
+   * @throws {DecodeError} If a batch cannot be decompressed or decoded.
+   */
+  async readRecords(topic: string, options?: OpenBatchOptions): Promise<FakeRecord[]> {
+    return await readTopic(this.#getTopic(topic), options);
   }
 
   /** Returns the node ID of a partition's leader, or -1 if it has no leader. */
@@ -372,12 +406,37 @@ export class FakeCluster implements ClusterState {
     return this.#state.findCoordinator(key);
   }
 
+  #addBroker(options: FakeNodeOptions): FakeBroker {
+    const ids = this.#brokers.map(({ node }) => node.nodeId);
+    const { nodeId = Math.max(0, ...ids) + 1, host = `broker-${nodeId}` } = options;
+    if (ids.includes(nodeId)) {
+      throw new RangeError(`Cannot add broker ${nodeId}: the ID is already in use.`);
+    }
+    const broker = new FakeBroker({
+      ...this.#nodeDefaults,
+      ...options,
+      cluster: this,
+      nodeId,
+      host,
+    });
+    this.#findActiveController()?.register(broker);
+    this.#brokers.push(broker);
+    this.#brokers.sort((a, b) => a.node.nodeId - b.node.nodeId);
+    return broker;
+  }
+
   #findActiveController(): FakeController | undefined {
     return this.#controllers.find(({ isActive }) => isActive);
   }
 
   #getNode(nodeId: number): FakeBroker {
     return getNode([...this.#brokers, ...this.#controllers], nodeId, "node");
+  }
+
+  #getTopic(name: string): FakeTopic {
+    const topic = this.topic(name);
+    if (!topic) throw new RangeError(`Topic "${name}" does not exist.`);
+    return topic;
   }
 
   #getPartition(topic: string, index: number): FakePartition {
@@ -394,7 +453,7 @@ export class FakeCluster implements ClusterState {
   }
 }
 
-function toNodeList(nodes: number | readonly FakeNodeOptions[]): readonly FakeNodeOptions[] {
+export function toNodeList(nodes: number | readonly FakeNodeOptions[]): readonly FakeNodeOptions[] {
   return typeof nodes === "number" ? Array.from({ length: nodes }, () => ({})) : nodes;
 }
 

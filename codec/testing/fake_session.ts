@@ -10,6 +10,7 @@ import { DecodeError } from "../protocol/wire/errors.ts";
 import { Exchange } from "./exchange.ts";
 import { applyFault, type FakeAction, type Fault, type FaultQueue } from "./faults.ts";
 import type { ApiHandler, RequestContext } from "./handler.ts";
+import { replaceErrorCodes, selectClusterForError } from "./injected_error.ts";
 import type { FakeNodeOptions } from "./node_options.ts";
 import { FAILED_AUTHENTICATION_DELAY_MS, SaslAuthenticator } from "./sasl.ts";
 
@@ -35,6 +36,8 @@ import { FAILED_AUTHENTICATION_DELAY_MS, SaslAuthenticator } from "./sasl.ts";
 export interface FakeSession {
   /** The outcome of the connection attempt: `open`, or the kind of an injected fault. */
   readonly opening: "open" | "refuse" | "blackHole" | "hangUp";
+  /** Why the broker has closed this connection, other than for an injected fault. */
+  readonly closeReason: string | undefined;
   /** When to call `resume()` for a waiting request, in milliseconds, or `Infinity`. */
   readonly deadlineMs: number;
   /**
@@ -104,6 +107,7 @@ interface WaitingRequest {
 
 export class BrokerSession implements FakeSession {
   readonly opening: FakeSession["opening"];
+  closeReason: string | undefined;
   readonly #host: SessionHost;
   readonly #clientHost: string;
   readonly #sasl: SaslAuthenticator;
@@ -113,7 +117,7 @@ export class BrokerSession implements FakeSession {
   #wake: (() => void) | undefined;
 
   constructor(host: SessionHost, clientHost: string) {
-    this.#host = host;
+    this.#host = { ...host, logClose: (reason) => host.logClose(this.closeReason = reason) };
     this.#clientHost = clientHost;
     this.#sasl = new SaslAuthenticator(host.sasl);
     this.opening = host.faults.takeConnectFault() ?? "open";
@@ -234,7 +238,12 @@ export class BrokerSession implements FakeSession {
     const fault = this.#host.faults.takeResponseFault(apiName);
     if (fault?.kind === "silence") this.#isClosed = true;
 
-    const connection = { clientHost: this.#clientHost, sasl: this.#sasl };
+    const { cluster } = this.#host.broker;
+    const connection = {
+      clientHost: this.#clientHost,
+      sasl: this.#sasl,
+      cluster: fault?.kind === "error" ? selectClusterForError(apiName, cluster) : cluster,
+    };
     const exchange = new Exchange(this.#host, connection, handler, request);
     if (violation) {
       exchange.close(violation.reason, FAILED_AUTHENTICATION_DELAY_MS);
@@ -255,7 +264,8 @@ export class BrokerSession implements FakeSession {
   }
 
   #attempt(exchange: Exchange, fault: Fault | undefined, nowMs: number): FakeAction[] {
-    const response = exchange.attempt(nowMs);
+    let response = exchange.attempt(nowMs);
+    if (fault?.kind === "error") response = replaceErrorCodes(response, fault.errorCode);
     const dropsResponse = ["silence", "close", "reset"].includes(fault?.kind ?? "");
     if (exchange.deadlineMs !== undefined && !dropsResponse) {
       return this.#wait((nowMs) => this.#attempt(exchange, fault, nowMs), exchange.deadlineMs);

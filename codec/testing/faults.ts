@@ -20,7 +20,7 @@ export type FakeAction =
   | { readonly type: "close" | "reset" | "silence"; readonly afterMs: number };
 
 /**
- * A failure for `FakeBroker.injectFault()`.
+ * A failure for `injectFault()` of a `FakeBroker` or a `FakeCluster`.
  *
  * | Kind | Effect |
  * | --- | --- |
@@ -28,6 +28,7 @@ export type FakeAction =
  * | `blackHole` | The connection attempt never completes. |
  * | `hangUp` | The connection opens and is closed immediately. |
  * | `unsupportedVersion` | ApiVersions fails with `UNSUPPORTED_VERSION`, whatever its version. |
+ * | `error` | The request to `api` is rejected with `errorCode`, for each of its topics or partitions. |
  * | `slow` | The response is delayed by `delayMs`. Later responses queue behind it. |
  * | `silence` | Neither this request nor any later one on the connection gets a response. |
  * | `close`, `reset` | The connection is closed or reset instead of sending the response. |
@@ -36,11 +37,12 @@ export type FakeAction =
  * | `wrongCorrelationId` | The response's correlation ID is too high by one. |
  * | `throttle` | The response has this `throttleTimeMs`. |
  *
- * A fault that affects a response does not stop the broker from processing the request.
+ * The faults from `slow` to `throttle` do not stop the broker from processing the request.
  */
 export type Fault =
   & (
     | { readonly kind: "refuse" | "blackHole" | "hangUp" | "unsupportedVersion" }
+    | { readonly kind: "error"; readonly api: string; readonly errorCode: number }
     | (
       & (
         | { readonly kind: "slow"; readonly delayMs: number }
@@ -63,6 +65,7 @@ export type Fault =
 const CONNECT_FAULTS = ["refuse", "blackHole", "hangUp"] as const;
 const RESPONSE_FAULTS = [
   "unsupportedVersion",
+  "error",
   "slow",
   "silence",
   "close",
@@ -80,6 +83,11 @@ const FAULT_CHECKS = {
   throttleTimeMs: anInteger(0),
   bytes: anyValue,
 };
+const ERROR_CHECKS = {
+  ...FAULT_CHECKS,
+  api: required(anApiName),
+  errorCode: required(anInteger(-32_768, 32_767)),
+};
 
 const HTTP_RESPONSE = "HTTP/1.1 400 Bad Request\r\n\r\n";
 const CORRELATION_ID_POSITION = 4;
@@ -87,10 +95,16 @@ const CORRELATION_ID_POSITION = 4;
 /** The pending faults of a broker, in the order in which they were injected. */
 export class FaultQueue {
   readonly #pending = new Set<{ readonly fault: Fault; remaining: number }>();
+  readonly #shared: FaultQueue | undefined;
+
+  /** @param shared The faults of the whole cluster, which apply if none of the broker's does. */
+  constructor(shared?: FaultQueue) {
+    this.#shared = shared;
+  }
 
   /** Adds a fault and returns a function that removes it. */
   add(fault: Fault): () => void {
-    validateOptions<object>(fault, FAULT_CHECKS);
+    validateOptions<object>(fault, fault?.kind === "error" ? ERROR_CHECKS : FAULT_CHECKS);
     const entry = { fault: { ...fault }, remaining: fault.times ?? 1 };
     this.#pending.add(entry);
     return () => void this.#pending.delete(entry);
@@ -117,13 +131,13 @@ export class FaultQueue {
       if (--entry.remaining <= 0) this.#pending.delete(entry);
       return entry.fault;
     }
-    return undefined;
+    return this.#shared && this.#shared.#take(matches);
   }
 }
 
 /**
- * Applies a fault to the actions that would send a response. `throttle` and `unsupportedVersion`
- * change the response before it is encoded, so they have no effect here.
+ * Applies a fault to the actions that would send a response. `error`, `throttle` and
+ * `unsupportedVersion` change the response before it is encoded, so they have no effect here.
  */
 export function applyFault(fault: Fault | undefined, actions: FakeAction[]): FakeAction[] {
   const mapBytes = (change: (bytes: Uint8Array) => Uint8Array) =>

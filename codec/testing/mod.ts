@@ -38,4 +38,5 @@ export { memoryDial } from "./memory.ts";
 export type { FakeNodeOptions } from "./node_options.ts";
 export type { PartitionLog } from "./partition_log.ts";
 export { serve } from "./serve.ts";
+export type { FakeRecord, FakeRecordInit } from "./topic_records.ts";
 export { VirtualClock } from "./virtual_clock.ts";

@@ -10,7 +10,7 @@ const ALLOWED: Record<string, readonly string[]> = {
   proposals: ["protocol", "client"],
   capture: ["protocol"],
   analysis: ["protocol", "capture"],
-  testing: ["protocol", "client", "proposals"],
+  testing: ["protocol", "client", "proposals", "platform"],
   platform: ["protocol", "capture"],
   "mod.ts": ["protocol", "client"],
   "node.ts": ["protocol", "client", "platform"],

@@ -45,3 +45,8 @@ export function describe(name: string, body: () => unknown): void {
 export function it(name: string, body: () => unknown): void {
   globals.Deno.test([...suiteNames, name].join(" > "), async () => void (await body()));
 }
+
+/** Lets Deno type-check the Node tests that use it. Portable tests must not call it. */
+export function onTestFinished(_cleanUp: () => unknown): void {
+  throw new Error("onTestFinished() is not available on Deno.");
+}

@@ -345,6 +345,15 @@ describe("FakeBroker's built-in APIs", () => {
           clientId: "test",
         }]);
       });
+      it(`${api.name} v${version} reports an injected error code`, () => {
+        const broker = newBroker();
+        broker.injectFault({ kind: "error", api: api.name, errorCode: 9999 });
+        const json = JSON.stringify(
+          call(broker, version),
+          (_, it) => typeof it === "bigint" ? `${it}` : it,
+        );
+        expect(json).toMatch(/rrorCode":9999/);
+      });
       it(`${api.name} v${version} ${version < throttlesFrom ? "omits" : "reports"} the throttle time`, () => {
         const { throttleTimeMs } = call(newBroker(THROTTLE_MS), version);
         expect(throttleTimeMs ?? 0).toBe(version < throttlesFrom ? 0 : THROTTLE_MS);

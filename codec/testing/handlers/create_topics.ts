@@ -6,7 +6,7 @@ import {
 } from "../../protocol/messages/create-topics.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
 
 const MAX_PARTITIONS = 10_000;
 /** Requests the broker's default partition count or replication factor, which are both 1. */
@@ -32,6 +32,23 @@ export const createTopicsHandler: ApiHandler = defineHandler(
     }),
   }),
 );
+
+/** Creates a topic if `auto.create.topics.enable` is set. Returns the error code for Metadata. */
+export function autoCreateTopic({ cluster, node }: RequestContext, name: string): number {
+  const configs = cluster.configs.describe(ConfigResourceType.BROKER, `${node.nodeId}`);
+  const getConfig = (name: string) => configs.get(name)?.[0]?.value;
+  if (getConfig("auto.create.topics.enable") !== "true") {
+    return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+  }
+  const topic = {
+    name,
+    partitions: Number(getConfig("num.partitions")) || 1,
+    replicationFactor: Number(getConfig("default.replication.factor")) || 1,
+  };
+  const error = validateTopic(cluster, topic);
+  if (!error) cluster.createTopic(topic);
+  return error?.errorCode ?? ErrorCode.NONE;
+}
 
 function toNewTopic(requested: CreateTopicsRequestCreatableTopic): NewTopic {
   const { name, numPartitions, replicationFactor } = requested;

@@ -6,12 +6,14 @@ import {
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { FakeTopic } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
+import { autoCreateTopic } from "./create_topics.ts";
 import { ALL_CLUSTER_OPERATIONS, ALL_TOPIC_OPERATIONS } from "./shared.ts";
 
-/** Behaves like a broker with `auto.create.topics.enable=false`. */
+/** Unlike Kafka, it includes an auto-created topic in the same response instead of a later one. */
 export const metadataHandler: ApiHandler = defineHandler(
   MetadataServer,
-  (request, { apiVersion, cluster }) => {
+  (request, context) => {
+    const { apiVersion, cluster } = context;
     const { liveNodes } = cluster;
     const liveIds = new Set(liveNodes.map(({ nodeId }) => nodeId));
     const describe = (topic: FakeTopic) => ({
@@ -25,9 +27,12 @@ export const metadataHandler: ApiHandler = defineHandler(
       const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
       if (topic) return describe(topic);
       const unknown = { name, isInternal: false, partitions: [] };
-      return name === null
-        ? { ...unknown, errorCode: ErrorCode.UNKNOWN_TOPIC_ID, topicId }
-        : { ...unknown, errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, topicId: ZERO_UUID };
+      if (name === null) return { ...unknown, errorCode: ErrorCode.UNKNOWN_TOPIC_ID, topicId };
+      const errorCode = request.allowAutoTopicCreation
+        ? autoCreateTopic(context, name)
+        : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+      if (errorCode === ErrorCode.NONE) return describe(cluster.topic(name)!);
+      return { ...unknown, errorCode, topicId: ZERO_UUID };
     });
     return {
       brokers: liveNodes.map(({ isFenced: _, ...node }) => node),

@@ -8,7 +8,7 @@ const DEFINE_REQUIRE =
 
 /**
  * Writes the CLI as an executable file for Node, with its licence notices at the top. Its other
- * modules go into a `cli` folder next to it, so that only `call` and `tunnel` load the network code.
+ * modules go into a `cli` folder next to it, so that only the commands that use the network load that code.
  */
 export async function buildCommand(outfile: string): Promise<void> {
   const extension = extname(outfile);

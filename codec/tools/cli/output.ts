@@ -8,6 +8,17 @@ const BROKEN_PIPE_CODES = ["EPIPE", "ERR_STREAM_DESTROYED", "ERR_STREAM_WRITE_AF
 const PROGRESS_DELAY_MS = 1_000;
 const PROGRESS_INTERVAL_MS = 250;
 const ERASE_LINE = "\r\x1b[K";
+const MIN_TEXT_WIDTH = 80;
+
+/** Returns the options that fit an `EventFormatter` to standard output. */
+export function getTextOptions(
+  { columns, hasColor = false }: CliIo,
+): { width?: number; color: boolean } {
+  return {
+    ...columns !== undefined && { width: Math.max(columns, MIN_TEXT_WIDTH) },
+    color: hasColor,
+  };
+}
 
 /**
  * Buffers standard output, and erases the progress line on standard error before other text is

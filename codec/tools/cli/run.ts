@@ -6,6 +6,7 @@ import { decodeCommand } from "./commands/decode.ts";
 import { diagnoseCommand } from "./commands/diagnose.ts";
 import { podsCommand } from "./commands/pods.ts";
 import { registrationsCommand } from "./commands/registrations.ts";
+import { serveCommand } from "./commands/serve.ts";
 import { tunnelCommand } from "./commands/tunnel.ts";
 import { versionsCommand } from "./commands/versions.ts";
 import { BrokenPipeError, CliError, ExitStatus } from "./errors.ts";
@@ -21,6 +22,7 @@ export const COMMANDS: readonly Command[] = [
   registrationsCommand,
   podsCommand,
   callCommand,
+  serveCommand,
   tunnelCommand,
 ];
 

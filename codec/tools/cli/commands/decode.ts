@@ -18,10 +18,9 @@ import { ExitStatus } from "../errors.ts";
 import { formatDefinitions, wrapText } from "../help.ts";
 import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
-import type { Output } from "../output.ts";
+import { getTextOptions, type Output } from "../output.ts";
 import { RequestLog } from "../request_log.ts";
 
-const MIN_TEXT_WIDTH = 80;
 const NON_TEXT_FORMATS = ["ndjson", "request-log", "summary"];
 
 /** `kafka-wire decode` prints the events in a capture, byte stream or log. */
@@ -191,7 +190,7 @@ function chooseRecordDepth(args: Arguments): "records" | "internal" | "batches" 
 
 function createOutputFormat(
   args: Arguments,
-  { columns, hasColor = false }: CliIo,
+  io: CliIo,
   reading: CaptureReading,
   textOptions: EventFormatterOptions,
 ): OutputFormat {
@@ -209,8 +208,7 @@ function createOutputFormat(
     return { format: formatMatches((event) => [formatter.format(event)]), flush: () => [] };
   }
 
-  const width = columns === undefined ? {} : { width: Math.max(columns, MIN_TEXT_WIDTH) };
-  const formatter = new EventFormatter({ ...textOptions, ...width, color: hasColor });
+  const formatter = new EventFormatter({ ...textOptions, ...getTextOptions(io) });
   return {
     format: formatMatches((event) => formatter.format(event)),
     flush: () => formatter.flush(),

@@ -1,4 +1,3 @@
-import process from "node:process";
 import { formatString } from "../../../analysis/text/strings.ts";
 import { parseBootstrapList } from "../../../client/cluster/bootstrap.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
@@ -7,9 +6,8 @@ import { throwOnErrors } from "../../../protocol/options/validate.ts";
 import type { Arguments } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import type { Output } from "../output.ts";
+import { runUntilSignal } from "../signals.ts";
 import { startTunnel } from "./server.ts";
-
-const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 
 /** Runs `kafka-wire tunnel` until the process is interrupted. */
 export async function runTunnel(args: Arguments, output: Output): Promise<number> {
@@ -27,19 +25,12 @@ export async function runTunnel(args: Arguments, output: Output): Promise<number
   const tunnel = await startTunnel({ listen, origins, brokers: addresses, log }).catch((error) => {
     throw new CliError(`Cannot listen on ${listen.host}:${listen.port}: ${error.message}`);
   });
-  let interrupt = () => {};
-  const interrupted = new Promise<void>((resolve) => interrupt = resolve);
-  for (const signal of SIGNALS) process.on(signal, interrupt);
-  try {
+  await runUntilSignal(async () => {
     if (!/^ws:\/\/(?:127\.|\[::1\])/.test(tunnel.url)) {
       log("Warning: anyone who can reach this address can use the tunnel to reach the brokers.");
     }
     await output.print([`Listening on ${tunnel.url}`]);
-    await interrupted;
-  } finally {
-    for (const signal of SIGNALS) process.off(signal, interrupt);
-    await tunnel.close();
-  }
+  }).finally(() => tunnel.close());
   return ExitStatus.SUCCESS;
 }
 

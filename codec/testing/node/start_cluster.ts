@@ -1,0 +1,201 @@
+import type { Socket } from "node:net";
+import type { AsyncDisposal } from "../../client/promises/client.ts";
+import { decompressors } from "../../platform/compression.ts";
+import {
+  aFunction,
+  anInteger,
+  aString,
+  type Checks,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
+import type { OpenBatchOptions } from "../../protocol/records/options.ts";
+import type { FakeBroker } from "../fake_broker.ts";
+import {
+  CLUSTER_CHECKS,
+  FakeCluster,
+  type FakeClusterOptions,
+  toNodeList,
+} from "../fake_cluster.ts";
+import type { FakeSession } from "../fake_session.ts";
+import type { FakeNodeOptions } from "../node_options.ts";
+import type { FakeRecord } from "../topic_records.ts";
+import { serveSocket, type TrafficObserver } from "./serve_socket.ts";
+import { type Address, TcpListeners } from "./tcp_listeners.ts";
+
+/** The options of {@linkcode startCluster}. `brokers` defaults to 1. */
+export interface StartClusterOptions extends FakeClusterOptions {
+  /** The address that the nodes listen on. Default `127.0.0.1`. */
+  readonly host?: string;
+  /** The port of the first broker. The others use the following ports. Default 0: free ports. */
+  readonly port?: number;
+  /** The host that the nodes report to clients (`advertised.listeners`). Default: `host`. */
+  readonly advertisedHost?: string;
+  /**
+   * Receives the error of a failed handler, or of a restarted broker whose port has been taken. By
+   * default the error becomes an unhandled rejection, which fails the test run.
+   */
+  readonly onError?: (error: unknown) => void;
+}
+
+/**
+ * A `FakeCluster` whose nodes listen on TCP ports. A stopped node refuses connections, and a frozen
+ * one accepts them but never responds.
+ */
+export interface RunningCluster extends FakeCluster, AsyncDisposal {
+  /** Ends all connections and releases the ports. The cluster's records can still be read. */
+  close(): Promise<void>;
+}
+
+const START_CHECKS: Checks<StartClusterOptions> = {
+  ...CLUSTER_CHECKS,
+  host: aString,
+  port: anInteger(0, 65_535),
+  advertisedHost: aString,
+  onError: aFunction,
+};
+
+/**
+ * Starts a fake cluster on free loopback ports. As in Kafka, a topic is created when a client first
+ * uses it, unless `defaultConfigs` sets `auto.create.topics.enable` to `"false"`.
+ *
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {RangeError} If two brokers have the same ID or a topic cannot be created.
+ * @throws {FakeBrokerError} If a port is in use or the host is not an address of this machine.
+ * @example
+ * ```ts ignore
+ * import { Kafka } from "kafkajs";
+ * import { startCluster } from "kafka-wire/testing/node";
+ *
+ * await using kafka = await startCluster({ brokers: 3, topics: [{ name: "orders" }] });
+ * const client = new Kafka({ brokers: kafka.bootstrapServers.split(",") });
+ * ```
+ */
+export function startCluster(options: StartClusterOptions = {}): Promise<RunningCluster> {
+  return startObservedCluster(options, () => undefined);
+}
+
+/** Like {@linkcode startCluster}, but calls `observe` for each new connection. */
+export async function startObservedCluster(
+  options: StartClusterOptions,
+  observe: (socket: Socket, session: FakeSession, nodeId: number) => TrafficObserver | undefined,
+): Promise<RunningCluster> {
+  validateOptions(options, START_CHECKS);
+  const { host = "127.0.0.1", port = 0, advertisedHost, onError = rethrow, ...rest } = options;
+  const listeners = new TcpListeners();
+  const listen = async (nodes: FakeClusterOptions["brokers"] = 1, firstPort = 0) => {
+    const listening: FakeNodeOptions[] = [];
+    for (const [i, node] of toNodeList(nodes).entries()) {
+      const address = await listeners.open({ host, port: firstPort && firstPort + i, ...node });
+      listening.push({ ...advertise(address, advertisedHost), ...node, ...address });
+    }
+    return listening;
+  };
+  try {
+    const cluster = new TcpCluster({
+      ...rest,
+      // Nodes register with their addresses, so the ports must be known first.
+      brokers: await listen(options.brokers, port),
+      controllers: await listen(options.controllers),
+      defaultConfigs: { "auto.create.topics.enable": "true", ...options.defaultConfigs },
+    }, { listeners, host, advertisedHost, onError });
+    listeners.onConnection = (socket, { host, port }) => {
+      const server = cluster.servers.find((it) => it.host === host && it.port === port);
+      if (!server) return socket.destroy();
+      const session = server.accept(socket.remoteAddress);
+      serveSocket(session, socket, onError, observe(socket, session, server.node.nodeId));
+    };
+    // Where the runtime lacks the symbol, compiled `await using` looks for the registered one.
+    const { asyncDispose = Symbol.for("Symbol.asyncDispose") } = Symbol as {
+      asyncDispose?: symbol;
+    };
+    const disposal: object = { [asyncDispose]: () => cluster.close() };
+    return Object.assign(cluster, disposal as AsyncDisposal);
+  } catch (error) {
+    await listeners.close();
+    throw error;
+  }
+}
+
+interface Network {
+  readonly listeners: TcpListeners;
+  readonly host: string;
+  readonly advertisedHost: string | undefined;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Opens and closes ports as its nodes start, stop and move. */
+class TcpCluster extends FakeCluster {
+  readonly #network: Network;
+  readonly #stoppedIds = new Set<number>();
+  readonly #openings = new Map<FakeBroker, Promise<void>>();
+  #isClosed = false;
+
+  constructor(options: FakeClusterOptions, network: Network) {
+    super(options);
+    this.#network = network;
+  }
+
+  get servers(): readonly FakeBroker[] {
+    return [...this.brokers, ...this.controllers];
+  }
+
+  override addBroker(options: FakeNodeOptions = {}): FakeBroker {
+    const broker = super.addBroker({ host: this.#network.host, port: 0, ...options });
+    this.#updateListeners();
+    return broker;
+  }
+
+  override stop(nodeId: number, how?: "close" | "reset"): void {
+    super.stop(nodeId, how);
+    this.#stoppedIds.add(nodeId);
+    this.#updateListeners();
+  }
+
+  override freeze(nodeId: number): void {
+    super.freeze(nodeId);
+    this.#stoppedIds.delete(nodeId);
+    this.#updateListeners();
+  }
+
+  override start(nodeId: number, changes?: Parameters<FakeCluster["start"]>[1]): void {
+    super.start(nodeId, changes);
+    this.#stoppedIds.delete(nodeId);
+    this.#updateListeners();
+  }
+
+  override readRecords(topic: string, options?: OpenBatchOptions): Promise<FakeRecord[]> {
+    return super.readRecords(topic, { decompressors, ...options });
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.allSettled(this.#openings.values());
+    await this.#network.listeners.close();
+  }
+
+  #updateListeners(): void {
+    if (this.#isClosed) return;
+    const { listeners, onError } = this.#network;
+    const running = this.servers.filter(({ node }) => !this.#stoppedIds.has(node.nodeId));
+    listeners.keepOnly(running);
+    for (const server of running) {
+      if (listeners.isOpen(server) || this.#openings.has(server)) continue;
+      this.#openings.set(server, this.#listen(server).catch(onError));
+    }
+  }
+
+  async #listen(server: FakeBroker): Promise<void> {
+    const { listeners, advertisedHost } = this.#network;
+    const address = await listeners.open(server).finally(() => this.#openings.delete(server));
+    if (server.port === 0) super.start(server.node.nodeId, advertise(address, advertisedHost));
+    this.#updateListeners(); // The node may have stopped or moved in the meantime.
+  }
+}
+
+function advertise({ host, port }: Address, advertisedHost = host) {
+  return { host, port, advertised: { host: advertisedHost, port } };
+}
+
+function rethrow(error: unknown): void {
+  void Promise.reject(error);
+}

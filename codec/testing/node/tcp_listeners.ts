@@ -1,0 +1,78 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
+import { FakeBrokerError } from "../fake_broker_error.ts";
+
+const LISTEN_PROBLEMS: { readonly [code: string]: string } = {
+  EADDRINUSE: "the port is already in use",
+  EACCES: "permission denied",
+  EADDRNOTAVAIL: "the address does not belong to this machine",
+  ENOTFOUND: "the host name is unknown",
+};
+
+/** The host and port that a node listens on. */
+export interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** The listening sockets of a cluster, and the connections that they have accepted. */
+export class TcpListeners {
+  /** Receives each new connection, with the address that it arrived at. */
+  onConnection: (socket: Socket, address: Address) => void = (socket) => socket.destroy();
+  readonly #servers = new Map<string, Server>();
+  readonly #sockets = new Set<Socket>();
+
+  /**
+   * Listens on an address, and returns it with the selected port in place of 0.
+   *
+   * @throws {FakeBrokerError} If the address cannot be used.
+   */
+  async open({ host, port }: Address): Promise<Address> {
+    const server = createServer({ noDelay: true });
+    try {
+      // Without `exclusive`, the workers of a node:cluster would all get the same port.
+      await once(server.listen({ host, port, exclusive: true }), "listening");
+    } catch (cause) {
+      const { code, message } = Object(cause);
+      const problem = LISTEN_PROBLEMS[code] ?? message;
+      throw new FakeBrokerError(`Cannot listen on ${host}:${port}: ${problem}.`, { cause });
+    }
+    const address = { host, port: (server.address() as AddressInfo).port };
+    this.#servers.set(toKey(address), server);
+    server.on("connection", (socket) => {
+      this.#sockets.add(socket);
+      // A client may reset its connection at any time. "close" follows every error.
+      socket.on("error", () => {}).on("close", () => this.#sockets.delete(socket));
+      this.onConnection(socket, address);
+    });
+    return address;
+  }
+
+  /** Returns whether an address accepts connections. */
+  isOpen(address: Address): boolean {
+    return this.#servers.has(toKey(address));
+  }
+
+  /** Stops listening on all other addresses. Their connections stay open. */
+  keepOnly(addresses: readonly Address[]): void {
+    const keys = addresses.map(toKey);
+    for (const [key, server] of this.#servers) {
+      if (keys.includes(key)) continue;
+      server.close();
+      this.#servers.delete(key);
+    }
+  }
+
+  /** Releases all ports and ends all connections. */
+  async close(): Promise<void> {
+    this.keepOnly([]);
+    const closings = [...this.#sockets].map((socket) =>
+      new Promise((resolve) => socket.on("close", resolve).destroy())
+    );
+    await Promise.all(closings);
+  }
+}
+
+function toKey({ host, port }: Address): string {
+  return `${host}:${port}`;
+}

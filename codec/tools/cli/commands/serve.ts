@@ -1,0 +1,74 @@
+import type { Command } from "../command.ts";
+
+/** `kafka-wire serve` runs a fake cluster. */
+export const serveCommand: Command = {
+  name: "serve",
+  operands: "",
+  summary: "Run an in-memory Kafka cluster for tests and experiments.",
+  description: `Usage: kafka-wire serve [OPTIONS]
+
+Runs a fake Kafka cluster until it is interrupted. Any Kafka client can produce to it and consume
+from it. The data is in memory only.
+
+When the cluster is ready, its bootstrap servers are printed as the first line of standard output.`,
+  options: [
+    {
+      name: "port",
+      value: "N",
+      description: "The port of broker 1. The other brokers use the following ports. 0 selects " +
+        "free ports. Default: 9092.",
+    },
+    { name: "brokers", value: "N", description: "The number of brokers. Default: 1." },
+    {
+      name: "topic",
+      value: "NAME[:N[:R]]",
+      isRepeatable: true,
+      description: "Create a topic with N partitions (default: 1) and R replicas (default: one " +
+        "per broker, up to 3). Other topics are created on first use. Repeatable.",
+    },
+    {
+      name: "config",
+      value: "NAME=VALUE",
+      isRepeatable: true,
+      description: "Set a config of all brokers, such as num.partitions=3 or " +
+        "auto.create.topics.enable=false. Repeatable.",
+    },
+    {
+      name: "host",
+      value: "ADDRESS",
+      description: "The address to listen on. Default: 127.0.0.1.",
+    },
+    {
+      name: "advertised-host",
+      value: "HOST",
+      description: "The host that the brokers report to clients. Default: the value of --host.",
+    },
+    {
+      name: "user",
+      value: "NAME:PASSWORD",
+      isRepeatable: true,
+      description: "Require SASL authentication, and accept this user. Repeatable.",
+    },
+    {
+      name: "pod",
+      value: "NAME=ID,...",
+      isRepeatable: true,
+      description: "Put these brokers in a pod (KIP-1095). Repeatable.",
+    },
+    {
+      name: "canary-interval",
+      value: "N",
+      description: 'Place every Nth partition in the pod "canary-broker" (KIP-1095).',
+    },
+    { name: "client-configs", description: "Support dynamic client configuration (KIP-649)." },
+    { name: "log", description: 'Print each request and response as "kafka-wire decode" does.' },
+    { name: "no-redact", description: "With --log, show what is masked, including passwords." },
+  ],
+  epilogue: `Examples:
+  kafka-wire serve --brokers 3 --topic orders:6
+  kafka-wire serve --host 0.0.0.0 --advertised-host host.docker.internal --log`,
+
+  // Loaded on demand, so that the other commands start without the fake cluster.
+  run: async (args, io, output) =>
+    (await import("../serve/run_serve.ts")).runServe(args, io, output),
+};

@@ -1,0 +1,81 @@
+import { formatString } from "../../../analysis/text/strings.ts";
+import { MAX_PORT } from "../../../client/redirect/host.ts";
+import type { FakeNodeOptions, FakeTopicInit } from "../../../testing/mod.ts";
+import type { StartClusterOptions } from "../../../testing/node/mod.ts";
+import type { Arguments } from "../arguments.ts";
+
+/** The controller has the next ID. */
+const MAX_BROKERS = 99;
+const MAX_PARTITIONS = 10_000;
+
+/** Converts the arguments of `kafka-wire serve` to the options of its cluster. */
+export function parseClusterOptions(args: Arguments): StartClusterOptions & { host: string } {
+  const [operand] = args.files;
+  if (operand !== undefined) throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
+  const brokers = parseBrokers(args);
+  const [port = 9092] = args.getIntegers("port", 0, MAX_PORT + 1 - brokers.length);
+  const [canaryInterval = 0] = args.getIntegers("canary-interval", 0, MAX_PARTITIONS);
+  const host = args.get("host") ?? "127.0.0.1";
+  const advertisedHost = args.get("advertised-host") ?? host;
+  if (["", "0.0.0.0", "::"].includes(advertisedHost)) {
+    throw args.usageError(
+      `Clients cannot connect to ${formatString(advertisedHost)}. Set --advertised-host to a ` +
+        "name or address of this machine.",
+    );
+  }
+  const configs = args.getAll("config").map((text) => {
+    const [, name, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+    if (name === undefined) throw args.invalidValue("config", text, "NAME=VALUE");
+    return [name, value];
+  });
+  const users = args.getAll("user").map((text) => {
+    const [, name, password] = /^([^:]+):(.+)$/s.exec(text) ?? [];
+    // The value may be a password, so the error does not repeat it.
+    if (name === undefined) throw args.usageError("Invalid --user: expected NAME:PASSWORD.");
+    return [name, password];
+  });
+  return {
+    host,
+    advertisedHost,
+    port,
+    brokers,
+    canaryInterval,
+    topics: args.getAll("topic").map((text) => parseTopic(args, text)),
+    defaultConfigs: Object.fromEntries(configs),
+    ...users.length > 0 && { sasl: { users: Object.fromEntries(users) } },
+  };
+}
+
+function parseBrokers(args: Arguments): FakeNodeOptions[] {
+  const [count = 1] = args.getIntegers("brokers", 1, MAX_BROKERS);
+  const brokers = Array.from({ length: count }, (): { pod?: string } => ({}));
+  for (const text of args.getAll("pod")) {
+    const [, pod, ids] = /^([^=]+)=(\d+(?:,\d+)*)$/.exec(text) ?? [];
+    if (!pod || !ids) {
+      throw args.invalidValue("pod", text, "a name and broker IDs, such as blue=1,2");
+    }
+    for (const id of ids.split(",").map(Number)) {
+      const broker = brokers[id - 1];
+      if (!broker) throw args.invalidValue("pod", text, `broker IDs from 1 to ${count}`);
+      if (broker.pod) throw args.usageError(`Invalid --pod: broker ${id} is listed twice.`);
+      broker.pod = pod;
+    }
+  }
+  return brokers;
+}
+
+function parseTopic(args: Arguments, text: string): FakeTopicInit {
+  const [, name, partitions = "1", replicas] =
+    /^([\w.-]{1,249})(?::([1-9]\d*)(?::([1-9]\d?))?)?$/.exec(text) ?? [];
+  if (name === undefined) {
+    throw args.invalidValue("topic", text, "NAME[:PARTITIONS[:REPLICAS]], such as orders:6");
+  }
+  if (Number(partitions) > MAX_PARTITIONS) {
+    throw args.invalidValue("topic", text, `at most ${MAX_PARTITIONS} partitions`);
+  }
+  return {
+    name,
+    partitions: Number(partitions),
+    ...replicas && { replicationFactor: Number(replicas) },
+  };
+}

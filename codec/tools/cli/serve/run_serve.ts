@@ -1,0 +1,61 @@
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { ClientConfigStore } from "../../../proposals/dynamic_config/client_config_store.ts";
+import { enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
+import { startObservedCluster } from "../../../testing/node/start_cluster.ts";
+import type { Arguments } from "../arguments.ts";
+import { CliError, ExitStatus } from "../errors.ts";
+import type { CliIo } from "../io.ts";
+import { getTextOptions, type Output } from "../output.ts";
+import { runUntilSignal } from "../signals.ts";
+import { parseClusterOptions } from "./options.ts";
+import { TrafficLog } from "./traffic_log.ts";
+
+/** Runs `kafka-wire serve` until the process is interrupted. */
+export async function runServe(args: Arguments, io: CliIo, output: Output): Promise<number> {
+  const options = parseClusterOptions(args);
+  if (args.has("no-redact") && !args.has("log")) {
+    throw args.usageError("--no-redact requires --log.");
+  }
+  let fail = (_error: unknown) => {};
+  const log = !args.has("log") ? undefined : new TrafficLog(
+    (lines) => void output.print(lines).catch(fail),
+    { ...getTextOptions(io), redact: !args.has("no-redact") },
+  );
+  const onError = (error: unknown) =>
+    output.printError(`Internal error (this is a bug in kafka-wire): ${Object(error).message}`);
+
+  const cluster = await startObservedCluster({ ...options, onError }, (socket, session, nodeId) => {
+    const client = `${socket.remoteAddress}:${socket.remotePort}`;
+    socket.on("close", () => {
+      if (session.closeReason === undefined) return;
+      output.printError(
+        `Node ${nodeId} closed the connection from ${client}: ${session.closeReason}`,
+      );
+    });
+    return log?.follow(socket);
+  }).catch((error) => {
+    if (error instanceof RangeError) throw args.usageError(error.message);
+    if (!(error instanceof FakeBrokerError)) throw error;
+    const isBusy = Object(error.cause).code === "EADDRINUSE";
+    throw new CliError(error.message + (isBusy ? " Select another one with --port." : ""));
+  });
+  if (args.has("client-configs")) {
+    const store = new ClientConfigStore();
+    for (const broker of cluster.brokers) enableClientConfigs(broker, { store });
+  }
+
+  await runUntilSignal(async (reject) => {
+    fail = reject;
+    if (!/^(?:127\.|::1$|localhost$)/.test(options.host) && !options.sasl) {
+      output.printError(
+        "Warning: anyone who can reach this address can read and write all topics.",
+      );
+    }
+    await output.print([cluster.bootstrapServers]);
+    output.printError(
+      `Serving ${formatCount(cluster.brokers.length, "broker")} and a controller ` +
+        `(${cluster.bootstrapControllers}). Press Ctrl-C to stop.`,
+    );
+  }).finally(() => cluster.close());
+  return ExitStatus.SUCCESS;
+}

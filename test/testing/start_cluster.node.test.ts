@@ -1,0 +1,183 @@
+import { once } from "node:events";
+import * as net from "node:net";
+import process from "node:process";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { connectBroker, connectCluster } from "../../codec/node.ts";
+import { encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
+import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { startCluster, type StartClusterOptions } from "../../codec/testing/node/mod.ts";
+import { eventually } from "../interop/eventually.ts";
+
+type Address = { readonly host: string; readonly port: number };
+
+const topics = [{ name: "orders" }];
+
+async function start(options?: StartClusterOptions) {
+  const kafka = await startCluster(options);
+  onTestFinished(() => kafka.close());
+  return kafka;
+}
+
+async function connect({ host, port }: Address) {
+  const client = await connectBroker({ host, port });
+  onTestFinished(() => client.close());
+  return client;
+}
+
+/** Returns "open", or the code of the error with which a TCP connection fails. */
+async function probe({ host, port }: Address): Promise<string> {
+  const socket = net.connect({ host, port });
+  const result = await once(socket, "connect").then(() => "open", ({ code }) => code);
+  socket.destroy();
+  return result;
+}
+
+describe("startCluster", () => {
+  it("starts one broker that creates topics on first use", async () => {
+    const kafka = await start();
+    expect(kafka.bootstrapServers).toMatch(/^127\.0\.0\.1:\d+$/);
+    const client = await connect(kafka.broker(1));
+    const response = await client.call(Metadata, { topics });
+    expect(response.topics).toMatchObject([{ name: "orders", errorCode: 0 }]);
+  });
+
+  it("advertises each broker's port with advertisedHost", async () => {
+    const kafka = await start({ brokers: [{}, { pod: "blue" }], advertisedHost: "kafka" });
+    const { brokers } = await (await connect(kafka.broker(1))).call(Metadata, { topics: [] });
+    expect(brokers).toMatchObject([
+      { host: "kafka", port: kafka.broker(1).port },
+      { host: "kafka", port: kafka.broker(2).port, pod: "blue" },
+    ]);
+  });
+
+  it("listens for the controller too", async () => {
+    const client = await connect((await start()).controller);
+    const partitions = [{ partitionIndex: 0 }];
+    const request = { topics: [{ topicName: "__cluster_metadata", partitions }] };
+    const response = await client.call(DescribeQuorum, request);
+    expect(response.topics[0]?.partitions[0]?.leaderId).toBe(100);
+  });
+
+  it("rejects a busy port, and releases the ports that it has opened", async () => {
+    const { port } = (await start()).broker(1);
+    const countServers = () =>
+      process.getActiveResourcesInfo().filter((name) => name === "TCPServerWrap").length;
+    await eventually(() => expect(countServers()).toBe(2));
+    await expect(startCluster({ brokers: [{}, { port }] })).rejects.toThrow(
+      `Cannot listen on 127.0.0.1:${port}: the port is already in use.`,
+    );
+    await expect(startCluster({ topics: [...topics, ...topics] })).rejects.toThrow(
+      "already exists",
+    );
+    await eventually(() => expect(countServers()).toBe(2));
+  });
+
+  it("rejects an unknown option", async () => {
+    await expect(startCluster({ broker: 3 } as never)).rejects.toThrow('Did you mean "brokers"?');
+  });
+});
+
+describe("A running cluster", () => {
+  it("refuses connections to a stopped broker until it starts again", async () => {
+    const kafka = await start({ brokers: 2 });
+    kafka.stop(1);
+    expect(await probe(kafka.broker(1))).toBe("ECONNREFUSED");
+    expect(await probe(kafka.broker(2))).toBe("open");
+    kafka.start(1);
+    expect(await probe(kafka.broker(1))).toBe("open");
+  });
+
+  it("applies the last of several quick changes", async () => {
+    const kafka = await start();
+    for (let i = 0; i < 2; i++) {
+      kafka.stop(1);
+      kafka.start(1);
+    }
+    expect(await probe(kafka.broker(1))).toBe("open");
+    kafka.stop(1);
+    kafka.start(1);
+    kafka.stop(1);
+    await probe(kafka.broker(1));
+    expect(await probe(kafka.broker(1))).toBe("ECONNREFUSED");
+  });
+
+  it("accepts connections to a frozen broker, but does not respond", async () => {
+    const kafka = await start();
+    kafka.stop(1);
+    kafka.freeze(1);
+    const { host, port } = kafka.broker(1);
+    expect(await probe({ host, port })).toBe("open");
+    await expect(connectBroker({ host, port, requestTimeoutMs: 50 })).rejects.toThrow(/time/i);
+  });
+
+  it("lets a client follow a leader that has stopped", async () => {
+    const kafka = await start({ brokers: 3, topics });
+    kafka.appendRecords("orders", ["a", "b"]);
+    const client = await connectCluster({ bootstrapServers: kafka.bootstrapServers });
+    onTestFinished(() => client.close());
+    const partitions = [{ partitionIndex: 0, timestamp: -1n }];
+    const listOffsets = () =>
+      client.call(ListOffsets, { replicaId: -1, topics: [{ name: "orders", partitions }] }, {
+        route: { leader: "orders", partition: 0 },
+        idempotent: true,
+      });
+    await listOffsets();
+    kafka.stop(kafka.findLeader("orders", 0), "reset");
+    expect((await listOffsets()).topics[0]?.partitions[0]?.offset).toBe(2n);
+  });
+
+  it("gives an added broker a free port", async () => {
+    const kafka = await start();
+    const added = kafka.addBroker();
+    const { brokers } = await (await connect(kafka.broker(1))).call(Metadata, { topics: [] });
+    expect(brokers[1]?.port).toBe(added.port);
+    expect(await probe(added)).toBe("open");
+  });
+
+  it("reports that the port of a restarted broker has been taken", async () => {
+    const errors: unknown[] = [];
+    const kafka = await start({ onError: (error) => errors.push(error) });
+    kafka.stop(1);
+    await start({ port: kafka.broker(1).port });
+    kafka.start(1);
+    await eventually(() => expect(String(errors)).toMatch(/the port is already in use/));
+  });
+
+  it("stops reading from a client that does not read its responses", async () => {
+    const kafka = await start({ topics });
+    kafka.appendRecords("orders", ["x".repeat(1_000_000)]);
+    const broker = kafka.broker(1);
+    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 }];
+    const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "orders", partitions }] };
+    const frame = encodeRequestFrame(Fetch, { correlationId: 1 }, request, 12);
+    const socket = net.connect(broker.port, broker.host).pause();
+    onTestFinished(() => void socket.destroy());
+    socket.write(Uint8Array.from(Array(100).fill([...frame]).flat()));
+    await eventually(() => expect(broker.requests).not.toEqual([]));
+    await probe(broker);
+    expect(broker.requests.length).toBeLessThan(50);
+    socket.resume();
+    await eventually(() => expect(broker.requests).toHaveLength(100));
+  });
+
+  it("leaves no port, connection or timer behind when it is disposed of", async () => {
+    const kafka = await startCluster({ brokers: 2, topics });
+    const broker = kafka.broker(kafka.findLeader("orders", 0));
+    const client = await connect(broker);
+    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 }];
+    const request = { maxWaitMs: 20_000, minBytes: 1, topics: [{ topic: "orders", partitions }] };
+    const fetch = client.call(Fetch, request, { version: 12 }).catch((error) => error.reason);
+    await eventually(() => expect(broker.requests.at(-1)?.apiName).toBe("Fetch"));
+
+    await kafka[Symbol.asyncDispose]();
+    expect(broker.openConnections).toBe(0);
+    expect(await fetch).toBe("PEER_CLOSED");
+    kafka.start(1);
+    for (const node of [...kafka.brokers, kafka.controller]) {
+      expect(await probe(node)).toBe("ECONNREFUSED");
+    }
+  });
+});
