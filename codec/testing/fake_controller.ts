@@ -82,11 +82,23 @@ const NODE_OPTION_NAMES = Object.keys(NODE_CHECKS) as (keyof FakeNodeOptions)[];
 
 /** Disables the APIs that a controller listener does not serve. */
 const BROKER_ONLY_APIS = {
+  ConsumerGroupDescribe: null,
+  ConsumerGroupHeartbeat: null,
+  DeleteGroups: null,
+  DescribeGroups: null,
   FindCoordinator: null,
+  Heartbeat: null,
   IncrementalAlterConfigs: null,
+  JoinGroup: null,
+  LeaveGroup: null,
+  ListGroups: null,
   ListOffsets: null,
   Metadata: null,
+  OffsetCommit: null,
+  OffsetDelete: null,
+  OffsetFetch: null,
   Produce: null,
+  SyncGroup: null,
 };
 
 /**

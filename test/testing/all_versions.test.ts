@@ -1,4 +1,5 @@
-// Calls every built-in API of FakeBroker at every supported version.
+// Calls every built-in API of FakeBroker at every supported version. The group APIs, which depend
+// on each other, have their own matrix in groups/all_versions.test.ts.
 
 import { describe, expect, it } from "vitest";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
@@ -17,6 +18,7 @@ import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
 import { type Api, ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
+import { GROUP_APIS } from "./groups/harness.ts";
 import { call } from "./requests.ts";
 
 const THROTTLE_MS = 42;
@@ -322,6 +324,7 @@ function newBroker(throttleTimeMs = 0): FakeBroker {
 
 describe("FakeBroker's built-in APIs", () => {
   it("are all covered by this version matrix", () => {
+    const groupKeys = GROUP_APIS.map(({ key }) => key);
     expect(
       rows.map(({ api, versions: [minVersion, maxVersion] }) => ({
         apiKey: api.key,
@@ -329,7 +332,7 @@ describe("FakeBroker's built-in APIs", () => {
         maxVersion,
       })),
     )
-      .toEqual(new FakeBroker().supportedApis);
+      .toEqual(new FakeBroker().supportedApis.filter(({ apiKey }) => !groupKeys.includes(apiKey)));
   });
   for (const { api, versions: [from, to], throttlesFrom, call, expected } of rows) {
     for (let version = from; version <= to; version++) {

@@ -1,6 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker } from "../../codec/client/promises/mod.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import {
+  DescribeLogDirs,
+  DescribeLogDirsServer,
+} from "../../codec/protocol/messages/describe-log-dirs.ts";
 import { ListGroups, ListGroupsServer } from "../../codec/protocol/messages/list-groups.ts";
 import { LeaderAndIsrServer } from "../../codec/protocol/messages/leader-and-isr.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
@@ -18,13 +22,10 @@ const closed = [{ type: "close", afterMs: 0 }];
 describe("FakeBroker.on()", () => {
   it("serves and advertises an API that is not built in", () => {
     const broker = new FakeBroker();
-    expect(send(broker, ListGroups, {})).toEqual(closed);
-    broker.on(ListGroupsServer, () => ({
-      errorCode: 0,
-      groups: [{ groupId: "g", protocolType: "consumer" }],
-    }));
-    expect(call(broker, ListGroups, {}).groups).toMatchObject([{ groupId: "g" }]);
-    expect(broker.supportedApis).toContainEqual({ apiKey: 16, minVersion: 0, maxVersion: 5 });
+    expect(send(broker, DescribeLogDirs, { topics: null })).toEqual(closed);
+    broker.on(DescribeLogDirsServer, () => ({ throttleTimeMs: 0, errorCode: 31, results: [] }));
+    expect(call(broker, DescribeLogDirs, { topics: null }).errorCode).toBe(31);
+    expect(broker.supportedApis.map(({ apiKey }) => apiKey)).toContain(DescribeLogDirs.key);
   });
   it("lets a handler call the one it replaced with next()", () => {
     const broker = new FakeBroker({ topics: [{ name: "orders" }] })
@@ -48,7 +49,7 @@ describe("FakeBroker.on()", () => {
       return { errorCode: 0, groups: [] };
     });
     call(broker, ListGroups, { statesFilter: ["Stable"] }, 4);
-    expect(seen).toEqual([["Stable"], 4, 7, "test", 4, 0, null, 14]);
+    expect(seen).toEqual([["Stable"], 4, 7, "test", 4, 0, null, broker.supportedApis.length]);
   });
   const RESPONSE = { errorCode: 0, groups: [] };
   type Handle = (request: unknown, context: RequestContext) => typeof RESPONSE | null;
@@ -96,8 +97,8 @@ describe("FakeBrokerError", () => {
     ],
     [
       "whose response cannot be encoded",
-      () => ({ errorCode: 0, groups: "none" }),
-      "returned an invalid response. Cannot encode ListGroupsResponse.groups: expected array, found string",
+      () => ({ errorCode: 0, throttleTimeMs: 0, results: "none" }),
+      "returned an invalid response. Cannot encode DescribeLogDirsResponse.results: expected array, found string",
     ],
     [
       "that calls next() without a previous handler",
@@ -107,10 +108,10 @@ describe("FakeBrokerError", () => {
   ];
   for (const [what, handle, message] of rows) {
     it(`is thrown for a handler ${what}`, () => {
-      const broker = new FakeBroker().on(ListGroupsServer, handle as never);
+      const broker = new FakeBroker().on(DescribeLogDirsServer, handle as never);
       const session = broker.accept();
-      expect(() => send(session, ListGroups, {}, 5))
-        .toThrow(new FakeBrokerError(`The handler for ListGroups v5 ${message}`));
+      expect(() => send(session, DescribeLogDirs, { topics: null }, 4))
+        .toThrow(new FakeBrokerError(`The handler for DescribeLogDirs v4 ${message}`));
       expect(send(session, ListGroups, {}, 5)).toEqual([]); // The session is closed.
     });
   }

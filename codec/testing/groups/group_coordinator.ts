@@ -1,24 +1,51 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ClassicGroup } from "./classic_group.ts";
+import type { ConsumerGroup } from "./consumer_group.ts";
+import type { Committer } from "./group.ts";
 
-/** Identifies the sender of an OffsetCommit or TxnOffsetCommit request. */
-export interface Committer {
-  readonly groupId: string;
-  readonly memberId: string;
-  readonly groupInstanceId: string | null;
-  /** The generation ID or member epoch, or -1 if the sender is not a member. */
-  readonly generationId: number;
-  readonly isTransactional: boolean;
-  readonly apiVersion: number;
-}
+/** The first versions of OffsetCommit and TxnOffsetCommit that have the errors of KIP-848. */
+const FIRST_NEW_ERRORS_VERSION = 9;
+const FIRST_NEW_ERRORS_TXN_VERSION = 6;
+
+export type Group = ClassicGroup | ConsumerGroup;
 
 /**
- * The groups of a cluster. All brokers share them, so they survive a change of coordinator.
+ * The groups of a cluster. All brokers share them, so they survive a change of coordinator. There
+ * are no timers: a group applies the timeouts that are due whenever it is looked up.
  *
  * @internal
  */
 export class GroupCoordinator {
+  readonly #groups = new Map<string, Group>();
+
+  get groupIds(): string[] {
+    return [...this.#groups.keys()];
+  }
+
+  get(groupId: string, nowMs: number): Group | undefined {
+    const group = this.#groups.get(groupId);
+    group?.advance(nowMs);
+    return group;
+  }
+
+  /** Adds a group, or replaces an empty group that used the other protocol. */
+  set(groupId: string, group: Group): void {
+    this.#groups.set(groupId, group);
+  }
+
+  delete(groupId: string): void {
+    this.#groups.delete(groupId);
+  }
+
   /** Returns the error code for a commit. Creates the group if the sender is not a member. */
-  validateCommit(committer: Committer, _nowMs: number): number {
-    return committer.generationId < 0 ? ErrorCode.NONE : ErrorCode.ILLEGAL_GENERATION;
+  validateCommit(committer: Committer, nowMs: number): number {
+    const { groupId, generationId, isTransactional, apiVersion } = committer;
+    if (generationId < 0 && !this.#groups.has(groupId)) this.set(groupId, new ClassicGroup());
+    const errorCode = this.get(groupId, nowMs)?.validateCommit(committer, nowMs) ??
+      ErrorCode.GROUP_ID_NOT_FOUND;
+    const isNewError = errorCode === ErrorCode.GROUP_ID_NOT_FOUND ||
+      errorCode === ErrorCode.STALE_MEMBER_EPOCH;
+    const firstVersion = isTransactional ? FIRST_NEW_ERRORS_TXN_VERSION : FIRST_NEW_ERRORS_VERSION;
+    return isNewError && apiVersion < firstVersion ? ErrorCode.ILLEGAL_GENERATION : errorCode;
   }
 }

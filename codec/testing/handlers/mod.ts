@@ -1,17 +1,29 @@
 import type { ApiHandler } from "../handler.ts";
 import { apiVersionsHandler } from "./api_versions.ts";
+import { consumerGroupDescribeHandler } from "./consumer_group_describe.ts";
+import { consumerGroupHeartbeatHandler } from "./consumer_group_heartbeat.ts";
 import { createTopicsHandler } from "./create_topics.ts";
+import { deleteGroupsHandler } from "./delete_groups.ts";
 import { deleteTopicsHandler } from "./delete_topics.ts";
 import { describeClusterHandler } from "./describe_cluster.ts";
 import { describeConfigsHandler } from "./describe_configs.ts";
+import { describeGroupsHandler } from "./describe_groups.ts";
 import { fetchHandler } from "./fetch.ts";
 import { findCoordinatorHandler } from "./find_coordinator.ts";
+import { heartbeatHandler } from "./heartbeat.ts";
 import { incrementalAlterConfigsHandler } from "./incremental_alter_configs.ts";
+import { joinGroupHandler } from "./join_group.ts";
+import { leaveGroupHandler } from "./leave_group.ts";
+import { listGroupsHandler } from "./list_groups.ts";
 import { listOffsetsHandler } from "./list_offsets.ts";
 import { metadataHandler } from "./metadata.ts";
+import { offsetCommitHandler } from "./offset_commit.ts";
+import { offsetDeleteHandler } from "./offset_delete.ts";
+import { offsetFetchHandler } from "./offset_fetch.ts";
 import { produceHandler } from "./produce.ts";
 import { saslAuthenticateHandler } from "./sasl_authenticate.ts";
 import { saslHandshakeHandler } from "./sasl_handshake.ts";
+import { syncGroupHandler } from "./sync_group.ts";
 
 /**
  * The built-in handlers of a fake broker. To add an API, write a handler file and list it here.
@@ -19,16 +31,28 @@ import { saslHandshakeHandler } from "./sasl_handshake.ts";
  */
 export const BROKER_HANDLERS: readonly ApiHandler[] = [
   apiVersionsHandler,
+  consumerGroupDescribeHandler,
+  consumerGroupHeartbeatHandler,
   createTopicsHandler,
+  deleteGroupsHandler,
   deleteTopicsHandler,
   describeClusterHandler,
   describeConfigsHandler,
+  describeGroupsHandler,
   fetchHandler,
   findCoordinatorHandler,
+  heartbeatHandler,
   incrementalAlterConfigsHandler,
+  joinGroupHandler,
+  leaveGroupHandler,
+  listGroupsHandler,
   listOffsetsHandler,
   metadataHandler,
+  offsetCommitHandler,
+  offsetDeleteHandler,
+  offsetFetchHandler,
   produceHandler,
   saslAuthenticateHandler,
   saslHandshakeHandler,
+  syncGroupHandler,
 ];

@@ -1,0 +1,76 @@
+// The server-side assignors of KIP-848 groups.
+
+import { assignRange } from "../../client/toolkit/assignors.ts";
+import type { FakeTopic } from "../cluster_state.ts";
+
+/** A topic ID and a partition index in one string, so that sets can hold partitions. */
+export type PartitionKey = `${string}:${number}`;
+
+export function toPartitionKey(topicId: string, partition: number): PartitionKey {
+  return `${topicId}:${partition}`;
+}
+
+/** A member with its subscribed topics and its previous target assignment. */
+export interface Subscriber {
+  readonly memberId: string;
+  readonly instanceId: string | null;
+  readonly topics: ReadonlySet<FakeTopic>;
+  readonly target: ReadonlySet<PartitionKey>;
+}
+
+/** Returns the new target assignment of each subscriber, in the same order. */
+type Assignor = (subscribers: readonly Subscriber[]) => Set<PartitionKey>[];
+
+export const DEFAULT_ASSIGNOR = "uniform";
+
+export const ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
+  [DEFAULT_ASSIGNOR, assignUniformly],
+  ["range", assignRanges],
+]);
+
+/** Balances the number of partitions, and leaves a partition with its owner where that allows. */
+function assignUniformly(subscribers: readonly Subscriber[]): Set<PartitionKey>[] {
+  const members = subscribers.map((member) => ({ ...member, next: new Set<PartitionKey>() }));
+  const partitions = [...listTopics(subscribers)].flatMap((topic) => {
+    const candidates = members.filter(({ topics }) => topics.has(topic));
+    return topic.partitions.map(({ index }) => {
+      const key = toPartitionKey(topic.topicId, index);
+      const owner = candidates.find(({ target }) => target.has(key));
+      owner?.next.add(key);
+      return { key, candidates, owner };
+    });
+  });
+  // Unowned partitions go first, because they may restore the balance. Like Kafka, a member gives
+  // up its last partitions. Every move reduces the imbalance, so the loop ends.
+  const owned = partitions.filter(({ owner }) => owner).reverse();
+  const queue = [...partitions.filter(({ owner }) => !owner), ...owned];
+  for (let hasMoved = true; hasMoved;) {
+    hasMoved = false;
+    for (const partition of queue) {
+      const { key, candidates, owner } = partition;
+      const smallest = candidates.reduce((a, b) => b.next.size < a.next.size ? b : a);
+      if (owner && owner.next.size <= smallest.next.size + 1) continue;
+      owner?.next.delete(key);
+      smallest.next.add(key);
+      partition.owner = smallest;
+      hasMoved = true;
+    }
+  }
+  return members.map(({ next }) => next);
+}
+
+function assignRanges(subscribers: readonly Subscriber[]): Set<PartitionKey>[] {
+  const counts = new Map([...listTopics(subscribers)].map((t) => [t.topicId, t.partitions.length]));
+  const members = subscribers.map(({ memberId, instanceId, topics }) => ({
+    memberId,
+    groupInstanceId: instanceId,
+    topics: [...topics].map(({ topicId }) => topicId),
+  }));
+  return assignRange(members, (topicId) => counts.get(topicId)!).map(({ assignedPartitions }) =>
+    new Set(assignedPartitions.flatMap((t) => t.partitions.map((i) => toPartitionKey(t.topic, i))))
+  );
+}
+
+function listTopics(subscribers: readonly Subscriber[]): Set<FakeTopic> {
+  return new Set(subscribers.flatMap(({ topics }) => [...topics]));
+}

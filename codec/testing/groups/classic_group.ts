@@ -1,0 +1,418 @@
+// The classic rebalance protocol. A rebalance has two phases:
+//
+//   Empty or Stable → PreparingRebalance → CompletingRebalance → Stable
+//
+// In the first, JoinGroup responses are held until every member has joined. In the second,
+// SyncGroup responses are held until the leader has sent the assignment. Cooperative rebalancing
+// (KIP-429) needs nothing more from the coordinator: its members just rebalance twice.
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { decodeSubscription } from "../../protocol/consumer/consumer_protocol.ts";
+import type { DescribeGroupsResponseDescribedGroupInit } from "../../protocol/messages/describe-groups.ts";
+import type {
+  JoinGroupRequest,
+  JoinGroupResponseInit,
+} from "../../protocol/messages/join-group.ts";
+import type {
+  SyncGroupRequest,
+  SyncGroupResponseInit,
+} from "../../protocol/messages/sync-group.ts";
+import { randomUuid, toStandardUuid } from "../../protocol/uuids.ts";
+import {
+  type Caller,
+  type Committer,
+  CONSUMER_PROTOCOL_TYPE,
+  describeClient,
+  findMostCommon,
+  truncate,
+} from "./group.ts";
+
+/** The first JoinGroup version in which a new member must first request an ID (KIP-394). */
+const FIRST_MEMBER_ID_REQUIRED_VERSION = 4;
+/** The first JoinGroup version that can tell a leader to keep the assignment (KIP-814). */
+const FIRST_SKIP_ASSIGNMENT_VERSION = 9;
+const NO_BYTES = new Uint8Array(0);
+
+/** Holds a response once the group has produced it. */
+export interface Deferred<Res> {
+  response?: Res;
+}
+
+interface Identity {
+  readonly memberId: string;
+  readonly groupInstanceId: string | null;
+}
+
+interface Member extends Identity {
+  readonly client: ReturnType<typeof describeClient>;
+  /** The metadata of each protocol, in order of preference. */
+  protocols: ReadonlyMap<string, Uint8Array>;
+  sessionTimeoutMs: number;
+  rebalanceTimeoutMs: number;
+  lastHeartbeatMs: number;
+  assignment: Uint8Array;
+  /** Whether the member has sent SyncGroup in this generation. */
+  hasSynced: boolean;
+  join?: Deferred<JoinGroupResponseInit> | undefined;
+  sync?: Deferred<SyncGroupResponseInit> | undefined;
+}
+
+export class ClassicGroup {
+  readonly type = "classic";
+  #state: "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable" = "Empty";
+  #generationId = 0;
+  #protocolType = "";
+  #protocolName: string | null = null;
+  #leaderId = "";
+  readonly #members = new Map<string, Member>();
+  /** The IDs that were sent with MEMBER_ID_REQUIRED and not yet used, with their expiry times. */
+  readonly #pendingIds = new Map<string, number>();
+  /** When members that have not sent JoinGroup or SyncGroup, depending on the phase, are removed. */
+  #phaseDeadlineMs = Infinity;
+
+  get state(): string {
+    return this.#state;
+  }
+
+  get protocolType(): string {
+    return this.#protocolType;
+  }
+
+  /** The time of the next timeout, or `Infinity`. */
+  get deadlineMs(): number {
+    return [...this.#pendingIds.values(), ...[...this.#members.values()].map(getSessionDeadline)]
+      .reduce((a, b) => Math.min(a, b), this.#phaseDeadlineMs);
+  }
+
+  /** Applies the timeouts up to `nowMs` in order, each at the time at which it was due. */
+  advance(nowMs: number): void {
+    for (let dueMs; (dueMs = this.deadlineMs) <= nowMs;) {
+      for (const [memberId, expiryMs] of this.#pendingIds) {
+        if (expiryMs <= dueMs) this.#pendingIds.delete(memberId);
+      }
+      const isPhaseOver = this.#phaseDeadlineMs <= dueMs;
+      const isJoinOver = isPhaseOver && this.#state === "PreparingRebalance";
+      if (isPhaseOver) this.#phaseDeadlineMs = Infinity;
+      const expired = [...this.#members.values()].filter((member) => {
+        // A static member keeps its place until its session expires (KIP-345).
+        const isLate = isJoinOver
+          ? !member.join && member.groupInstanceId === null
+          : isPhaseOver && !member.hasSynced;
+        return isLate || getSessionDeadline(member) <= dueMs;
+      });
+      for (const member of expired) this.#remove(member, ErrorCode.UNKNOWN_MEMBER_ID);
+      if (isJoinOver) this.#completeJoin(dueMs);
+      else if (expired.length > 0 || this.#state === "PreparingRebalance") this.#rebalance(dueMs);
+    }
+  }
+
+  join(request: JoinGroupRequest, caller: Caller): Deferred<JoinGroupResponseInit> {
+    const { memberId, groupInstanceId } = request;
+    if (!this.#supportsProtocols(request)) {
+      return { response: createJoinError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, memberId) };
+    }
+    if (memberId === "") return this.#joinWithoutId(request, caller);
+    if (groupInstanceId === null && this.#pendingIds.delete(memberId)) {
+      return this.#awaitJoin(this.#add(memberId, request, caller), request, caller);
+    }
+    const errorCode = this.#validateMember(request);
+    if (errorCode) return { response: createJoinError(errorCode, memberId) };
+
+    // A member that repeats its request has probably lost the response. The leader of a stable
+    // group is the exception: it rejoins to reassign partitions after the metadata has changed.
+    const member = this.#members.get(memberId)!;
+    const isCurrent = this.#state === "CompletingRebalance" ||
+      this.#state === "Stable" && memberId !== this.#leaderId;
+    return isCurrent && hasSameProtocols(member, request)
+      ? { response: this.#createJoinResponse(memberId) }
+      : this.#awaitJoin(member, request, caller);
+  }
+
+  sync(request: SyncGroupRequest, nowMs: number): Deferred<SyncGroupResponseInit> {
+    const isConsistent = (request.protocolType ?? this.#protocolType) === this.#protocolType &&
+      (request.protocolName ?? this.#protocolName) === this.#protocolName;
+    const errorCode = this.#validateGeneration(request) ||
+      (isConsistent ? this.#checkNotJoining() : ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+    if (errorCode) return { response: createSyncError(errorCode) };
+
+    const member = this.#members.get(request.memberId)!;
+    const deferred = member.sync ??= {};
+    member.hasSynced = true;
+    if (this.#state === "CompletingRebalance" && member.memberId === this.#leaderId) {
+      this.#assign(request.assignments);
+      this.#state = "Stable";
+    }
+    if (this.#state === "Stable") this.#completeSync(ErrorCode.NONE, nowMs);
+    return deferred;
+  }
+
+  heartbeat(request: Identity & { generationId: number }, nowMs: number): number {
+    const errorCode = this.#validateGeneration(request);
+    if (errorCode) return errorCode;
+    this.#members.get(request.memberId)!.lastHeartbeatMs = nowMs;
+    return this.#checkNotJoining();
+  }
+
+  /** Removes members, and returns an error code for each. */
+  leave(identities: readonly Identity[], nowMs: number): number[] {
+    const errorCodes = identities.map(({ memberId, groupInstanceId }) => {
+      if (this.#pendingIds.delete(memberId)) return ErrorCode.NONE;
+      // An administrator can remove a static member by its instance ID alone.
+      memberId ||= this.#findStaticMember(groupInstanceId)?.memberId ?? "";
+      const errorCode = this.#validateMember({ memberId, groupInstanceId });
+      if (!errorCode) this.#remove(this.#members.get(memberId)!, ErrorCode.UNKNOWN_MEMBER_ID);
+      return errorCode;
+    });
+    if (errorCodes.includes(ErrorCode.NONE) && this.#state !== "Empty") this.#rebalance(nowMs);
+    return errorCodes;
+  }
+
+  validateCommit(committer: Committer, nowMs: number): number {
+    const { memberId, groupInstanceId, generationId, isTransactional } = committer;
+    if (generationId < 0 && this.#state === "Empty") return ErrorCode.NONE;
+    const isAnonymous = generationId < 0 && memberId === "" && groupInstanceId === null;
+    if (isAnonymous && isTransactional) return ErrorCode.NONE;
+    const errorCode = this.#validateGeneration(committer);
+    if (errorCode || isTransactional) return errorCode;
+    if (this.#state === "CompletingRebalance") return ErrorCode.REBALANCE_IN_PROGRESS;
+    this.#members.get(memberId)!.lastHeartbeatMs = nowMs;
+    return ErrorCode.NONE;
+  }
+
+  /** Returns whether a member subscribes to the topic, or may do so. */
+  isSubscribedTo(topic: string): boolean {
+    if (this.#protocolType !== CONSUMER_PROTOCOL_TYPE) return false;
+    return [...this.#members.values()].some((member) => {
+      try {
+        return decodeSubscription(this.#getMetadata(member)).topics.includes(topic);
+      } catch {
+        return true;
+      }
+    });
+  }
+
+  describe(): Omit<DescribeGroupsResponseDescribedGroupInit, "groupId" | "errorCode"> {
+    const isStable = this.#state === "Stable";
+    return {
+      groupState: this.#state,
+      protocolType: this.#protocolType,
+      protocolData: isStable ? this.#protocolName! : "",
+      members: [...this.#members.values()].map((member) => ({
+        memberId: member.memberId,
+        groupInstanceId: member.groupInstanceId,
+        ...member.client,
+        memberMetadata: isStable ? this.#getMetadata(member) : NO_BYTES,
+        memberAssignment: member.assignment,
+      })),
+    };
+  }
+
+  #joinWithoutId(request: JoinGroupRequest, caller: Caller): Deferred<JoinGroupResponseInit> {
+    const { groupInstanceId, sessionTimeoutMs } = request;
+    const prefix = truncate(groupInstanceId ?? caller.clientId ?? "");
+    const memberId = `${prefix}-${toStandardUuid(randomUuid())}`;
+    if (groupInstanceId === null && caller.apiVersion >= FIRST_MEMBER_ID_REQUIRED_VERSION) {
+      this.#pendingIds.set(memberId, caller.nowMs + sessionTimeoutMs);
+      return { response: createJoinError(ErrorCode.MEMBER_ID_REQUIRED, memberId) };
+    }
+    const previous = this.#findStaticMember(groupInstanceId);
+    const member = this.#add(memberId, request, caller);
+    if (!previous) return this.#awaitJoin(member, request, caller);
+
+    // A static member has restarted. It takes over its assignment, if possible without a rebalance.
+    const leader = this.#leaderId;
+    if (leader === previous.memberId) this.#leaderId = memberId;
+    this.#remove(previous, ErrorCode.FENCED_INSTANCE_ID);
+    member.assignment = previous.assignment;
+    if (this.#state !== "Stable" || this.#selectProtocol() !== this.#protocolName) {
+      return this.#awaitJoin(member, request, caller);
+    }
+    const response = this.#createJoinResponse(memberId);
+    // An older client would compute a new assignment if it knew that it is the leader.
+    return caller.apiVersion >= FIRST_SKIP_ASSIGNMENT_VERSION
+      ? { response: { ...response, skipAssignment: memberId === this.#leaderId } }
+      : { response: { ...response, leader, members: [] } };
+  }
+
+  #add(memberId: string, request: JoinGroupRequest, caller: Caller): Member {
+    const member = {
+      memberId,
+      groupInstanceId: request.groupInstanceId,
+      client: describeClient(caller),
+      ...readSettings(request, caller),
+      assignment: NO_BYTES,
+      hasSynced: true,
+    };
+    this.#protocolType = request.protocolType;
+    this.#members.set(memberId, member);
+    return member;
+  }
+
+  /** Removes a member, and fails its waiting requests with `errorCode`. */
+  #remove({ memberId, join, sync }: Member, errorCode: number): void {
+    const isFenced = errorCode === ErrorCode.FENCED_INSTANCE_ID;
+    if (join) join.response = createJoinError(errorCode, isFenced ? memberId : "");
+    if (sync) sync.response = createSyncError(errorCode);
+    this.#members.delete(memberId);
+  }
+
+  #awaitJoin(
+    member: Member,
+    request: JoinGroupRequest,
+    caller: Caller,
+  ): Deferred<JoinGroupResponseInit> {
+    Object.assign(member, readSettings(request, caller));
+    const deferred = member.join ??= {};
+    this.#rebalance(caller.nowMs);
+    return deferred;
+  }
+
+  /** Starts the join phase if necessary, and completes it if there is no member to wait for. */
+  #rebalance(nowMs: number): void {
+    const wasEmpty = this.#state === "Empty";
+    if (this.#state !== "PreparingRebalance") {
+      if (this.#state === "CompletingRebalance") this.#assign([]);
+      this.#completeSync(ErrorCode.REBALANCE_IN_PROGRESS, nowMs);
+      this.#state = "PreparingRebalance";
+      this.#startPhase(nowMs);
+    }
+    const haveAllJoined = [...this.#members.values()].every(({ join }) => join);
+    if (wasEmpty || haveAllJoined && this.#pendingIds.size === 0) this.#completeJoin(nowMs);
+  }
+
+  /** Starts the next generation. */
+  #completeJoin(nowMs: number): void {
+    const members = [...this.#members.values()];
+    const leader = [this.#members.get(this.#leaderId), ...members].find((member) => member?.join);
+    // Only absent static members are left. Wait until one joins or their sessions expire.
+    if (!leader && members.length > 0) return;
+    this.#generationId++;
+    this.#state = leader ? "CompletingRebalance" : "Empty";
+    this.#leaderId = leader?.memberId ?? "";
+    this.#protocolName = this.#selectProtocol();
+    this.#startPhase(nowMs);
+    for (const member of members) {
+      if (member.join) member.join.response = this.#createJoinResponse(member.memberId);
+      member.join = undefined;
+      member.hasSynced = false;
+      member.lastHeartbeatMs = nowMs;
+    }
+  }
+
+  #assign(assignments: SyncGroupRequest["assignments"]): void {
+    const byId = new Map(assignments.map(({ memberId, assignment }) => [memberId, assignment]));
+    for (const [id, member] of this.#members) member.assignment = byId.get(id) ?? NO_BYTES;
+  }
+
+  /** Responds to the waiting SyncGroup requests. */
+  #completeSync(errorCode: number, nowMs: number): void {
+    for (const member of this.#members.values()) {
+      if (!member.sync) continue;
+      member.sync.response = errorCode ? createSyncError(errorCode) : {
+        errorCode,
+        protocolType: this.#protocolType,
+        protocolName: this.#protocolName,
+        assignment: member.assignment,
+      };
+      member.sync = undefined;
+      member.lastHeartbeatMs = nowMs;
+    }
+  }
+
+  #startPhase(nowMs: number): void {
+    this.#phaseDeadlineMs = nowMs + [...this.#members.values()]
+      .reduce((max, { rebalanceTimeoutMs }) => Math.max(max, rebalanceTimeoutMs), 0);
+  }
+
+  #createJoinResponse(memberId: string): JoinGroupResponseInit {
+    const members = memberId === this.#leaderId ? [...this.#members.values()] : [];
+    return {
+      errorCode: ErrorCode.NONE,
+      generationId: this.#generationId,
+      protocolType: this.#protocolType,
+      protocolName: this.#protocolName,
+      leader: this.#leaderId,
+      memberId,
+      members: members.map((member) => ({
+        memberId: member.memberId,
+        groupInstanceId: member.groupInstanceId,
+        metadata: this.#getMetadata(member),
+      })),
+    };
+  }
+
+  #supportsProtocols({ protocolType, protocols }: JoinGroupRequest): boolean {
+    const isValidType = this.#state === "Empty"
+      ? protocolType !== ""
+      : protocolType === this.#protocolType;
+    return isValidType && protocols.some(({ name }) => this.#isSupportedByAll(name));
+  }
+
+  #isSupportedByAll(protocolName: string): boolean {
+    return [...this.#members.values()].every(({ protocols }) => protocols.has(protocolName));
+  }
+
+  /** Each member votes for the first of its protocols that all members support. */
+  #selectProtocol(): string | null {
+    const votes = [...this.#members.values()]
+      .map(({ protocols }) => [...protocols.keys()].find((name) => this.#isSupportedByAll(name)));
+    return findMostCommon(votes) ?? null;
+  }
+
+  #getMetadata({ protocols }: Member): Uint8Array {
+    return protocols.get(this.#protocolName ?? "") ?? NO_BYTES;
+  }
+
+  #findStaticMember(instanceId: string | null): Member | undefined {
+    if (instanceId === null) return undefined;
+    return [...this.#members.values()].find((member) => member.groupInstanceId === instanceId);
+  }
+
+  #validateMember({ memberId, groupInstanceId }: Identity): number {
+    const member = groupInstanceId === null
+      ? this.#members.get(memberId)
+      : this.#findStaticMember(groupInstanceId);
+    if (!member) return ErrorCode.UNKNOWN_MEMBER_ID;
+    return member.memberId === memberId ? ErrorCode.NONE : ErrorCode.FENCED_INSTANCE_ID;
+  }
+
+  #validateGeneration(request: Identity & { generationId: number }): number {
+    return this.#validateMember(request) ||
+      (request.generationId === this.#generationId ? ErrorCode.NONE : ErrorCode.ILLEGAL_GENERATION);
+  }
+
+  #checkNotJoining(): number {
+    return this.#state === "PreparingRebalance" ? ErrorCode.REBALANCE_IN_PROGRESS : ErrorCode.NONE;
+  }
+}
+
+export function createJoinError(errorCode: number, memberId: string): JoinGroupResponseInit {
+  return { errorCode, generationId: -1, protocolName: null, leader: "", memberId, members: [] };
+}
+
+export function createSyncError(errorCode: number): SyncGroupResponseInit {
+  return { errorCode, assignment: NO_BYTES };
+}
+
+/** Returns the properties of a member that each JoinGroup request replaces. */
+function readSettings(request: JoinGroupRequest, { apiVersion, nowMs }: Caller) {
+  const { protocols, sessionTimeoutMs } = request;
+  return {
+    protocols: new Map(protocols.map(({ name, metadata }) => [name, metadata])),
+    sessionTimeoutMs,
+    rebalanceTimeoutMs: apiVersion === 0 ? sessionTimeoutMs : request.rebalanceTimeoutMs,
+    lastHeartbeatMs: nowMs,
+  };
+}
+
+/** A member cannot send heartbeats while it waits for a response, so its session does not expire. */
+function getSessionDeadline(member: Member): number {
+  return member.join || member.sync ? Infinity : member.lastHeartbeatMs + member.sessionTimeoutMs;
+}
+
+function hasSameProtocols(member: Member, { protocols }: JoinGroupRequest): boolean {
+  return protocols.length === member.protocols.size && protocols.every(({ name, metadata }) => {
+    const known = member.protocols.get(name);
+    return known?.length === metadata.length && known.every((byte, i) => byte === metadata[i]);
+  });
+}

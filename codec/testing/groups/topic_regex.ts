@@ -1,0 +1,109 @@
+// Kafka matches subscriptions with RE2, which takes linear time. JavaScript's RegExp backtracks, so
+// a pattern such as `(a*)*b` would block the process. This module builds a nondeterministic
+// automaton instead (Thompson's construction), and uses RegExp only to test single characters.
+
+const MAX_PATTERN_LENGTH = 2000;
+const MAX_STATES = 10_000;
+const TOKEN =
+  /\[\^?\]?(?:\\.|[^\]\\])*\]|\\.|\((?:\?:|\?P?<\w+>)?|(?:[*+?]|\{\d+(?:,\d*)?\})\??|./gs;
+const QUANTIFIER = /^(?:[*+?]|\{(\d+)(,?)(\d*)\})/;
+
+interface State {
+  /** The character that this state consumes, or the end of the name at which it must be. */
+  readonly condition?: RegExp | "^" | "$";
+  readonly next: State[];
+}
+
+/** Creates the states of a subexpression, given the state that follows it, and returns the first. */
+type Fragment = (next: State) => State;
+
+/**
+ * Returns a function that tests whether a whole topic name matches `pattern`.
+ *
+ * @throws {SyntaxError} If the pattern is invalid, too large, or uses unsupported RE2 syntax.
+ */
+export function compileTopicRegex(pattern: string): (topic: string) => boolean {
+  if (pattern.length > MAX_PATTERN_LENGTH) throw new SyntaxError("expression too large");
+  const end: State = { next: [] };
+  const start = new Parser(pattern).parse()(end);
+  return (topic) => {
+    let states = new Set([start]);
+    for (let i = 0;; i++) {
+      const following = new Set<State>();
+      // The loop also visits the states that it adds.
+      for (const { condition, next } of states) {
+        const isConsumed = condition instanceof RegExp && condition.test(topic.charAt(i));
+        const isSkipped = !condition || condition === "^" && i === 0 ||
+          condition === "$" && i === topic.length;
+        if (!isConsumed && !isSkipped) continue;
+        for (const state of next) (isConsumed ? following : states).add(state);
+      }
+      if (i === topic.length) return states.has(end);
+      states = following;
+    }
+  };
+}
+
+class Parser {
+  /** The remaining tokens, last first. */
+  readonly #tokens: string[];
+  readonly #flags: string;
+  #stateCount = 0;
+
+  constructor(pattern: string) {
+    this.#flags = pattern.startsWith("(?i)") ? "i" : "";
+    this.#tokens = [...pattern.replace(/^\(\?i\)/, "").match(TOKEN) ?? []].reverse();
+  }
+
+  parse(): Fragment {
+    const fragment = this.#parseAlternatives();
+    if (this.#tokens.length > 0) throw new SyntaxError("unexpected )");
+    return fragment;
+  }
+
+  #parseAlternatives(): Fragment {
+    const branches: Fragment[][] = [[]];
+    while (this.#tokens.length > 0 && this.#tokens.at(-1) !== ")") {
+      const token = this.#tokens.pop()!;
+      if (token === "|") branches.push([]);
+      else branches.at(-1)!.push(this.#parseQuantifier(this.#parseAtom(token)));
+    }
+    return (next) =>
+      this.#createState(branches.map((parts) => parts.reduceRight((to, part) => part(to), next)));
+  }
+
+  #parseAtom(token: string): Fragment {
+    if (token.startsWith("(")) {
+      const fragment = this.#parseAlternatives();
+      if (!this.#tokens.pop()) throw new SyntaxError("missing closing )");
+      return fragment;
+    }
+    if (QUANTIFIER.test(token)) throw new SyntaxError("missing argument to repetition operator");
+    if (token === "[") throw new SyntaxError("missing closing ]");
+    if (/^\\(?![dDsSwW])\w|\[:/.test(token)) throw new SyntaxError("invalid escape sequence");
+    const condition = token === "^" || token === "$" ? token : new RegExp(token, this.#flags);
+    return (next) => this.#createState([next], condition);
+  }
+
+  #parseQuantifier(atom: Fragment): Fragment {
+    const match = QUANTIFIER.exec(this.#tokens.at(-1) ?? "");
+    if (!match) return atom;
+    this.#tokens.pop();
+    const [operator, from, comma, to] = match;
+    const min = Number(from ?? (operator === "+" ? 1 : 0));
+    const max = operator === "?" ? 1 : from && !comma ? min : Number(to || Infinity);
+    if (min > max) throw new SyntaxError("invalid repeat count");
+    return (next) => {
+      let first = this.#createState([next]);
+      if (max === Infinity) first.next.push(atom(first));
+      else for (let i = min; i < max; i++) first = this.#createState([atom(first), next]);
+      for (let i = 0; i < min; i++) first = atom(first);
+      return first;
+    };
+  }
+
+  #createState(next: State[], condition?: State["condition"]): State {
+    if (++this.#stateCount > MAX_STATES) throw new SyntaxError("expression too large");
+    return condition ? { condition, next } : { next };
+  }
+}

@@ -1,0 +1,34 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ConsumerGroupDescribeServer } from "../../protocol/messages/consumer-group-describe.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { ALL_GROUP_OPERATIONS, createNotFoundMessage, findGroup } from "./shared_groups.ts";
+
+const NO_DETAILS = {
+  groupState: "",
+  groupEpoch: 0,
+  assignmentEpoch: 0,
+  assignorName: "",
+  members: [],
+};
+
+export const consumerGroupDescribeHandler: ApiHandler = defineHandler(
+  ConsumerGroupDescribeServer,
+  (request, context) => ({
+    throttleTimeMs: 0,
+    // Kafka reports invalid IDs first.
+    groups: [...request.groupIds].sort((a, b) => Number(!b) - Number(!a)).map((groupId) => {
+      const { errorCode, group } = findGroup(context, groupId);
+      if (errorCode) return { groupId, errorCode, ...NO_DETAILS };
+      if (group?.type !== "consumer") {
+        const errorMessage = createNotFoundMessage(groupId, group && "consumer");
+        return { groupId, errorCode: ErrorCode.GROUP_ID_NOT_FOUND, errorMessage, ...NO_DETAILS };
+      }
+      return {
+        groupId,
+        errorCode,
+        ...group.describe(context.cluster.topics),
+        ...request.includeAuthorizedOperations && { authorizedOperations: ALL_GROUP_OPERATIONS },
+      };
+    }),
+  }),
+);

@@ -1,0 +1,19 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { DeleteGroupsServer } from "../../protocol/messages/delete-groups.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { findGroup } from "./shared_groups.ts";
+
+export const deleteGroupsHandler: ApiHandler = defineHandler(
+  DeleteGroupsServer,
+  (request, context) => ({
+    throttleTimeMs: 0,
+    results: [...new Set(request.groupsNames)].map((groupId) => {
+      const { errorCode, group } = findGroup(context, groupId, { allowsEmptyId: true });
+      if (!group) return { groupId, errorCode: errorCode || ErrorCode.GROUP_ID_NOT_FOUND };
+      if (group.state !== "Empty") return { groupId, errorCode: ErrorCode.NON_EMPTY_GROUP };
+      context.cluster.groups.delete(groupId);
+      context.cluster.offsets.delete((id) => id === groupId);
+      return { groupId, errorCode };
+    }),
+  }),
+);

@@ -1,0 +1,30 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { DescribeGroupsServer } from "../../protocol/messages/describe-groups.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { ALL_GROUP_OPERATIONS, createNotFoundMessage, findGroup } from "./shared_groups.ts";
+
+/** The first version that reports an unknown group as an error (KIP-1043). */
+const FIRST_NOT_FOUND_VERSION = 6;
+const NO_DETAILS = { groupState: "", protocolType: "", protocolData: "", members: [] };
+
+export const describeGroupsHandler: ApiHandler = defineHandler(
+  DescribeGroupsServer,
+  (request, context) => ({
+    groups: request.groups.map((groupId) => {
+      const { errorCode, group } = findGroup(context, groupId, { allowsEmptyId: true });
+      if (errorCode) return { groupId, errorCode, ...NO_DETAILS };
+      const isClassic = group?.type === "classic";
+      const details = isClassic ? group.describe() : { ...NO_DETAILS, groupState: "Dead" };
+      if (!isClassic && context.apiVersion >= FIRST_NOT_FOUND_VERSION) {
+        const errorMessage = createNotFoundMessage(groupId, group && "classic");
+        return { groupId, errorCode: ErrorCode.GROUP_ID_NOT_FOUND, errorMessage, ...details };
+      }
+      return {
+        groupId,
+        errorCode,
+        ...details,
+        ...request.includeAuthorizedOperations && { authorizedOperations: ALL_GROUP_OPERATIONS },
+      };
+    }),
+  }),
+);

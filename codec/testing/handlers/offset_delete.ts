@@ -1,0 +1,38 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { OffsetDeleteServer } from "../../protocol/messages/offset-delete.ts";
+import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { findGroup, groupResults } from "./shared_groups.ts";
+
+export const offsetDeleteHandler: ApiHandler = defineHandler(
+  OffsetDeleteServer,
+  ({ groupId, topics }, context) => {
+    const { cluster } = context;
+    const fail = (errorCode: number) => ({ throttleTimeMs: 0, errorCode, topics: [] });
+    const { errorCode, group } = findGroup(context, groupId);
+    if (!group) return fail(errorCode || ErrorCode.GROUP_ID_NOT_FOUND);
+    // The subscriptions of other kinds of members are opaque to the coordinator.
+    if (group.state !== "Empty" && group.protocolType !== CONSUMER_PROTOCOL_TYPE) {
+      return fail(ErrorCode.NON_EMPTY_GROUP);
+    }
+    const results = topics.flatMap(({ name, partitions }) => {
+      const topic = { name };
+      const known = cluster.topic(name)?.partitions;
+      const isSubscribed = known && group.isSubscribedTo(name);
+      const deleteOffset = (partition: number) => {
+        if (!known?.[partition]) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+        if (isSubscribed) return ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC;
+        cluster.offsets.delete((id, offset) =>
+          id === groupId && offset.topic === name && offset.partition === partition
+        );
+        return ErrorCode.NONE;
+      };
+      return partitions.map(({ partitionIndex }) => ({
+        topic,
+        partitionIndex,
+        errorCode: deleteOffset(partitionIndex),
+      }));
+    });
+    return { throttleTimeMs: 0, errorCode, topics: groupResults(results) };
+  },
+);

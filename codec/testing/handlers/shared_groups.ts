@@ -1,0 +1,83 @@
+// Lookups that the handlers of the group APIs use.
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import type { ClassicGroup, Deferred } from "../groups/classic_group.ts";
+import { truncate } from "../groups/group.ts";
+import type { Group } from "../groups/group_coordinator.ts";
+import type { RequestContext } from "../handler.ts";
+
+/** The `authorizedOperations` of a group on a broker without an authorizer (KIP-430). */
+export const ALL_GROUP_OPERATIONS = 3400;
+
+/** The first version of OffsetCommit and OffsetFetch that identifies topics by ID. */
+export const FIRST_OFFSET_TOPIC_ID_VERSION = 10;
+
+/**
+ * Checks that this broker coordinates a group, and returns the group if it exists.
+ *
+ * @param allowsEmptyId Whether `""` is a valid ID, as it is in the APIs that old consumers use.
+ */
+export function findGroup(
+  { cluster, node, nowMs }: RequestContext,
+  groupId: string,
+  { allowsEmptyId }: { allowsEmptyId?: boolean } = {},
+): { errorCode: number; group?: Group | undefined } {
+  if (groupId === "" && !allowsEmptyId) return { errorCode: ErrorCode.INVALID_GROUP_ID };
+  return cluster.findCoordinator(groupId)?.nodeId === node.nodeId
+    ? { errorCode: ErrorCode.NONE, group: cluster.groups.get(groupId, nowMs) }
+    : { errorCode: ErrorCode.NOT_COORDINATOR };
+}
+
+/** Like `findGroup`, for a request from a member of a classic group. Has `group` on success. */
+export function findClassicGroup(
+  context: RequestContext,
+  groupId: string,
+): { errorCode: number; group?: ClassicGroup } {
+  const { errorCode, group } = findGroup(context, groupId);
+  if (group?.type === "classic") return { errorCode, group };
+  return { errorCode: errorCode || ErrorCode.UNKNOWN_MEMBER_ID };
+}
+
+/**
+ * Waits until a classic group has produced a response, or has moved to another coordinator.
+ *
+ * @param adapt Adapts the group's response to the version of the request.
+ */
+export function awaitResponse<Res>(
+  context: RequestContext<never, Res>,
+  groupId: string,
+  deferred: Deferred<Res>,
+  createError: (errorCode: number) => Res,
+  adapt: (response: Res) => Res = (response) => response,
+): Res | null {
+  const retry = (): Res | null => {
+    // The lookup applies timeouts, which can produce the response.
+    const { errorCode, group } = findClassicGroup(context, groupId);
+    if (deferred.response) return adapt(deferred.response);
+    return group ? context.wait(retry, group.deadlineMs) : createError(errorCode);
+  };
+  return retry();
+}
+
+/**
+ * Orders the results of OffsetCommit or OffsetDelete as Kafka does, which reports the unknown
+ * partitions before it passes the others to the coordinator.
+ */
+export function groupResults<Topic>(
+  results: readonly { topic: Topic; partitionIndex: number; errorCode: number }[],
+): (Topic & { partitions: { partitionIndex: number; errorCode: number }[] })[] {
+  const isUnknown = ({ errorCode }: { errorCode: number }) =>
+    errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION || errorCode === ErrorCode.UNKNOWN_TOPIC_ID;
+  const ordered = [...results.filter(isUnknown), ...results.filter((r) => !isUnknown(r))];
+  return [...groupBy(ordered, ({ topic }) => JSON.stringify(topic)).values()].map((partitions) => ({
+    ...partitions[0]!.topic,
+    partitions: partitions.map(({ partitionIndex, errorCode }) => ({ partitionIndex, errorCode })),
+  }));
+}
+
+/** Returns the message of GROUP_ID_NOT_FOUND. Pass `expectedType` if the group has another type. */
+export function createNotFoundMessage(groupId: string, expectedType?: Group["type"]): string {
+  const problem = expectedType ? `is not a ${expectedType} group` : "not found";
+  return `Group ${truncate(groupId)} ${problem}.`;
+}
