@@ -41,13 +41,23 @@ describe("the platform's record functions", () => {
     expect(batch).toMatchObject({ block: Uint8Array.of(7), crc: 9, crcValid: false });
   });
 
-  it("reject invalid options", () => {
+  it("reject invalid options", async () => {
+    const [batch] = platform.readBatches(platform.encodePlainBatch({ records }));
     const invalid = [null, "skip", new Map(), { crc32: 1 }, { crc32c: null }, {
       decompressors: [],
     }];
-    for (const options of invalid) {
-      expect(() => platform.readFetchedRecords({ records: null }, 0n, options as never))
-        .toThrow(OptionsError);
+    for (const options of invalid as never[]) {
+      const calls = [
+        () => platform.readBatches(null, options),
+        () => platform.openBatch(batch!, options),
+        () => platform.readFetchedRecords({ records: null }, 0n, options),
+        () => platform.readSegment(new Uint8Array(0), options).next(),
+        () => platform.encodeBatch({ records }, options),
+        () => platform.encodePlainBatch({ records }, options),
+      ];
+      for (const call of calls) {
+        await expect(Promise.resolve().then<unknown>(call)).rejects.toThrow(OptionsError);
+      }
     }
   });
 });

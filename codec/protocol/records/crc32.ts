@@ -1,5 +1,8 @@
 // CRC-32 (gzip and legacy message sets) and CRC-32C (record batches), computed with the
-// slicing-by-16 algorithm.
+// slicing-by-16 algorithm, or slicing-by-8 for short inputs.
+
+/** A `DataView` loads words faster, but creating it takes as long as a few hundred bytes do. */
+const MIN_VIEW_SIZE = 512;
 
 let crc32Table: Int32Array | undefined;
 let crc32cTable: Int32Array | undefined;
@@ -44,16 +47,22 @@ function buildTable(polynomial: number): Int32Array {
 }
 
 function update(t: Int32Array, crc: number, bytes: Uint8Array, start: number, end: number): number {
-  // Loading words through a DataView is faster than assembling them from bytes.
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let state = ~crc;
   let i = start;
-  for (const last = end - 16; i <= last; i += 16) {
-    const a = view.getInt32(i, true) ^ state;
-    const b = view.getInt32(i + 4, true);
-    const c = view.getInt32(i + 8, true);
-    const d = view.getInt32(i + 12, true);
-    state = lookUp(t, 3_072, a) ^ lookUp(t, 2_048, b) ^ lookUp(t, 1_024, c) ^ lookUp(t, 0, d);
+  if (end - start >= MIN_VIEW_SIZE) {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    for (const last = end - 16; i <= last; i += 16) {
+      const a = view.getInt32(i, true) ^ state;
+      const b = view.getInt32(i + 4, true);
+      const c = view.getInt32(i + 8, true);
+      const d = view.getInt32(i + 12, true);
+      state = lookUp(t, 3_072, a) ^ lookUp(t, 2_048, b) ^ lookUp(t, 1_024, c) ^ lookUp(t, 0, d);
+    }
+  }
+  for (const last = end - 8; i <= last; i += 8) {
+    state ^= bytes[i]! | bytes[i + 1]! << 8 | bytes[i + 2]! << 16 | bytes[i + 3]! << 24;
+    state = lookUp(t, 1_024, state) ^ t[768 + bytes[i + 4]!]! ^ t[512 + bytes[i + 5]!]! ^
+      t[256 + bytes[i + 6]!]! ^ t[bytes[i + 7]!]!;
   }
   for (; i < end; i++) state = (state >>> 8) ^ t[(state ^ bytes[i]!) & 255]!;
   return ~state >>> 0;

@@ -1,4 +1,3 @@
-import { aFunction, type Checks, validateOptions } from "../options/validate.ts";
 import { type Bytes, EncodeError, isBytes, runEncode, type Writer } from "../wire/mod.ts";
 import { byteCount } from "../wire/writer.ts";
 import type { BatchInit, Codec, Compress } from "./batch.ts";
@@ -6,7 +5,7 @@ import { compressGzip } from "./compression/gzip.ts";
 import { compressLz4 } from "./compression/lz4.ts";
 import { compressSnappy } from "./compression/snappy.ts";
 import { V2_HEADER_SIZE } from "./layout.ts";
-import { codecFunctions, type EncodeBatchOptions } from "./options.ts";
+import { checkEncodeOptions, type EncodeBatchOptions } from "./options.ts";
 import { fieldError, finishBatch, writeBatch } from "./write_batch.ts";
 import { writeMessageSet, writeWrapper } from "./write_legacy.ts";
 
@@ -15,8 +14,6 @@ const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
   snappy: compressSnappy,
   lz4: compressLz4,
 };
-
-const CHECKS: Checks<EncodeBatchOptions> = { compressors: codecFunctions, crc32c: aFunction };
 
 /**
  * Encodes a record batch or, for magic 0 and 1, a legacy message set.
@@ -35,12 +32,19 @@ const CHECKS: Checks<EncodeBatchOptions> = { compressors: codecFunctions, crc32c
  * ```
  */
 export async function encodeBatch(init: BatchInit, options?: EncodeBatchOptions): Promise<Bytes> {
-  if (options !== undefined) validateOptions(options, CHECKS);
+  return await writeAndCompress(init, checkEncodeOptions(options));
+}
+
+/** Like {@linkcode encodeBatch}, for callers that have already validated the options. */
+export async function writeAndCompress(
+  init: BatchInit,
+  options: EncodeBatchOptions,
+): Promise<Bytes> {
   const plain = encodeUncompressed(init);
   const { codec = "none", magic = 2, records } = init;
   if (codec === "none" || magic === 2 && records.length === 0) return finish(plain, init, options);
 
-  const compress = options?.compressors?.[codec] ?? BUILT_IN[codec];
+  const compress = options.compressors?.[codec] ?? BUILT_IN[codec];
   if (compress === undefined) {
     const problem = `no compressor for "${codec}". Pass one in the \`compressors\` option.`;
     throw new EncodeError("Batch", ["codec"], problem);
@@ -54,7 +58,7 @@ export async function encodeBatch(init: BatchInit, options?: EncodeBatchOptions)
   const batch = new Uint8Array(V2_HEADER_SIZE + block.length);
   batch.set(plain.subarray(0, V2_HEADER_SIZE));
   batch.set(block, V2_HEADER_SIZE);
-  return finishBatch(batch, options?.crc32c);
+  return finishBatch(batch, options.crc32c);
 }
 
 /**
@@ -68,7 +72,11 @@ export function encodePlainBatch(
   init: BatchInit,
   options?: Pick<EncodeBatchOptions, "crc32c">,
 ): Bytes {
-  if (options !== undefined) validateOptions(options, CHECKS);
+  return writePlainBatch(init, checkEncodeOptions(options));
+}
+
+/** Like {@linkcode encodePlainBatch}, for callers that have already validated the options. */
+export function writePlainBatch(init: BatchInit, options: EncodeBatchOptions): Bytes {
   const plain = encodeUncompressed(init);
   if ((init.codec ?? "none") === "none") return finish(plain, init, options);
   throw new EncodeError(
@@ -90,8 +98,8 @@ function encodeUncompressed(init: BatchInit): Bytes {
 }
 
 /** Adds the length and checksum of magic 2. The messages of a legacy set have theirs already. */
-function finish(plain: Bytes, init: BatchInit, options: EncodeBatchOptions | undefined): Bytes {
-  return (init.magic ?? 2) === 2 ? finishBatch(plain, options?.crc32c) : plain;
+function finish(plain: Bytes, init: BatchInit, options: EncodeBatchOptions): Bytes {
+  return (init.magic ?? 2) === 2 ? finishBatch(plain, options.crc32c) : plain;
 }
 
 function encode(init: BatchInit, write: (w: Writer, init: BatchInit) => void): Bytes {

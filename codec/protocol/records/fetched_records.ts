@@ -67,30 +67,73 @@ export function readFetchedRecords(
   const checked = checkBatchOptions(options);
   const fetched = {
     nextOffset: fetchOffset,
-    async *[Symbol.asyncIterator]() {
-      const batches = new BatchReader(partition.records ?? new Uint8Array(0), checked);
-      const aborted = new AbortedTransactions(partition.abortedTransactions);
-      for (const batch of batches) {
-        const isAborted = aborted.includes(batch);
-        if (batch.isControl) {
-          // Compaction can leave a control batch empty.
-          const [marker] = isAborted ? await decompressAndRead(batch, checked) : [];
-          if (marker && readControlType(marker) === ABORT_TYPE) aborted.end(batch.producerId);
-        } else if (!isAborted && batch.lastOffset >= fetched.nextOffset) {
-          for (const record of await decompressAndRead(batch, checked)) {
-            if (record.offset < fetched.nextOffset) continue;
-            fetched.nextOffset = record.offset + 1n;
-            yield record;
-          }
-        }
-        if (batch.lastOffset >= fetched.nextOffset) fetched.nextOffset = batch.lastOffset + 1n;
-      }
-      if (batches.partial > 0 && batches.partial === partition.records?.length) {
-        throw noProgressError(batches.partial);
-      }
-    },
+    [Symbol.asyncIterator]: (): AsyncIterator<LogRecord> =>
+      iterateRecords(openBatches(partition, fetched, checked), fetched),
   };
   return fetched;
+}
+
+/** The offset of the next record to return, which all iterations of a partition share. */
+interface Position {
+  nextOffset: bigint;
+}
+
+/** Yields the records of each batch that is not skipped, and then moves `position` past it. */
+async function* openBatches(
+  partition: FetchedPartition,
+  position: Position,
+  options: OpenBatchOptions,
+): AsyncGenerator<readonly LogRecord[], undefined> {
+  const batches = new BatchReader(partition.records, options);
+  const aborted = new AbortedTransactions(partition.abortedTransactions);
+  for (const batch of batches) {
+    const isAborted = aborted.includes(batch);
+    if (batch.isControl) {
+      // Compaction can leave a control batch empty.
+      const [marker] = isAborted ? await decompressAndRead(batch, options) : [];
+      if (marker && readControlType(marker) === ABORT_TYPE) aborted.end(batch.producerId);
+    } else if (!isAborted && batch.lastOffset >= position.nextOffset) {
+      yield decompressAndRead(batch, options);
+    }
+    if (batch.lastOffset >= position.nextOffset) position.nextOffset = batch.lastOffset + 1n;
+  }
+  if (batches.partial > 0 && batches.partial === partition.records?.length) {
+    throw noProgressError(batches.partial);
+  }
+}
+
+/**
+ * Returns the records of `batches` from `position` on. It is not a generator, because an
+ * asynchronous `yield` takes longer than decoding the record.
+ */
+function iterateRecords(
+  batches: AsyncIterator<readonly LogRecord[], undefined>,
+  position: Position,
+): AsyncIterator<LogRecord, undefined> {
+  let records: readonly LogRecord[] = [];
+  let index = 0;
+  /** Concurrent calls of `next` wait for the same batch, or they would skip one. */
+  let opening: Promise<boolean> | undefined;
+  const openNext = () =>
+    batches.next().then((batch) => {
+      opening = undefined;
+      records = batch.value ?? [];
+      index = 0;
+      return !batch.done;
+    });
+  return {
+    async next() {
+      do {
+        while (index < records.length) {
+          const record = records[index++]!;
+          if (record.offset < position.nextOffset) continue;
+          position.nextOffset = record.offset + 1n;
+          return { done: false, value: record };
+        }
+      } while (await (opening ??= openNext()));
+      return { done: true, value: undefined };
+    },
+  };
 }
 
 /** Tracks which producers are inside an aborted transaction as the batches pass in order. */

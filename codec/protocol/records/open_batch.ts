@@ -40,17 +40,19 @@ export async function openBatch(
   batch: Batch,
   options?: OpenBatchOptions,
 ): Promise<readonly LogRecord[]> {
-  const checked = checkBatchOptions(options);
-  if (batch.codec === "none") return decodeRecords(batch, batch.bytes, checked);
-  return await decompressAndRead(batch, checked);
+  return await decompressAndRead(batch, checkBatchOptions(options));
 }
 
-/** Like {@linkcode openBatch}, for callers that have already validated the options. */
-export async function decompressAndRead(
+/**
+ * Like {@linkcode openBatch}, for callers that have already validated the options. An uncompressed
+ * batch is read synchronously, because promises are a large part of the cost of a small batch.
+ */
+export function decompressAndRead(
   batch: Batch,
   options: OpenBatchOptions,
-): Promise<readonly LogRecord[]> {
-  return decodeRecords(batch, await decompressBatch(batch, options), options);
+): readonly LogRecord[] | Promise<readonly LogRecord[]> {
+  if (batch.codec === "none") return decodeRecords(batch, batch.bytes, options);
+  return decompressBatch(batch, options).then((bytes) => decodeRecords(batch, bytes, options));
 }
 
 /** Returns the input for `decodeRecords`: the decompressed block, or else the whole batch. */

@@ -72,3 +72,10 @@ export function checkBatchOptions(options: OpenBatchOptions | undefined): OpenBa
   validateOptions(options, CHECKS);
   return options;
 }
+
+/** Like {@linkcode checkBatchOptions}, for encoding. */
+export function checkEncodeOptions(options: EncodeBatchOptions | undefined): EncodeBatchOptions {
+  if (options === undefined) return {};
+  validateOptions(options, { compressors: codecFunctions, crc32c: aFunction });
+  return options;
+}

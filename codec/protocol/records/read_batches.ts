@@ -49,26 +49,24 @@ export function readBatches(
   records: Uint8Array | null,
   options?: Pick<OpenBatchOptions, "crc" | "crc32c">,
 ): Iterable<Batch> & { readonly partial: number } {
-  return new BatchReader(records ?? new Uint8Array(0), checkBatchOptions(options));
+  return new BatchReader(records, checkBatchOptions(options));
 }
 
 /** Iterates over batches. Each iteration starts at the beginning. */
 export class BatchReader implements Iterable<Batch> {
   /** The size of the incomplete last batch, or 0. It is set when an iteration finishes. */
   partial: number = 0;
-  readonly #bytes: Uint8Array;
   readonly #view: DataView;
   readonly #options: ChecksumOptions;
 
-  constructor(records: Uint8Array, options: ChecksumOptions) {
-    this.#view = toDataView(records);
-    this.#bytes = new Uint8Array(records.buffer, records.byteOffset, records.byteLength);
+  constructor(records: Uint8Array | null, options: ChecksumOptions) {
+    this.#view = toDataView(records ?? new Uint8Array(0));
     this.#options = options;
   }
 
   *[Symbol.iterator](): Generator<Batch, void, undefined> {
     this.partial = 0;
-    const end = this.#bytes.length;
+    const { buffer, byteOffset, byteLength: end } = this.#view;
     for (let offset = 0; offset < end;) {
       const size = readBatchSize(this.#view, offset);
       if (size === 0) return;
@@ -76,7 +74,7 @@ export class BatchReader implements Iterable<Batch> {
         this.partial = end - offset;
         return;
       }
-      yield parseBatch(this.#bytes.subarray(offset, offset + size), offset, this.#options);
+      yield parseBatch(new Uint8Array(buffer, byteOffset + offset, size), offset, this.#options);
       offset += size;
     }
   }

@@ -62,7 +62,7 @@ export function decodeRecords(
       return isCompressed ? readMessageSet(r, batch, options) : [readMessage(r, 0, batch)];
     }
     r.position = isCompressed ? 0 : V2_HEADER_SIZE;
-    return readV2Records(r, batch, replaceInvalidUtf8);
+    return new RecordReader(r, batch, replaceInvalidUtf8).readRecords();
   };
   try {
     return runDecode("Batch", 0, 0, read, bytes, 0, { limits });
@@ -75,40 +75,112 @@ export function decodeRecords(
   }
 }
 
-function readV2Records(r: Reader, batch: Batch, replace: boolean): readonly LogRecord[] {
-  r.at("records");
-  const start = r.position;
-  const count = batch.count!;
-  if (count * MIN_RECORD_SIZE > r.end - start) {
-    throw createLengthError(r, start, count, "array", MIN_RECORD_SIZE);
-  }
-  const records = allocateList<LogRecord>(r, count, RECORD_COST);
-  for (let i = 0; i < count; i++) records[i] = readRecord(r, i, batch, replace);
-  return records;
-}
+/** Reads the records of one batch of magic 2. */
+class RecordReader {
+  readonly #r: Reader;
+  readonly #batch: Batch;
+  readonly #replaceInvalidUtf8: boolean;
+  // Views are the main cost of a record, and `subarray` takes twice as long as using these.
+  readonly #buffer: ArrayBufferLike;
+  readonly #byteOffset: number;
 
-function readRecord(r: Reader, i: number, batch: Batch, replace: boolean): LogRecord {
-  r.down(i);
-  const start = r.position;
-  const length = readVarint(r);
-  const end = r.position + length;
-  if (length < 0 || end > r.end) throw createLengthError(r, start, length, "record");
-  r.take(1, "attributes");
-  const timestampDelta = readVarlong(r);
-  const offsetDelta = readVarint(r);
-  const record: MutableRecord = {
-    offset: batch.baseOffset + BigInt(offsetDelta),
-    timestamp: batch.baseTimestamp + timestampDelta,
-    // Sequence numbers wrap from 2^31 - 1 to 0.
-    sequence: batch.baseSequence < 0 ? -1 : (batch.baseSequence + offsetDelta) & 0x7fffffff,
-    key: readVarBytes(r, "key"),
-    value: readVarBytes(r, "value"),
-    headers: readHeaders(r, replace),
-  };
-  if (batch.timestampType === "logAppend") setAppendTime(r, record, batch.maxTimestamp);
-  r.up();
-  if (r.position === end) return record;
-  throw r.error("corrupt", start, `${length} bytes`, `${length + r.position - end}`);
+  constructor(r: Reader, batch: Batch, replaceInvalidUtf8: boolean) {
+    this.#r = r;
+    this.#batch = batch;
+    this.#replaceInvalidUtf8 = replaceInvalidUtf8;
+    this.#buffer = r.view.buffer;
+    this.#byteOffset = r.view.byteOffset;
+  }
+
+  readRecords(): readonly LogRecord[] {
+    const r = this.#r;
+    r.at("records");
+    const start = r.position;
+    const count = this.#batch.count!;
+    if (count * MIN_RECORD_SIZE > r.end - start) {
+      throw createLengthError(r, start, count, "array", MIN_RECORD_SIZE);
+    }
+    const records = allocateList<LogRecord>(r, count, RECORD_COST);
+    for (let i = 0; i < count; i++) records[i] = this.#readRecord(i);
+    return records;
+  }
+
+  #readRecord(i: number): LogRecord {
+    const r = this.#r;
+    const batch = this.#batch;
+    r.down(i);
+    const start = r.position;
+    const length = readVarint(r);
+    const end = r.position + length;
+    if (length < 0 || end > r.end) throw createLengthError(r, start, length, "record");
+    r.take(1, "attributes");
+    const timestampDelta = readVarlong(r);
+    const offsetDelta = readVarint(r);
+    const record: MutableRecord = {
+      offset: batch.baseOffset + BigInt(offsetDelta),
+      timestamp: batch.baseTimestamp + timestampDelta,
+      // Sequence numbers wrap from 2^31 - 1 to 0.
+      sequence: batch.baseSequence < 0 ? -1 : (batch.baseSequence + offsetDelta) & 0x7fffffff,
+      key: this.#readBytes("key"),
+      value: this.#readBytes("value"),
+      headers: this.#readHeaders(),
+    };
+    if (batch.timestampType === "logAppend") setAppendTime(r, record, batch.maxTimestamp);
+    r.up();
+    if (r.position === end) return record;
+    throw r.error("corrupt", start, `${length} bytes`, `${length + r.position - end}`);
+  }
+
+  #readBytes(key: string): Uint8Array | null {
+    const r = this.#r;
+    r.at(key);
+    const start = r.position;
+    const n = readVarint(r);
+    if (n === -1) return null;
+    if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, "bytes");
+    if (n === 0) return emptyBytes(r);
+    r.charge(VIEW_COST, 0);
+    return new Uint8Array(this.#buffer, this.#byteOffset + r.take(n, "bytes"), n);
+  }
+
+  #readHeaders(): readonly RecordHeader[] {
+    const r = this.#r;
+    r.at("headers");
+    const start = r.position;
+    const n = readVarint(r);
+    if (n < 0 || n * MIN_HEADER_SIZE > r.end - r.position) {
+      throw createLengthError(r, start, n, "array", MIN_HEADER_SIZE);
+    }
+    const headers = allocateList<RecordHeader>(r, n, HEADER_COST);
+    for (let i = 0; i < n; i++) headers[i] = this.#readHeader(i);
+    return headers;
+  }
+
+  #readHeader(i: number): RecordHeader {
+    const r = this.#r;
+    r.down(i);
+    r.at("key");
+    const start = r.position;
+    const n = readVarint(r);
+    if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, "string");
+    if (n > 0) r.charge(STRING_COST + n, 0);
+    const at = r.take(n, "string");
+    const key = decodeCachedText(r, at, n);
+    if (key === undefined && !this.#replaceInvalidUtf8) {
+      const problem = "the key is not UTF-8. Set replaceInvalidUtf8 to read it";
+      throw fieldError(r, "invalid-utf8", at, problem);
+    }
+    const value = this.#readBytes("value");
+    r.up();
+    if (key !== undefined) return { key, value };
+    r.charge(REPLACED_KEY_COST, 0);
+    const rawKey = r.bytes.subarray(at, at + n);
+    return {
+      key: new TextDecoder("utf-8", { ignoreBOM: true }).decode(rawKey.slice()),
+      value,
+      rawKey,
+    };
+  }
 }
 
 /** Replaces a record's timestamp, and keeps the stored one so that it can be encoded again. */
@@ -117,59 +189,6 @@ function setAppendTime(r: Reader, record: MutableRecord, appendTime: bigint): vo
   r.charge(CREATE_TIMESTAMP_COST, 0);
   record.createTimestamp = record.timestamp;
   record.timestamp = appendTime;
-}
-
-function readVarBytes(r: Reader, key: string): Uint8Array | null {
-  r.at(key);
-  const start = r.position;
-  const n = readVarint(r);
-  if (n === -1) return null;
-  if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, "bytes");
-  if (n === 0) return emptyBytes(r);
-  r.charge(VIEW_COST, 0);
-  const at = r.take(n, "bytes");
-  return r.bytes.subarray(at, at + n);
-}
-
-function readHeaders(r: Reader, replace: boolean): readonly RecordHeader[] {
-  r.at("headers");
-  const start = r.position;
-  const n = readVarint(r);
-  if (n < 0 || n * MIN_HEADER_SIZE > r.end - r.position) {
-    throw createLengthError(r, start, n, "array", MIN_HEADER_SIZE);
-  }
-  const headers = allocateList<RecordHeader>(r, n, HEADER_COST);
-  for (let i = 0; i < n; i++) headers[i] = readHeader(r, i, replace);
-  return headers;
-}
-
-function readHeader(r: Reader, i: number, replace: boolean): RecordHeader {
-  r.down(i);
-  r.at("key");
-  const start = r.position;
-  const n = readVarint(r);
-  if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, "string");
-  if (n > 0) r.charge(STRING_COST + n, 0);
-  const at = r.take(n, "string");
-  const key = decodeCachedText(r, at, n);
-  if (key === undefined && !replace) {
-    throw fieldError(
-      r,
-      "invalid-utf8",
-      at,
-      "the key is not UTF-8. Set replaceInvalidUtf8 to read it",
-    );
-  }
-  const value = readVarBytes(r, "value");
-  r.up();
-  if (key !== undefined) return { key, value };
-  r.charge(REPLACED_KEY_COST, 0);
-  const rawKey = r.bytes.subarray(at, at + n);
-  return {
-    key: new TextDecoder("utf-8", { ignoreBOM: true }).decode(rawKey.slice()),
-    value,
-    rawKey,
-  };
 }
 
 type MutableRecord = { -readonly [K in keyof LogRecord]: LogRecord[K] };

@@ -4,17 +4,37 @@ import { type Reader, readUvarint, type Writer, writeUvarint } from "../wire/mod
 
 /** Reads an int32 of at most 5 bytes. Non-minimal encodings are accepted. */
 export function readVarint(r: Reader): number {
-  const n = readUvarint(r);
+  const short = readShortUvarint(r);
+  const n = short < 0 ? readUvarint(r) : short;
   return n >>> 1 ^ -(n & 1);
 }
 
 /** Reads an int64 of at most 10 bytes. Non-minimal encodings are accepted. */
 export function readVarlong(r: Reader): bigint {
+  const n = readShortUvarint(r);
+  return n < 0 ? readLongVarlong(r) : BigInt(n >>> 1 ^ -(n & 1));
+}
+
+/** Reads a varint of one or two bytes, as most in a record are. Otherwise it only returns -1. */
+function readShortUvarint(r: Reader): number {
+  const first = r.bytes[r.position]!; // `undefined` past the end, which fails the comparison.
+  if (first < 128) {
+    r.position++;
+    return first;
+  }
+  const second = r.bytes[r.position + 1]!;
+  if (!(second < 128)) return -1;
+  r.position += 2;
+  return first & 127 | second << 7;
+}
+
+function readLongVarlong(r: Reader): bigint {
   const start = r.position;
   let value = 0;
-  for (let i = 0; i < 7; i++) { // The first 49 bits fit in a number, which is faster than a bigint.
+  // The first 49 bits fit in a number, which is faster than a bigint.
+  for (let i = 0, scale = 1; i < 7; i++, scale *= 128) {
     const byte = readByte(r, start, i);
-    value += (byte & 127) * 2 ** (7 * i);
+    value += (byte & 127) * scale;
     if (byte > 127) continue;
     return i < 4 ? BigInt(value >>> 1 ^ -(value & 1)) : unzigzag(BigInt(value));
   }

@@ -1,6 +1,6 @@
 // Writes record batches of magic 2.
 
-import { append, byteCount } from "../wire/writer.ts";
+import { byteCount, isWellFormed } from "../wire/writer.ts";
 import {
   EMPTY,
   EncodeError,
@@ -40,15 +40,18 @@ export function writeBatch(w: Writer, init: BatchInit): void {
   w.bytes[w.reserve(1)] = 2;
   w.reserve(4); // crc
   putInt16(w, w.reserve(2), "attributes", encodeAttributes(w, init, resolved));
-  writeInt32(w, "lastOffset", getLastOffsetDelta(w, init, resolved));
+  const lastOffsetDelta = getLastOffsetDelta(w, init, resolved);
+  writeInt32(w, "lastOffset", lastOffsetDelta);
   writeInt64(w, deleteHorizonMs === null ? "baseTimestamp" : "deleteHorizonMs", baseTimestamp);
   writeInt64(w, "maxTimestamp", getMaxTimestamp(init, resolved));
   writeInt64(w, "producerId", producerId);
   writeInt16(w, "producerEpoch", producerEpoch);
   writeInt32(w, "baseSequence", baseSequence);
   writeInt32(w, "records", resolved.length);
+  const hasGaps = lastOffsetDelta >= resolved.length; // Converting a bigint to a number is slow.
   for (let i = 0; i < resolved.length; i++) {
-    writeRecord(w, i, resolved[i]!, baseOffset, baseTimestamp);
+    const entry = resolved[i]!;
+    writeRecord(w, i, entry, hasGaps ? Number(entry.offset - baseOffset) : i, baseTimestamp);
   }
 }
 
@@ -99,12 +102,12 @@ function writeRecord(
   w: Writer,
   i: number,
   entry: ResolvedRecord,
-  baseOffset: bigint,
+  offsetDelta: number,
   baseTimestamp: bigint,
 ): void {
   w.at("records");
   w.down(i);
-  const { createTimestamp, offset, key, value, headers } = entry;
+  const { createTimestamp, key, value, headers } = entry;
   const width = sizeOfVarint((key?.length ?? 0) + (value?.length ?? 0));
   const start = w.reserve(width);
   w.bytes[w.reserve(1)] = 0;
@@ -114,7 +117,7 @@ function writeRecord(
     throw fieldError(w, "the difference from baseTimestamp does not fit in an int64");
   }
   writeVarlong(w, delta);
-  writeVarint(w, Number(offset - baseOffset));
+  writeVarint(w, offsetDelta);
   writeVarBytes(w, "key", key);
   writeVarBytes(w, "value", value);
   writeHeaders(w, headers);
@@ -134,20 +137,34 @@ function writeHeader(w: Writer, i: number, header: RecordHeader): void {
   w.enterStruct(i, header);
   const { key, value } = header;
   w.at("key");
-  if (typeof key !== "string" || /\p{Surrogate}/u.test(key)) throw w.typeError("string", key);
-  writeVarBytes(w, "key", (utf8 ??= new TextEncoder()).encode(key));
+  if (typeof key !== "string") throw w.typeError("string", key);
+  if (!tryWriteAscii(w, key)) {
+    if (!isWellFormed(key)) throw w.typeError("string", key);
+    writeVarBytes(w, "key", (utf8 ??= new TextEncoder()).encode(key));
+  }
   writeVarBytes(w, "value", value);
   w.up();
 }
 
 let utf8: TextEncoder | undefined;
 
+/** Writes a string and its length if it is ASCII, which is many times faster than `TextEncoder`. */
+function tryWriteAscii(w: Writer, text: string): boolean {
+  const start = w.position;
+  writeVarint(w, text.length);
+  const at = w.reserve(text.length);
+  let bits = 0;
+  for (let i = 0; i < text.length; i++) bits |= w.bytes[at + i] = text.charCodeAt(i);
+  if (bits > 127) w.position = start;
+  return bits <= 127;
+}
+
 function writeVarBytes(w: Writer, key: string, x: Uint8Array | null): void {
   if (x === null) return writeVarint(w, -1);
-  checkLength(w, key, x);
-  if (!isBytes(x)) throw w.typeError("Uint8Array or null", x);
-  writeVarint(w, byteCount(x));
-  append(w, x);
+  if (!isBytes(x)) throw w.typeErrorAt(key, "Uint8Array or null", x);
+  const n = checkLength(w, key, x);
+  writeVarint(w, n);
+  w.bytes.set(x, w.reserve(n));
 }
 
 /** Returns the size of `n` as a varint. */
@@ -187,16 +204,18 @@ export function resolveRecords(
   w.at("records");
   if (!Array.isArray(records)) throw w.typeError("array", records);
   let next = baseOffset;
-  return Array.from<RecordInit, ResolvedRecord>(records, (record, i) => {
-    const entry = resolveRecord(w, i, record, next, init.timestampType === "logAppend");
+  const resolved: ResolvedRecord[] = [];
+  for (let i = 0; i < records.length; i++) {
+    const entry = resolveRecord(w, i, records[i], next, init.timestampType === "logAppend");
     if (entry.offset < (i === 0 ? minOffset : next)) {
       w.down(i);
       w.at("offset");
       throw fieldError(w, i === 0 ? "the offset is below baseOffset" : "offsets must increase");
     }
     next = entry.offset + 1n;
-    return entry;
-  });
+    resolved.push(entry);
+  }
+  return resolved;
 }
 
 function resolveRecord(
@@ -221,12 +240,12 @@ export function fieldError(w: Writer, problem: string): EncodeError {
   return new EncodeError("Batch", [...w.path], problem);
 }
 
-/** Throws if `x` is a subclass of `Uint8Array` whose `length` is not the number of its bytes. */
-export function checkLength(w: Writer, key: Key, x: Uint8Array | null): void {
+/** Returns the length of `x`. Throws if it is a subclass that reports a different one. */
+export function checkLength(w: Writer, key: Key, x: Uint8Array): number {
   w.at(key);
-  if (isBytes(x) && x.length !== byteCount(x)) {
-    throw fieldError(w, "the Uint8Array misreports its length");
-  }
+  const { length } = x;
+  if (length !== byteCount(x)) throw fieldError(w, "the Uint8Array misreports its length");
+  return length;
 }
 
 /** Throws unless `x` is a bigint in the int64 range. */

@@ -1,6 +1,6 @@
 // Writes legacy message sets (magic 0 and 1).
 
-import { CLASSIC, writeInt64, writeNullableBytes, type Writer } from "../wire/mod.ts";
+import { CLASSIC, isBytes, writeInt64, writeNullableBytes, type Writer } from "../wire/mod.ts";
 import type { BatchInit } from "./batch.ts";
 import { crc32 } from "./crc32.ts";
 import {
@@ -70,7 +70,7 @@ function writeMessage(
   w.bytes[start + 1] = attributes;
   if (magic === 1) writeInt64(w, "timestamp", entry.timestamp);
   for (const field of ["key", "value"] as const) {
-    checkLength(w, field, entry[field]);
+    if (isBytes(entry[field])) checkLength(w, field, entry[field]);
     writeNullableBytes(w, field, entry[field], CLASSIC);
   }
   w.view.setInt32(sizeAt, w.position - crcAt);

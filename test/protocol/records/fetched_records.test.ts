@@ -119,6 +119,13 @@ describe("readFetchedRecords", () => {
     expect([offsets, fetched.nextOffset]).toEqual([[1n, 2n], 3n]);
   });
 
+  it("returns every record in order to concurrent calls of next()", async () => {
+    const records = concat(batch([0, 1]), batch([2]), batch([3, 4]));
+    const iterator = readFetchedRecords({ records }, 0n)[Symbol.asyncIterator]();
+    const results = await Promise.all(Array.from({ length: 6 }, () => iterator.next()));
+    expect(results.map(({ value }) => value?.offset)).toEqual([0n, 1n, 2n, 3n, 4n, undefined]);
+  });
+
   it("rejects a fetch offset that is not a bigint", () => {
     expect(() => readFetchedRecords({ records: null }, 0 as never)).toThrow("expected a bigint");
   });
