@@ -1,31 +1,24 @@
-// Runs the single-broker programs in docs/examples against docs/examples/fake_broker.ts.
+// Runs the single-broker programs in docs/examples against a fake broker.
 
-import { execFile, spawn } from "node:child_process";
-import { once } from "node:events";
+import { execFile } from "node:child_process";
 import { promisify } from "node:util";
+import { startCluster } from "kafka-wire/testing/node";
 import { describe, expect, it } from "vitest";
 import { findFreeEndpoint } from "./sockets.ts";
-import { DENO_RUN, runExample } from "./run_example.ts";
+import { runExample } from "./run_example.ts";
 
 async function withFakeBroker(test: (address: string) => Promise<void>): Promise<void> {
-  const { port } = await findFreeEndpoint();
-  const args = [...DENO_RUN, "docs/examples/fake_broker.ts", `${port}`, "orders"];
-  const broker = spawn("deno", args, { detached: true, stdio: ["ignore", "pipe", "inherit"] });
-  const exited = once(broker, "exit");
-  try {
-    expect(`${(await once(broker.stdout, "data"))[0]}`).toBe(`Listening on 127.0.0.1:${port}\n`);
-    await test(`127.0.0.1:${port}`);
-  } finally {
-    process.kill(-broker.pid!); // Kills the process group, because npm's `deno` is a wrapper script.
-    await exited;
-  }
+  const kafka = await startCluster({
+    brokers: [{ rack: "r1", pod: "blue", configs: { "log.retention.hours": "72" } }],
+  });
+  await test(kafka.bootstrapServers).finally(() => kafka.close());
 }
 
 describe("the example program", () => {
   it("describe_configs.ts prints a broker's configuration", () =>
     withFakeBroker(async (address) => {
       expect(await runExample("describe_configs.ts", address, "1"))
-        .toBe("log.retention.hours=72\n");
+        .toContain("log.retention.hours=72\n");
     }));
 
   it("list_brokers.ts groups brokers by pod, and port_forward.ts reaches the same cluster", () =>
@@ -58,6 +51,7 @@ describe("the example program", () => {
     "consumer.ts": "HOST:PORT,… TOPIC GROUP",
     "classic_consumer.ts": "HOST:PORT,… TOPIC GROUP",
     "transactional_loop.ts": "HOST:PORT,… INPUT OUTPUT ID",
+    "follow_config.ts": "HOST:PORT,… CLIENT_ID",
     "lag.ts": "HOST:PORT,… GROUP",
     "read_topic.ts": "HOST:PORT,… TOPIC [RULES]",
   };

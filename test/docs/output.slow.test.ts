@@ -1,11 +1,9 @@
 import { execFile } from "node:child_process";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { resolve } from "node:path";
 import { promisify } from "node:util";
-import { FakeBroker, serve } from "kafka-wire/testing";
+import { startCluster } from "kafka-wire/testing/node";
 import { describe, expect, it } from "vitest";
-import { listen } from "../client/dialers/loopback.ts";
 
 const FOLDER = "build/readme";
 const run = promisify(execFile);
@@ -41,21 +39,12 @@ describe("the README", () => {
   }
 
   it("shows the output of the example that calls a redirected broker", async () => {
-    const broker = new FakeBroker({ host: "kafka", port: 9092 });
-    const server = createServer((socket) => {
-      const peer = serve(broker.accept(), {
-        send: (bytes) => void socket.write(bytes),
-        close: () => void socket.end(),
-        fail: () => void socket.destroy(),
-      });
-      socket.on("data", (bytes) => void peer.receive(bytes));
-      socket.on("error", () => {}).on("close", () => peer.closed());
-    });
+    const kafka = await startCluster({ brokers: [{ advertised: { host: "kafka", port: 9092 } }] });
     try {
       const { code, output } = findExample("Call a broker");
-      expect(await runExample(code.replace("19092", `${await listen(server)}`))).toBe(output);
+      expect(await runExample(code.replace("19092", `${kafka.broker(1).port}`))).toBe(output);
     } finally {
-      server.close();
+      await kafka.close();
     }
   });
 

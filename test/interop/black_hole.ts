@@ -4,20 +4,26 @@ import { connect, type Socket } from "node:net";
 
 /** A loopback connection attempt that takes this long is assumed to hang. */
 const HANG_MS = 300;
-const LISTENER = `require("net").createServer().listen({ port: 0, host: "127.0.0.1", backlog: 1 },
+const LISTENER = `require("net").createServer().listen(
+  { host: process.argv[1], port: Number(process.argv[2]), backlog: 1 },
   function () { console.log(this.address().port) })`;
 
 /**
  * Opens a local port on which TCP handshakes hang, as if a firewall dropped the packets. It
  * suspends a listening process and then fills that process's accept queue.
  */
-export async function openBlackHole(): Promise<{ port: number; close(): Promise<void> }> {
-  const child = spawn(process.execPath, ["-e", LISTENER], { stdio: ["ignore", "pipe", "inherit"] });
+export async function openBlackHole(
+  host = "127.0.0.1",
+  requestedPort = 0,
+): Promise<{ port: number; close(): Promise<void> }> {
+  const child = spawn(process.execPath, ["-e", LISTENER, host, `${requestedPort}`], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   const [line] = await once(child.stdout, "data");
   const port = Number(String(line));
   child.kill("SIGSTOP");
   const sockets: Socket[] = [];
-  do sockets.push(connect(port, "127.0.0.1")); while (await waitForConnect(sockets.at(-1)!));
+  do sockets.push(connect(port, host)); while (await waitForConnect(sockets.at(-1)!));
   return {
     port,
     async close() {

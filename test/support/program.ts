@@ -4,7 +4,8 @@ import { createInterface } from "node:readline";
 import { DENO_RUN } from "../docs/run_example.ts";
 
 /** The `deno` on the path is a wrapper script, which would hide the exit code after a signal. */
-const DENO = execFileSync("deno", ["eval", "console.log(Deno.execPath())"]).toString().trim();
+export const DENO: string = execFileSync("deno", ["eval", "console.log(Deno.execPath())"])
+  .toString().trim();
 
 /** A child process that runs alongside a test. */
 export class Program {

@@ -1,0 +1,55 @@
+// Runs the commands of docs/guide/proposals.md, and compares their output with the guide's.
+
+import { readFileSync } from "node:fs";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { openBlackHole } from "../interop/black_hole.ts";
+import { eventually } from "../interop/eventually.ts";
+import { DENO, Program } from "../support/program.ts";
+
+/** Stands in for the guide's address that drops packets, which not every network does. */
+const BLACK_HOLE_HOST = "127.0.0.2";
+
+const walks = readFileSync("docs/guide/proposals.md", "utf8").split("\n## ").slice(1);
+
+function startCommand(command: string): Program {
+  const script = command
+    .replace(/^kafka-wire/, "npx deno run -A codec/tools/cli/main.ts")
+    .replace(/^npx deno/, `exec 2>&1 "${DENO}"`);
+  const program = new Program("bash", ["-c", script]);
+  onTestFinished(() => program.kill("SIGKILL"));
+  return program;
+}
+
+/** Matches the end of the output. An ellipsis stands for any text. */
+function toPattern(text: string): RegExp {
+  const parts = text.split(/ *…/).map((part) => part.replace(/[^\w\s]/g, "\\$&"));
+  return new RegExp(`(^|\n)${parts.join(".*")}$`, "s");
+}
+
+describe("the proposals guide", () => {
+  it("has four walks", () => expect(walks).toHaveLength(4));
+
+  for (const walk of walks) {
+    it(`shows the output of "${walk.split("\n")[0]}"`, async () => {
+      const [serve, ...blocks] = walk.replaceAll("192.0.2.1", BLACK_HOLE_HOST)
+        .matchAll(/```(sh|text)\n(.*?)\n```/gs);
+      const { lines } = startCommand(`${serve![2]} --port 0`);
+      const ports = await eventually(() => lines[0]!.match(/(?<=:)\d+/g)!.map(Number));
+      if (serve![2]!.includes(BLACK_HOLE_HOST)) {
+        onTestFinished((await openBlackHole(BLACK_HOLE_HOST, ports[0])).close);
+      }
+
+      // Output that follows other output belongs to the command before, which is still running.
+      const programs: Program[] = [];
+      for (const [i, [, language, block]] of blocks.entries()) {
+        const text = block!.replace(/\b909[2-4]\b/g, (port) => `${ports[Number(port) - 9092]}`);
+        if (language === "sh") {
+          programs.push(startCommand(text));
+          continue;
+        }
+        const { lines } = programs.at(blocks[i - 1]![1] === "sh" ? -1 : -2)!;
+        await eventually(() => expect(lines.join("\n")).toMatch(toPattern(text)));
+      }
+    });
+  }
+});

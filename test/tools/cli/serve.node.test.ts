@@ -1,0 +1,114 @@
+import { once } from "node:events";
+import { connect } from "node:net";
+import process from "node:process";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { connectBroker } from "../../../codec/node.ts";
+import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import { startCluster } from "../../../codec/testing/node/mod.ts";
+import { eventually } from "../../interop/eventually.ts";
+import { runCli, systemError } from "./run_cli.ts";
+
+const host = "127.0.0.1";
+
+/** Runs `kafka-wire serve` in this process, on free ports. */
+async function serve(...args: readonly string[]) {
+  const printed = { out: "", err: "" };
+  const result = runCli(["serve", "--port", "0", ...args], {}, {
+    writeOutput: (text) => Promise.resolve(void (printed.out += text)),
+    writeError: (text) => void (printed.err += text),
+  });
+  const stop = async (signal: NodeJS.Signals = "SIGTERM") => {
+    // Only the command's listener is called, because the test runner may have one too.
+    process.listeners(signal).at(-1)?.(signal);
+    return (await result).status;
+  };
+  await eventually(() => expect(printed.err).not.toBe(""));
+  const ports = printed.out.split(",").map((address) => Number(address.split(":")[1]));
+  return { printed, ports, stop };
+}
+
+describe("kafka-wire serve", () => {
+  it("serves its brokers, topics and configs until SIGINT", async () => {
+    const { printed, ports, stop } = await serve(
+      ...["--brokers", "3", "--topic", "orders:6", "--topic", "audit:2:1", "--pod", "blue=2,3"],
+      ...["--config", "num.partitions=4", "--advertised-host", "kafka"],
+    );
+    expect(printed.out).toBe(`${ports.map((port) => `${host}:${port}`).join(",")}\n`);
+    const client = await connectBroker({ host, port: ports[2]! });
+    const names = ["orders", "audit", "new"].map((name) => ({ name }));
+    const { brokers, topics } = await client.call(Metadata, { topics: names });
+    expect(brokers).toMatchObject(
+      [null, "blue", "blue"].map((pod, i) => ({ host: "kafka", port: ports[i], pod })),
+    );
+    expect(topics.map(({ partitions }) => [partitions.length, partitions[0]?.replicaNodes.length]))
+      .toEqual([[6, 3], [2, 1], [4, 1]]);
+
+    expect(await stop("SIGINT")).toBe(0);
+    await client.close();
+    await expect(connectBroker({ host, port: ports[0]! })).rejects.toThrow("CONNECT_REFUSED");
+  });
+
+  it("logs requests and responses, and masks passwords", async () => {
+    const { printed, ports, stop } = await serve("--log", "--user", "alice:top:secret");
+    const sasl = { mechanism: "PLAIN", username: "alice", password: "top:secret" } as const;
+    const client = await connectBroker({ host, port: ports[0]!, tls: false, sasl });
+    await client.call(Metadata, { topics: [{ name: "orders" }] });
+    await client.close();
+    expect(await stop()).toBe(0);
+
+    expect(printed.out).toMatch(/c1 → SaslAuthenticate v\d.*«\d+ bytes»/);
+    expect(printed.out).toMatch(/c1 → Metadata v\d+ .* orders.*\n.* c1 ← Metadata v\d+ .* ms /);
+    expect(printed.out + printed.err).not.toContain("secret");
+  });
+
+  it("prints why it has closed a connection", async () => {
+    const { printed, ports, stop } = await serve();
+    const socket = connect(ports[0]!, host);
+    socket.resume().write("GET / HTTP/1.1\r\n\r\n");
+    await once(socket, "close");
+    await stop();
+    expect(printed.err).toMatch(/\nNode 1 closed the connection from 127.0.0.1:\d+: .*HTTP/);
+  });
+
+  it("uses consecutive ports, and names the one that is busy", async () => {
+    const other = await startCluster();
+    onTestFinished(() => other.close());
+    const { port } = other.broker(1);
+    const { status, err } = await runCli(["serve", "--port", `${port - 1}`, "--brokers", "2"]);
+    expect(status).toBe(1);
+    // Another process may have the first port.
+    expect(
+      [port - 1, port].map((busy) =>
+        `Cannot listen on ${host}:${busy}: the port is already in use. Select another one with --port.\n`
+      ),
+    ).toContain(err);
+  });
+
+  it("stops when the reader of its output has gone", async () => {
+    const writeOutput = () => Promise.reject(systemError("EPIPE"));
+    expect((await runCli(["serve", "--port", "0"], {}, { writeOutput })).status).toBe(0);
+  });
+
+  for (
+    const [args, problem] of [
+      ["--topic orders:0", "Invalid --topic: expected NAME[:PARTITIONS[:REPLICAS]]"],
+      ["--topic orders:10001", "at most 10000 partitions"],
+      ["--port 0 --topic a --topic a", 'Cannot create topic "a": it already exists.'],
+      ["--port 0 --topic a:1:2", "only 1 broker(s) are registered"],
+      ["--port 65535 --brokers 2", "Invalid --port: expected an integer from 0 to 65534"],
+      ["--pod blue=2", "expected broker IDs from 1 to 1"],
+      ["--pod blue=1 --pod green=1", "broker 1 is listed twice"],
+      ["--config num.partitions", "expected NAME=VALUE"],
+      ["--user hunter2", "Invalid --user: expected NAME:PASSWORD. Run"],
+      ["--host 0.0.0.0", "Set --advertised-host"],
+      ["--no-redact", "--no-redact requires --log."],
+      ["orders", "Unexpected argument orders."],
+    ] as const
+  ) {
+    it(`rejects ${args}`, async () => {
+      const { status, err } = await runCli(["serve", ...args.split(" ")]);
+      expect(err).toContain(problem);
+      expect(status).toBe(2);
+    });
+  }
+});
