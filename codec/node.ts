@@ -47,6 +47,8 @@ export type {
 export type { BrokerOptions, ClusterClientOptions } from "./client/promises/platform.ts";
 export { parseRedirector } from "./client/redirect/mod.ts";
 export type { SaslOptions } from "./client/sasl/options.ts";
+export { decompressors } from "./platform/compression.ts";
+export { crc32c } from "./platform/crc32c.ts";
 export {
   encodeBatch,
   encodePlainBatch,

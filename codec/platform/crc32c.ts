@@ -12,8 +12,8 @@ import { KERNEL } from "./crc32c_kernel.ts";
 
 /** The degree of the multiple: how far a byte reaches, and how many bytes remain. */
 const SPAN = 209;
-/** Below this size, the portable function is faster. */
-const MIN_SIZE = 768;
+/** Below this size, the kernel is no faster than the portable function. */
+const MIN_SIZE = 1_024;
 /** The input passes through the kernel's memory in chunks that fit in the CPU's level 1 cache. */
 const CHUNK_SIZE = 16_384;
 
@@ -25,7 +25,10 @@ interface Kernel {
 /** Compiled on first use. It is `null` if that failed. */
 let kernel: Kernel | null | undefined;
 
-/** Returns the CRC-32C of `bytes` as a uint32, with or without WebAssembly. */
+/**
+ * Returns the CRC-32C of `bytes` as a uint32, for the `crc32c` option. Large inputs use WebAssembly
+ * SIMD if the runtime allows it.
+ */
 export function crc32c(bytes: Uint8Array): number {
   if (bytes.length < MIN_SIZE) return portableCrc32c(bytes);
   if (kernel === undefined) kernel = compileKernel();

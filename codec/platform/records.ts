@@ -7,9 +7,23 @@
 import { anObject } from "../protocol/options/validate.ts";
 import { writeAndCompress, writePlainBatch } from "../protocol/records/encode_batch.ts";
 import * as portable from "../protocol/records/mod.ts";
+import type {
+  Batch,
+  BatchInit,
+  BrokerHistory,
+  ByteSource,
+  EncodeBatchOptions,
+  FetchedPartition,
+  FetchedRecords,
+  LogRecord,
+  OpenBatchOptions,
+  ReadSegmentOptions,
+  SegmentEvent,
+} from "../protocol/records/mod.ts";
 import { decompressAndRead } from "../protocol/records/open_batch.ts";
 import { checkBatchOptions, checkEncodeOptions } from "../protocol/records/options.ts";
 import { BatchReader } from "../protocol/records/read_batches.ts";
+import type { Bytes, Registry } from "../protocol/wire/mod.ts";
 import { compressors, decompressors } from "./compression.ts";
 import { crc32c } from "./crc32c.ts";
 
@@ -18,43 +32,63 @@ const READING = { crc32c, decompressors };
 const WRITING = { crc32c, compressors };
 
 /** Like `readBatches` of `kafka-wire/records`, with a faster checksum. */
-export const readBatches: typeof portable.readBatches = (records, options) => {
+export function readBatches(
+  records: Uint8Array | null,
+  options?: Pick<OpenBatchOptions, "crc" | "crc32c">,
+): Iterable<Batch> & { readonly partial: number } {
   checkBatchOptions(options);
   return new BatchReader(records, withDefaults(options, CHECKSUM));
-};
+}
 
 /** Like `openBatch` of `kafka-wire/records`, with the gzip and zstd of `node:zlib`. */
-export const openBatch: typeof portable.openBatch = async (batch, options) => {
+export async function openBatch(
+  batch: Batch,
+  options?: OpenBatchOptions,
+): Promise<readonly LogRecord[]> {
   checkBatchOptions(options);
   return await decompressAndRead(batch, withDefaults(options, READING));
-};
+}
 
 /** Like `readFetchedRecords` of `kafka-wire/records`, with a faster checksum and `node:zlib`. */
-export const readFetchedRecords: typeof portable.readFetchedRecords = (
-  partition,
-  offset,
-  options,
-) => portable.readFetchedRecords(partition, offset, withDefaults(options, READING));
+export function readFetchedRecords(
+  partition: FetchedPartition,
+  fetchOffset: bigint,
+  options?: OpenBatchOptions,
+): FetchedRecords {
+  return portable.readFetchedRecords(partition, fetchOffset, withDefaults(options, READING));
+}
 
 /** Like `readSegment` of `kafka-wire/records`, with a faster checksum and `node:zlib`. */
-export const readSegment: typeof portable.readSegment = (source, options) =>
-  portable.readSegment(source, withDefaults(options, READING));
+export function readSegment(
+  source: ByteSource,
+  options?: ReadSegmentOptions,
+): AsyncGenerator<SegmentEvent, void, undefined> {
+  return portable.readSegment(source, withDefaults(options, READING));
+}
 
 /** Like `readRegistrations` of `kafka-wire/records`, with a faster checksum and `node:zlib`. */
-export const readRegistrations: typeof portable.readRegistrations = (source, registry, options) =>
-  portable.readRegistrations(source, registry, withDefaults(options, READING));
+export function readRegistrations(
+  source: ByteSource,
+  registry: Registry,
+  options?: Pick<ReadSegmentOptions, "crc32c" | "decompressors" | "limits">,
+): Promise<readonly BrokerHistory[]> {
+  return portable.readRegistrations(source, registry, withDefaults(options, READING));
+}
 
 /** Like `encodeBatch` of `kafka-wire/records`, with a faster checksum and `node:zlib`. */
-export const encodeBatch: typeof portable.encodeBatch = async (init, options) => {
+export async function encodeBatch(init: BatchInit, options?: EncodeBatchOptions): Promise<Bytes> {
   checkEncodeOptions(options);
   return await writeAndCompress(init, withDefaults(options, WRITING));
-};
+}
 
 /** Like `encodePlainBatch` of `kafka-wire/records`, with a faster checksum. */
-export const encodePlainBatch: typeof portable.encodePlainBatch = (init, options) => {
+export function encodePlainBatch(
+  init: BatchInit,
+  options?: Pick<EncodeBatchOptions, "crc32c">,
+): Bytes {
   checkEncodeOptions(options);
   return writePlainBatch(init, withDefaults(options, CHECKSUM));
-};
+}
 
 /**
  * Fills in the options that are undefined, also in nested objects. An invalid value is returned as
