@@ -170,11 +170,12 @@ export class FakeBroker {
    * @example
    * ```ts
    * import assert from "node:assert/strict";
-   * import { ListGroupsServer } from "kafka-wire/messages/list-groups";
+   * import { DescribeLogDirsServer } from "kafka-wire/messages/describe-log-dirs";
    * import { FakeBroker } from "kafka-wire/testing";
    *
-   * const broker = new FakeBroker().on(ListGroupsServer, () => ({ errorCode: 0, groups: [] }));
-   * assert.ok(broker.supportedApis.some(({ apiKey }) => apiKey === ListGroupsServer.key));
+   * const broker = new FakeBroker();
+   * broker.on(DescribeLogDirsServer, () => ({ throttleTimeMs: 0, results: [] }));
+   * assert.ok(broker.supportedApis.some(({ apiKey }) => apiKey === DescribeLogDirsServer.key));
    * ```
    */
   on<Req, Res>(

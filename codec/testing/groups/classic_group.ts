@@ -275,7 +275,7 @@ export class ClassicGroup {
       this.#completeSync(ErrorCode.REBALANCE_IN_PROGRESS, nowMs);
       this.#state = "PreparingRebalance";
       this.#startPhase(nowMs);
-    }
+    } else if (this.#phaseDeadlineMs === Infinity) this.#startPhase(nowMs);
     const haveAllJoined = [...this.#members.values()].every(({ join }) => join);
     if (wasEmpty || haveAllJoined && this.#pendingIds.size === 0) this.#completeJoin(nowMs);
   }

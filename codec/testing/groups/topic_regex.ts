@@ -4,9 +4,10 @@
 
 const MAX_PATTERN_LENGTH = 2000;
 const MAX_STATES = 10_000;
-const TOKEN =
-  /\[\^?\]?(?:\\.|[^\]\\])*\]|\\.|\((?:\?:|\?P?<\w+>)?|(?:[*+?]|\{\d+(?:,\d*)?\})\??|./gs;
+const TOKEN = /\[(?:\\.|[^\]\\])+\]|\\.|\((?:\?:|\?P?<\w+>)?|(?:[*+?]|\{\d+(?:,\d*)?\})\??|./gs;
 const QUANTIFIER = /^(?:[*+?]|\{(\d+)(,?)(\d*)\})/;
+/** Escapes and classes that RE2 rejects, or reads differently from RegExp. */
+const UNSUPPORTED = /^\\(?![dDsSwW])[^\W_]|\\[pP]|\[:|^\[\^\]/;
 
 interface State {
   /** The character that this state consumes, or the end of the name at which it must be. */
@@ -26,22 +27,30 @@ export function compileTopicRegex(pattern: string): (topic: string) => boolean {
   if (pattern.length > MAX_PATTERN_LENGTH) throw new SyntaxError("expression too large");
   const end: State = { next: [] };
   const start = new Parser(pattern).parse()(end);
+  // Every heartbeat tests every topic.
+  const results = new Map<string, boolean>();
   return (topic) => {
-    let states = new Set([start]);
-    for (let i = 0;; i++) {
-      const following = new Set<State>();
-      // The loop also visits the states that it adds.
-      for (const { condition, next } of states) {
-        const isConsumed = condition instanceof RegExp && condition.test(topic.charAt(i));
-        const isSkipped = !condition || condition === "^" && i === 0 ||
-          condition === "$" && i === topic.length;
-        if (!isConsumed && !isSkipped) continue;
-        for (const state of next) (isConsumed ? following : states).add(state);
-      }
-      if (i === topic.length) return states.has(end);
-      states = following;
-    }
+    if (!results.has(topic)) results.set(topic, findFinalStates(start, topic).has(end));
+    return results.get(topic)!;
   };
+}
+
+/** Returns the states in which the automaton can be after it has consumed `text`. */
+function findFinalStates(start: State, text: string): Set<State> {
+  let states = new Set([start]);
+  for (let i = 0;; i++) {
+    const following = new Set<State>();
+    // The loop also visits the states that it adds.
+    for (const { condition, next } of states) {
+      const isConsumed = condition instanceof RegExp && condition.test(text.charAt(i));
+      const isSkipped = !condition || condition === "^" && i === 0 ||
+        condition === "$" && i === text.length;
+      if (!isConsumed && !isSkipped) continue;
+      for (const state of next) (isConsumed ? following : states).add(state);
+    }
+    if (i === text.length) return states;
+    states = following;
+  }
 }
 
 class Parser {
@@ -80,7 +89,7 @@ class Parser {
     }
     if (QUANTIFIER.test(token)) throw new SyntaxError("missing argument to repetition operator");
     if (token === "[") throw new SyntaxError("missing closing ]");
-    if (/^\\(?![dDsSwW])\w|\[:/.test(token)) throw new SyntaxError("invalid escape sequence");
+    if (UNSUPPORTED.test(token)) throw new SyntaxError("invalid escape sequence");
     const condition = token === "^" || token === "$" ? token : new RegExp(token, this.#flags);
     return (next) => this.#createState([next], condition);
   }

@@ -16,19 +16,21 @@ export const consumerGroupDescribeHandler: ApiHandler = defineHandler(
   (request, context) => ({
     throttleTimeMs: 0,
     // Kafka reports invalid IDs first.
-    groups: [...request.groupIds].sort((a, b) => Number(!b) - Number(!a)).map((groupId) => {
-      const { errorCode, group } = findGroup(context, groupId);
-      if (errorCode) return { groupId, errorCode, ...NO_DETAILS };
-      if (group?.type !== "consumer") {
-        const errorMessage = createNotFoundMessage(groupId, group && "consumer");
-        return { groupId, errorCode: ErrorCode.GROUP_ID_NOT_FOUND, errorMessage, ...NO_DETAILS };
-      }
-      return {
-        groupId,
-        errorCode,
-        ...group.describe(context.cluster.topics),
-        ...request.includeAuthorizedOperations && { authorizedOperations: ALL_GROUP_OPERATIONS },
-      };
-    }),
+    groups: [...new Set(request.groupIds)].sort((a, b) => Number(!b) - Number(!a)).map(
+      (groupId) => {
+        const { errorCode, group } = findGroup(context, groupId);
+        if (errorCode) return { groupId, errorCode, ...NO_DETAILS };
+        if (group?.type !== "consumer") {
+          const errorMessage = createNotFoundMessage(groupId, group && "consumer");
+          return { groupId, errorCode: ErrorCode.GROUP_ID_NOT_FOUND, errorMessage, ...NO_DETAILS };
+        }
+        return {
+          groupId,
+          errorCode,
+          ...group.describe(context.cluster.topics),
+          ...request.includeAuthorizedOperations && { authorizedOperations: ALL_GROUP_OPERATIONS },
+        };
+      },
+    ),
   }),
 );

@@ -10,7 +10,7 @@ const NO_DETAILS = { groupState: "", protocolType: "", protocolData: "", members
 export const describeGroupsHandler: ApiHandler = defineHandler(
   DescribeGroupsServer,
   (request, context) => ({
-    groups: request.groups.map((groupId) => {
+    groups: [...new Set(request.groups)].map((groupId) => {
       const { errorCode, group } = findGroup(context, groupId, { allowsEmptyId: true });
       if (errorCode) return { groupId, errorCode, ...NO_DETAILS };
       const isClassic = group?.type === "classic";

@@ -13,9 +13,8 @@ export const offsetCommitHandler: ApiHandler = defineHandler(
     const { apiVersion, cluster, nowMs } = context;
     const usesIds = apiVersion >= FIRST_OFFSET_TOPIC_ID_VERSION;
     const commits = request.topics.flatMap(({ name, topicId, partitions }) => {
-      const key = { name, topicId };
       const topic = usesIds ? cluster.topicById(topicId) : cluster.topic(name);
-      return partitions.map((partition) => ({ key, topic, ...partition }));
+      return partitions.map((partition) => ({ key: { name, topicId }, topic, ...partition }));
     });
     const partitions = commits.flatMap(({ topic, partitionIndex: partition }) =>
       topic?.partitions[partition] ? { topicId: topic.topicId, partition } : []

@@ -16,21 +16,19 @@ export const offsetDeleteHandler: ApiHandler = defineHandler(
       return fail(ErrorCode.NON_EMPTY_GROUP);
     }
     const results = topics.flatMap(({ name, partitions }) => {
-      const topic = { name };
       const known = cluster.topic(name)?.partitions;
       const isSubscribed = known && group.isSubscribedTo(name);
-      const deleteOffset = (partition: number) => {
-        if (!known?.[partition]) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-        if (isSubscribed) return ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC;
-        cluster.offsets.delete((id, offset) =>
-          id === groupId && offset.topic === name && offset.partition === partition
+      if (known && !isSubscribed) {
+        const indexes = new Set(partitions.map(({ partitionIndex }) => partitionIndex));
+        cluster.offsets.delete((id, { topic, partition }) =>
+          id === groupId && topic === name && indexes.has(partition)
         );
-        return ErrorCode.NONE;
-      };
+      }
+      const outcome = isSubscribed ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE;
       return partitions.map(({ partitionIndex }) => ({
-        topic,
+        topic: { name },
         partitionIndex,
-        errorCode: deleteOffset(partitionIndex),
+        errorCode: known?.[partitionIndex] ? outcome : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
       }));
     });
     return { throttleTimeMs: 0, errorCode, topics: groupResults(results) };

@@ -19,7 +19,8 @@ export const offsetFetchHandler: ApiHandler = defineHandler(
   (request, context) => {
     const { groupId, requireStable } = request;
     if (context.apiVersion >= FIRST_BATCH_VERSION) {
-      return { groups: request.groups.map((group) => fetchOffsets(context, group, requireStable)) };
+      const groups = new Map(request.groups.map((group) => [group.groupId, group])).values();
+      return { groups: [...groups].map((group) => fetchOffsets(context, group, requireStable)) };
     }
     const topics = request.topics?.map((topic) => ({ ...topic, topicId: ZERO_UUID })) ?? null;
     const group = { groupId, memberId: null, memberEpoch: -1, topics };
@@ -52,11 +53,17 @@ function fetchOffsets(
       ? toResult(partition, ErrorCode.UNSTABLE_OFFSET_COMMIT)
       : toResult(partition, ErrorCode.NONE, cluster.offsets.get(groupId, topic, partition));
   };
-  const results = (topics ?? listCommittedTopics(context, groupId)).map((requested) => {
-    const { name, topicId, partitionIndexes } = requested;
-    const usesIds = apiVersion >= FIRST_OFFSET_TOPIC_ID_VERSION;
+  const usesIds = apiVersion >= FIRST_OFFSET_TOPIC_ID_VERSION;
+  // Repeated entries are merged, so that a small request cannot cause a huge response.
+  const requested = groupBy(
+    topics ?? listCommittedTopics(context, groupId),
+    (topic) => usesIds ? topic.topicId : topic.name,
+  );
+  const results = [...requested.values()].map((entries) => {
+    const { name, topicId } = entries[0]!;
+    const indexes = new Set(entries.flatMap(({ partitionIndexes }) => partitionIndexes));
     const topic = usesIds ? cluster.topicById(topicId)?.name : name;
-    const partitions = partitionIndexes.map((index) => fetchOffset(topic, index));
+    const partitions = [...indexes].map((index) => fetchOffset(topic, index));
     return { isKnown: topic !== undefined, result: { name, topicId, partitions } };
   });
   // Kafka appends the topics whose IDs it does not know.
