@@ -6,6 +6,9 @@ import { ConfigStore, type FakeConfigs } from "./config_store.ts";
 import { GroupCoordinator } from "./groups/group_coordinator.ts";
 import { OffsetStore } from "./groups/offset_store.ts";
 import { PartitionLog } from "./partition_log.ts";
+import { TransactionCoordinator } from "./transaction_coordinator.ts";
+
+const DEFAULT_RETENTION_BYTES = 256 << 20;
 
 /** A broker as the cluster's metadata describes it. Tests can modify it at any time. */
 export interface FakeNode {
@@ -99,6 +102,14 @@ export interface ClusterState {
    * @internal
    */
   readonly changes: ChangeNotifier;
+  /**
+   * The producer IDs and transactions.
+   *
+   * @internal
+   */
+  readonly transactions: TransactionCoordinator;
+  /** The limit on the memory for the records of all topics, in bytes. */
+  retentionBytes: number;
   /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
   controllerId: number;
   /** Returns the topic with this name. */
@@ -116,6 +127,12 @@ export interface ClusterState {
    * @throws {RangeError} If the topic exists, or the controller cannot place its replicas.
    */
   createTopic(init: FakeTopicInit): FakeTopic;
+  /**
+   * Adds the partitions that `init` describes to an existing topic, or returns why it cannot.
+   *
+   * @internal
+   */
+  addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined;
   /** Deletes a topic with its records, configs and offsets. Returns `false` if it does not exist. */
   deleteTopic(name: string): boolean;
   /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
@@ -140,9 +157,13 @@ export class StaticClusterState implements ClusterState {
   readonly offsets: OffsetStore = new OffsetStore();
   readonly groups: GroupCoordinator = new GroupCoordinator();
   readonly changes: ChangeNotifier = new ChangeNotifier();
+  readonly transactions: TransactionCoordinator = new TransactionCoordinator(this.offsets);
+  retentionBytes: number = DEFAULT_RETENTION_BYTES;
   readonly #topics = new Map<string, FakeTopic>();
   #controllerId: number | undefined;
   #generatedTopicIds = 0;
+  /** At least the size of all logs. Deletions are noticed only when it reaches `retentionBytes`. */
+  #maxStoredBytes = 0;
 
   constructor(clusterId = "ZmFrZS1jbHVzdGVyLTAwMQ") {
     this.clusterId = clusterId;
@@ -199,6 +220,17 @@ export class StaticClusterState implements ClusterState {
     return topic;
   }
 
+  addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined {
+    const error = this.validatePlacement(init);
+    if (error || validateOnly) return error;
+    const partitions = this.topic(init.name)!.partitions as FakePartition[];
+    for (const replicas of this.#assignReplicas(init, partitions.length)) {
+      partitions.push(this.createPartition(replicas, partitions.length));
+    }
+    this.changes.notify();
+    return undefined;
+  }
+
   deleteTopic(name: string): boolean {
     this.configs.delete(ConfigResourceType.TOPIC, name);
     this.offsets.delete((_, { topic }) => topic === name);
@@ -219,7 +251,11 @@ export class StaticClusterState implements ClusterState {
   }
 
   protected createPartition(replicas: readonly number[], index: number): FakePartition {
-    const log = new PartitionLog(() => this.changes.notify());
+    const log = new PartitionLog((addedBytes) => {
+      this.#maxStoredBytes += addedBytes;
+      if (this.#maxStoredBytes > this.retentionBytes) this.#enforceRetention();
+      this.changes.notify();
+    });
     return { index, log, leaderId: replicas[0] ?? -1, leaderEpoch: 0, replicas, isr: replicas };
   }
 
@@ -231,14 +267,23 @@ export class StaticClusterState implements ClusterState {
     if (this.topic(name)) throw new RangeError(`Cannot create topic "${name}": it already exists.`);
   }
 
+  /** Trims the largest partitions, so that a busy topic does not displace a quiet one. */
+  #enforceRetention(): void {
+    const logs = this.topics.flatMap(({ partitions }) => partitions.map(({ log }) => log));
+    const getTotal = () => logs.reduce((total, log) => total + log.sizeBytes, 0);
+    while ((this.#maxStoredBytes = getTotal()) > Math.max(this.retentionBytes, 0)) {
+      logs.reduce((a, b) => b.sizeBytes > a.sizeBytes ? b : a).deleteOlderHalf();
+    }
+  }
+
   /** Assigns replicas round-robin, unless the topic has manual assignments. */
-  #assignReplicas(init: FakeTopicInit): readonly (readonly number[])[] {
+  #assignReplicas(init: FakeTopicInit, start = 0): readonly (readonly number[])[] {
     const { assignments, partitions = 1, replicationFactor = 1 } = init;
     const ids = this.liveNodes.map(({ nodeId }) => nodeId);
     const length = Math.min(replicationFactor, ids.length);
     return assignments ?? Array.from(
       { length: partitions },
-      (_, index) => Array.from({ length }, (_, i) => ids[(index + i) % ids.length]!),
+      (_, index) => Array.from({ length }, (_, i) => ids[(start + index + i) % ids.length]!),
     );
   }
 }

@@ -72,6 +72,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
   attempt(nowMs: number): { readonly throttleTimeMs?: number } | null {
     this.nowMs = nowMs;
     this.deadlineMs = undefined;
+    this.cluster.transactions.expire(nowMs);
     let response: unknown;
     try {
       response = this.#call(this.#current, this.#body);

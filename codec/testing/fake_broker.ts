@@ -4,6 +4,7 @@ import type { BrokerRegistrationRequest } from "../protocol/messages/broker-regi
 import {
   anArrayOf,
   anObject,
+  aNumber,
   aString,
   type Checks,
   validateOptions,
@@ -44,6 +45,11 @@ export interface FakeBrokerOptions extends FakeNodeOptions {
   readonly nodes?: readonly Parameters<ClusterState["addNode"]>[0][];
   /** Dynamic configs that apply to all brokers. */
   readonly defaultConfigs?: FakeConfigs;
+  /**
+   * The limit on the memory for the records of all topics, in bytes. When it is exceeded, the
+   * largest partition loses the older half of its batches. Default 256 MiB.
+   */
+  readonly retentionBytes?: number;
 }
 
 export const BROKER_CHECKS: Checks<FakeBrokerOptions> = {
@@ -53,6 +59,7 @@ export const BROKER_CHECKS: Checks<FakeBrokerOptions> = {
   topics: anArrayOf(anObject()),
   nodes: anArrayOf(anObject()),
   defaultConfigs: anObject(),
+  retentionBytes: aNumber(0),
 };
 
 const DEFAULT_SOCKET_REQUEST_MAX_BYTES = 104_857_600;
@@ -60,6 +67,8 @@ const MAX_LOGGED_REQUESTS = 1000;
 const MAX_LOGGED_BYTES = 16 << 20;
 const MAX_CLOSE_REASONS = 100;
 const SECURITY_PROTOCOL_PLAINTEXT = 0;
+/** The APIs whose latest version is still unstable, so that Kafka 4.4 does not accept it. */
+const LATEST_STABLE_VERSIONS: Readonly<Record<string, number>> = { InitProducerId: 5 };
 
 /**
  * An in-memory broker that responds as Kafka 4.4 does. It is deterministic and does no I/O. Connect
@@ -241,7 +250,7 @@ export class FakeBroker {
     const range = this.versions[name];
     if (range === null) return undefined;
     // By default, exclude the old versions that Kafka 4.0 removed (KIP-896).
-    const { min = findApi(apiKey)?.keptFrom ?? minVersion, max = maxVersion } = range ?? {};
+    const { min = findApi(apiKey)?.keptFrom ?? minVersion, max = LATEST_STABLE_VERSIONS[name] ?? maxVersion } = range ?? {};
     const versions = {
       apiKey,
       minVersion: Math.max(min, minVersion),
@@ -264,6 +273,7 @@ export class FakeBroker {
 /** Adds the initial nodes, topics and default configs to a new cluster. */
 export function populateCluster(cluster: ClusterState, options: FakeBrokerOptions): void {
   const { nodes = [], topics = [], defaultConfigs = {} } = options;
+  cluster.retentionBytes = options.retentionBytes ?? cluster.retentionBytes;
   for (const node of nodes) cluster.addNode(node);
   for (const topic of topics) cluster.createTopic(topic);
   cluster.configs.set(ConfigResourceType.BROKER, "", defaultConfigs);

@@ -39,7 +39,7 @@ import { appendRecords, type FakeRecord, type FakeRecordInit, readTopic } from "
 export interface FakeClusterOptions
   extends
     Pick<FakeNodeOptions, "sasl" | "versions" | "throttleTimeMs">,
-    Pick<FakeBrokerOptions, "clusterId" | "nodes" | "defaultConfigs">,
+    Pick<FakeBrokerOptions, "clusterId" | "nodes" | "defaultConfigs" | "retentionBytes">,
     Pick<
       FakeControllerOptions,
       "clock" | "canaryInterval" | "canaryPod" | "carryState" | "seed" | "placer"
@@ -70,7 +70,7 @@ const QUORUM_OPTIONS = [
 ] as const;
 const aNodeList = either(anInteger(0), anArrayOf(anObject()));
 export const CLUSTER_CHECKS: Checks<FakeClusterOptions> = {
-  ...pickOptions(BROKER_CHECKS, [...NODE_DEFAULTS, "topics", "nodes", "defaultConfigs"]),
+  ...pickOptions(BROKER_CHECKS, [...NODE_DEFAULTS, "topics", "nodes", "defaultConfigs", "retentionBytes"]),
   ...pickOptions(CONTROLLER_CHECKS, QUORUM_OPTIONS),
   brokers: aNodeList,
   controllers: aNodeList,
@@ -362,6 +362,20 @@ export class FakeCluster implements ClusterState {
     return this.#state.changes;
   }
 
+  /** @internal */
+  get transactions(): ClusterState["transactions"] {
+    return this.#state.transactions;
+  }
+
+  /** The limit on the memory for the records of all topics, in bytes. */
+  get retentionBytes(): number {
+    return this.#state.retentionBytes;
+  }
+
+  set retentionBytes(bytes: number) {
+    this.#state.retentionBytes = bytes;
+  }
+
   /** The node ID that brokers report as the controller. */
   get controllerId(): number {
     return this.#state.controllerId;
@@ -389,6 +403,11 @@ export class FakeCluster implements ClusterState {
   /** Creates a topic. See {@linkcode ClusterState.createTopic}. */
   createTopic(init: FakeTopicInit): FakeTopic {
     return this.#state.createTopic(init);
+  }
+
+  /** @internal */
+  addPartitions(init: FakeTopicInit, validateOnly: boolean): ReturnType<ClusterState["addPartitions"]> {
+    return this.#state.addPartitions(init, validateOnly);
   }
 
   /** Deletes a topic with its records and configs. Returns `false` if it does not exist. */

@@ -8,23 +8,29 @@ import { ProducerState } from "./producer_state.ts";
 
 /** The position of `partitionLeaderEpoch` in a batch. The CRC covers neither it nor `baseOffset`. */
 const LEADER_EPOCH_POSITION = 12;
+/** An estimate of the heap that a stored batch uses besides its bytes. */
+const BATCH_OVERHEAD_BYTES = 400;
 
-type StoredBatch = Pick<
-  Batch,
-  "bytes" | "baseOffset" | "lastOffset" | "baseTimestamp" | "maxTimestamp" | "codec"
->;
+type StoredBatch = Pick<Batch, "bytes" | "baseOffset" | "lastOffset" | "maxTimestamp">;
 
 /** The record batches of one partition, stored in memory as they were produced. */
 export class PartitionLog {
+  /**
+   * The sequence numbers and transactions of the producers.
+   *
+   * @internal
+   */
+  readonly producers: ProducerState = new ProducerState();
   readonly #batches: StoredBatch[] = [];
-  readonly #producers = new ProducerState();
-  readonly #onChange: () => void;
+  readonly #epochs: { epoch: number; endOffset: bigint }[] = [];
+  readonly #onAppend: (addedBytes: number) => void;
   #startOffset = 0n;
   #endOffset = 0n;
+  #sizeBytes = 0;
 
-  /** Creates an empty log that calls `onChange` after each append. */
-  constructor(onChange: () => void = () => {}) {
-    this.#onChange = onChange;
+  /** Creates an empty log that calls `onAppend` with the growth of `sizeBytes`. */
+  constructor(onAppend: (addedBytes: number) => void = () => {}) {
+    this.#onAppend = onAppend;
   }
 
   /** The log start offset. */
@@ -32,9 +38,26 @@ export class PartitionLog {
     return this.#startOffset;
   }
 
-  /** The offset of the next record. It is also the high watermark and the last stable offset. */
+  /** The offset of the next record. It is also the high watermark. */
   get endOffset(): bigint {
     return this.#endOffset;
+  }
+
+  /** The offset at which `read_committed` consumers stop: the start of the oldest open transaction. */
+  get lastStableOffset(): bigint {
+    const offset = this.producers.firstUnstableOffset ?? this.#endOffset;
+    return offset > this.#startOffset ? offset : this.#startOffset;
+  }
+
+  /** The largest timestamp of the last batch, or 0 if the log is empty. */
+  get lastTimestamp(): bigint {
+    const timestamp = this.#batches.at(-1)?.maxTimestamp ?? 0n;
+    return timestamp > 0n ? timestamp : 0n;
+  }
+
+  /** The approximate memory that the batches use, which counts towards `retentionBytes`. */
+  get sizeBytes(): number {
+    return this.#sizeBytes;
   }
 
   /**
@@ -44,7 +67,10 @@ export class PartitionLog {
    * @throws {FakeBrokerError} If a broker would reject the batch.
    */
   append(records: Uint8Array | null, leaderEpoch = 0): bigint {
-    const { errorCode, baseOffset } = this.tryAppend(records, leaderEpoch);
+    const batch = parseBatch(records);
+    const { errorCode, baseOffset } = typeof batch === "number"
+      ? { errorCode: batch, baseOffset: -1n }
+      : this.tryAppend(batch, leaderEpoch);
     if (errorCode === ErrorCode.NONE) return baseOffset;
     throw new FakeBrokerError(
       `Cannot append to the partition log: error code ${errorCode}. Pass exactly one valid ` +
@@ -52,27 +78,17 @@ export class PartitionLog {
     );
   }
 
-  /** Like `append()`, but returns the error code of a Produce response and an offset of -1 on failure. */
-  tryAppend(
-    records: Uint8Array | null,
-    leaderEpoch = 0,
-  ): { errorCode: number; baseOffset: bigint } {
-    let batches: Batch[];
-    try {
-      batches = [...readBatches(records)];
-    } catch (error) {
-      if (!(error instanceof DecodeError)) throw error;
-      return { errorCode: ErrorCode.CORRUPT_MESSAGE, baseOffset: -1n };
-    }
-    const [batch] = batches;
-    if (batches.length !== 1 || batch?.magic !== 2) {
-      return { errorCode: ErrorCode.INVALID_RECORD, baseOffset: -1n };
-    }
-    const duplicateOffset = this.#producers.findDuplicate(batch);
+  /**
+   * Appends a result of `parseBatch()`. Returns an error code and an offset of -1 on failure.
+   *
+   * @internal
+   */
+  tryAppend(batch: Batch, leaderEpoch: number): { errorCode: number; baseOffset: bigint } {
+    const duplicateOffset = this.producers.findDuplicate(batch);
     if (duplicateOffset !== undefined) {
       return { errorCode: ErrorCode.NONE, baseOffset: duplicateOffset };
     }
-    const errorCode = this.#producers.validate(batch);
+    const errorCode = this.producers.validate(batch);
     if (errorCode !== ErrorCode.NONE) return { errorCode, baseOffset: -1n };
 
     const baseOffset = this.#endOffset;
@@ -81,10 +97,13 @@ export class PartitionLog {
     const view = new DataView(bytes.buffer);
     view.setBigInt64(0, baseOffset);
     view.setInt32(LEADER_EPOCH_POSITION, leaderEpoch);
-    this.#batches.push({ ...batch, bytes, baseOffset, lastOffset });
+    this.producers.update(batch, baseOffset);
+    this.#batches.push({ bytes, baseOffset, lastOffset, maxTimestamp: batch.maxTimestamp });
     this.#endOffset = lastOffset + 1n;
-    this.#producers.update(batch, baseOffset);
-    this.#onChange();
+    if (this.#epochs.at(-1)?.epoch === leaderEpoch) this.#epochs.pop();
+    this.#epochs.push({ epoch: leaderEpoch, endOffset: this.#endOffset });
+    this.#sizeBytes += getSize(batch);
+    this.#onAppend(getSize(batch));
     return { errorCode, baseOffset };
   }
 
@@ -92,29 +111,63 @@ export class PartitionLog {
    * Returns the batch that contains `offset` and all later batches.
    *
    * @param limits `maxBytes` truncates the result, possibly in the middle of a batch, as brokers
-   * do. `minOneBatch` returns the whole first batch even if it exceeds `maxBytes`.
+   * do. `minOneBatch` returns the whole first batch even if it exceeds `maxBytes`. Batches from
+   * `endOffset` on are left out.
    */
-  read(offset: bigint, limits: { maxBytes?: number; minOneBatch?: boolean } = {}): Uint8Array {
-    const { maxBytes = Infinity, minOneBatch = false } = limits;
-    const batches = this.#batches.slice(this.#findBatchIndex(offset));
-    const available = batches.reduce((size, { bytes }) => size + bytes.length, 0);
-    const minBytes = minOneBatch ? batches[0]?.bytes.length ?? 0 : 0;
-    const result = new Uint8Array(Math.min(available, Math.max(maxBytes, minBytes)));
-    let position = 0;
-    for (const { bytes } of batches) {
-      if (position >= result.length) break;
+  read(
+    offset: bigint,
+    limits: { maxBytes?: number; minOneBatch?: boolean; endOffset?: bigint } = {},
+  ): Uint8Array {
+    const { maxBytes = Infinity, minOneBatch = false, endOffset = this.#endOffset } = limits;
+    const first = this.#findBatchIndex(offset);
+    const end = this.#findBatchIndex(endOffset);
+    const limit = Math.max(maxBytes, minOneBatch ? this.#batches[first]?.bytes.length ?? 0 : 0);
+    let available = 0;
+    for (let i = first; i < end && available < limit; i++) {
+      available += this.#batches[i]!.bytes.length;
+    }
+    const result = new Uint8Array(Math.min(available, limit));
+    for (let i = first, position = 0; position < result.length; i++) {
+      const { bytes } = this.#batches[i]!;
       result.set(bytes.subarray(0, result.length - position), position);
       position += bytes.length;
     }
     return result;
   }
 
+  /** Returns the aborted transactions that overlap the first `length` bytes of `read(offset)`. */
+  findAborted(offset: bigint, length: number): { producerId: bigint; firstOffset: bigint }[] {
+    if (length === 0) return [];
+    let index = this.#findBatchIndex(offset);
+    for (let position = 0; position < length && index < this.#batches.length; index++) {
+      position += this.#batches[index]!.bytes.length;
+    }
+    return this.producers.findAborted(offset, this.#batches[index]?.baseOffset ?? this.#endOffset);
+  }
+
   /** Advances the log start offset and drops the batches that end before it, as retention does. */
   deleteBefore(offset: bigint): void {
     const startOffset = offset < this.#endOffset ? offset : this.#endOffset;
     if (startOffset <= this.#startOffset) return;
-    this.#batches.splice(0, this.#findBatchIndex(startOffset));
+    const deleted = this.#batches.splice(0, this.#findBatchIndex(startOffset));
+    for (const batch of deleted) this.#sizeBytes -= getSize(batch);
+    this.producers.deleteBefore(startOffset);
     this.#startOffset = startOffset;
+  }
+
+  /**
+   * Deletes the older half of the batches, rounded up.
+   *
+   * @internal
+   */
+  deleteOlderHalf(): void {
+    const index = Math.ceil(this.#batches.length / 2);
+    this.deleteBefore(this.#batches[index]?.baseOffset ?? this.#endOffset);
+  }
+
+  /** Returns the latest leader epoch up to `maxEpoch` that has records, and its end offset. */
+  findEpochEnd(maxEpoch: number): { epoch: number; endOffset: bigint } | undefined {
+    return this.#epochs.filter(({ epoch }) => epoch <= maxEpoch).at(-1);
   }
 
   /**
@@ -122,12 +175,19 @@ export class PartitionLog {
    * compressed batch is not decompressed, so the result is then the first record of the batch.
    */
   findByTimestamp(timestamp: bigint): { offset: bigint; timestamp: bigint } {
-    const batch = this.#batches.find(({ maxTimestamp }) => maxTimestamp >= timestamp);
-    if (!batch) return { offset: -1n, timestamp: -1n };
-    const { bytes, baseOffset, baseTimestamp, codec } = batch;
-    const records = codec === "none" ? [...readBatches(bytes)].flatMap((b) => readRecords(b)) : [];
-    const record = records.find((record) => record.timestamp >= timestamp);
-    return { offset: record?.offset ?? baseOffset, timestamp: record?.timestamp ?? baseTimestamp };
+    for (const { bytes, maxTimestamp } of this.#batches) {
+      if (maxTimestamp < timestamp) continue;
+      const [batch] = readBatches(bytes);
+      const { codec, baseOffset, baseTimestamp } = batch!;
+      if (codec !== "none") {
+        const offset = baseOffset > this.#startOffset ? baseOffset : this.#startOffset;
+        return { offset, timestamp: baseTimestamp };
+      }
+      const record = readRecords(batch!, { replaceInvalidUtf8: true })
+        .find((record) => record.timestamp >= timestamp && record.offset >= this.#startOffset);
+      if (record) return { offset: record.offset, timestamp: record.timestamp };
+    }
+    return { offset: -1n, timestamp: -1n };
   }
 
   /** Returns the first record that has the largest timestamp (KIP-734), or -1 for both fields. */
@@ -148,4 +208,26 @@ export class PartitionLog {
     }
     return low;
   }
+}
+
+/**
+ * Returns the only batch in `records`, or the error code of a Produce response. The records of a
+ * compressed batch are not checked, so that every codec is accepted.
+ */
+export function parseBatch(records: Uint8Array | null): Batch | number {
+  let errorCode: number = ErrorCode.CORRUPT_MESSAGE;
+  try {
+    const [batch, second] = readBatches(records);
+    errorCode = ErrorCode.INVALID_RECORD;
+    if (second || batch?.magic !== 2 || batch.lastOffset < batch.baseOffset) return errorCode;
+    if (batch.codec === "none") readRecords(batch, { replaceInvalidUtf8: true });
+    return batch;
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error;
+    return errorCode;
+  }
+}
+
+function getSize({ bytes }: StoredBatch): number {
+  return bytes.length + BATCH_OVERHEAD_BYTES;
 }

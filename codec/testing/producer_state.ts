@@ -1,9 +1,13 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import type { Batch } from "../protocol/records/batch.ts";
+import { ABORT_TYPE, readControlType } from "../protocol/records/control_record.ts";
+import { readRecords } from "../protocol/records/read_records.ts";
 
 /** Kafka's `ProducerStateEntry.NUM_BATCHES_TO_RETAIN`. */
 const BATCHES_TO_RETAIN = 5;
 const SEQUENCE_MODULUS = 2 ** 31;
+/** Kafka forgets idle producers after a day. The fake limits their number instead. */
+const MAX_PRODUCERS = 1000;
 
 interface RetainedBatch {
   readonly baseSequence: number;
@@ -11,9 +15,43 @@ interface RetainedBatch {
   readonly baseOffset: bigint;
 }
 
-/** Tracks the epochs and sequence numbers of the idempotent producers of a partition (KIP-98). */
+export interface AbortedTransaction {
+  readonly producerId: bigint;
+  readonly firstOffset: bigint;
+}
+
+/**
+ * Tracks the epochs, sequence numbers and transactions of the producers of a partition (KIP-98).
+ *
+ * @internal
+ */
 export class ProducerState {
-  readonly #producers = new Map<bigint, { epoch: number; batches: RetainedBatch[] }>();
+  /** Least recently used first. */
+  readonly #producers = new Map<bigint, { epoch: number; batches: readonly RetainedBatch[] }>();
+  /** The first offset of each open transaction, keyed by producer ID, oldest first. */
+  readonly #open = new Map<bigint, bigint>();
+  #aborted: (AbortedTransaction & { readonly markerOffset: bigint })[] = [];
+
+  /** The first offset of the oldest open transaction. */
+  get firstUnstableOffset(): bigint | undefined {
+    return this.#open.values().next().value;
+  }
+
+  has(producerId: bigint): boolean {
+    return this.#producers.has(producerId);
+  }
+
+  /** Returns the aborted transactions that overlap the offsets from `from` to before `to`. */
+  findAborted(from: bigint, to: bigint): AbortedTransaction[] {
+    return this.#aborted
+      .filter(({ firstOffset, markerOffset }) => markerOffset >= from && firstOffset < to)
+      .map(({ producerId, firstOffset }) => ({ producerId, firstOffset }));
+  }
+
+  /** Forgets the aborted transactions that end before `offset`. */
+  deleteBefore(offset: bigint): void {
+    this.#aborted = this.#aborted.filter(({ markerOffset }) => markerOffset >= offset);
+  }
 
   /** Returns the offset at which the same batch was recently appended, if it was. */
   findDuplicate(batch: Batch): bigint | undefined {
@@ -26,20 +64,43 @@ export class ProducerState {
   /** Returns the error code for a batch. An unknown producer can start at any sequence number. */
   validate(batch: Batch): number {
     const producer = this.#producers.get(batch.producerId);
-    if (!producer) return ErrorCode.NONE;
+    if (!producer || batch.isControl) return ErrorCode.NONE;
     if (batch.producerEpoch < producer.epoch) return ErrorCode.INVALID_PRODUCER_EPOCH;
     const last = this.#getRetained(batch).at(-1);
     const next = last ? (last.lastSequence + 1) % SEQUENCE_MODULUS : 0;
-    return batch.baseSequence === next ? ErrorCode.NONE : ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
+    if (batch.baseSequence !== next) return ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
+    const leavesTransaction = !batch.isTransactional && this.#open.has(batch.producerId);
+    return leavesTransaction ? ErrorCode.INVALID_TXN_STATE : ErrorCode.NONE;
   }
 
   /** Records that a batch was appended at `baseOffset`. */
   update(batch: Batch, baseOffset: bigint): void {
     const { producerId, producerEpoch: epoch, baseSequence } = batch;
     if (producerId < 0n) return;
-    const appended = { baseSequence, lastSequence: getLastSequence(batch), baseOffset };
-    const batches = [...this.#getRetained(batch), appended].slice(-BATCHES_TO_RETAIN);
+    let batches = this.#getRetained(batch);
+    if (batch.isControl) {
+      this.#endTransaction(batch, baseOffset);
+    } else {
+      const appended = { baseSequence, lastSequence: getLastSequence(batch), baseOffset };
+      batches = [...batches, appended].slice(-BATCHES_TO_RETAIN);
+      const startsTransaction = batch.isTransactional && !this.#open.has(producerId);
+      if (startsTransaction) this.#open.set(producerId, baseOffset);
+    }
+    this.#producers.delete(producerId);
+    for (const id of this.#producers.keys()) {
+      if (this.#producers.size < MAX_PRODUCERS) break;
+      if (!this.#open.has(id)) this.#producers.delete(id);
+    }
     this.#producers.set(producerId, { epoch, batches });
+  }
+
+  #endTransaction(marker: Batch, markerOffset: bigint): void {
+    const { producerId } = marker;
+    const firstOffset = this.#open.get(producerId);
+    if (firstOffset === undefined) return;
+    this.#open.delete(producerId);
+    const isAbort = readRecords(marker).some((record) => readControlType(record) === ABORT_TYPE);
+    if (isAbort) this.#aborted.push({ producerId, firstOffset, markerOffset });
   }
 
   /** Returns the recent batches with the same producer ID and epoch, oldest first. */

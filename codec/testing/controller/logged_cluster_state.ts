@@ -38,7 +38,7 @@ import {
   StaticClusterState,
 } from "../cluster_state.ts";
 import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
-import { encodeTopicRecords, NO_LEADER_CHANGE } from "./records.ts";
+import { encodePartitionRecords, encodeTopicRecords, NO_LEADER_CHANGE } from "./records.ts";
 import type { Registration } from "./registration.ts";
 import type { Placement, TopicPlacer } from "./topic_placer.ts";
 
@@ -155,6 +155,14 @@ export class LoggedClusterState extends StaticClusterState {
     this.write(encodeTopicRecords({ ...init, topicId }, assignments, this.registrations));
     this.configs.set(ConfigResourceType.TOPIC, name, configs); // ConfigRecord has only the values.
     return this.topic(name)!;
+  }
+
+  override addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined {
+    const { topicId, partitions: { length } } = this.topic(init.name)!;
+    const { assignments, error } = this.#placer.place(init, this.registrations, length);
+    if (error || validateOnly) return error;
+    this.write(encodePartitionRecords(topicId, assignments, this.registrations, length));
+    return undefined;
   }
 
   override deleteTopic(name: string): boolean {

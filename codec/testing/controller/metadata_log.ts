@@ -16,7 +16,6 @@ interface EpochEnd {
 /** The `__cluster_metadata` partition and its leader epochs. */
 export class MetadataLog {
   readonly log: PartitionLog;
-  readonly #epochs: EpochEnd[] = [];
 
   constructor(onChange: () => void) {
     this.log = new PartitionLog(onChange);
@@ -24,7 +23,7 @@ export class MetadataLog {
 
   /** The epoch of the last batch, or 0 if the log is empty. */
   get leaderEpoch(): number {
-    return this.#epochs.at(-1)?.epoch ?? 0;
+    return this.log.findEpochEnd(Infinity)?.epoch ?? 0;
   }
 
   appendControlBatch(records: readonly RecordInit[], epoch: number): void {
@@ -53,14 +52,11 @@ export class MetadataLog {
 
   /** Returns the latest epoch up to `epoch` and its end offset, to detect a diverging replica. */
   findEpochEnd(epoch: number): EpochEnd {
-    const entry = this.#epochs.filter((entry) => entry.epoch <= epoch).at(-1);
-    return entry ?? { epoch: 0, endOffset: this.log.startOffset };
+    return this.log.findEpochEnd(epoch) ?? { epoch: 0, endOffset: this.log.startOffset };
   }
 
   #appendBatch(bytes: Uint8Array, epoch: number): LoggedRecord[] {
     const baseOffset = this.log.append(bytes, epoch);
-    if (epoch === this.leaderEpoch) this.#epochs.pop();
-    this.#epochs.push({ epoch, endOffset: this.log.endOffset });
     return [...readBatches(this.log.read(baseOffset))]
       .flatMap((batch) => batch.isControl ? [] : readRecords(batch))
       .map(({ offset, value }) => ({ offset, ...readMetadataFrame(value ?? new Uint8Array(0)) }));

@@ -90,10 +90,21 @@ export function encodeTopicRecords(
       value: typeof config === "string" ? config : config.value,
     }, 0)
   );
-  const partitionRecords = assignments.map((replicas, partitionId) => {
+  const topicRecord = encodeMetadataRecord(TopicRecordCodec, { name, topicId }, 0);
+  return [topicRecord, ...configRecords, ...encodePartitionRecords(topicId, assignments, registrations)];
+}
+
+/** Returns the records for new partitions, of which the first has the index `start`. */
+export function encodePartitionRecords(
+  topicId: string,
+  assignments: readonly (readonly number[])[],
+  registrations: Registrations,
+  start = 0,
+): Uint8Array[] {
+  return assignments.map((replicas, i) => {
     const isr = replicas.filter((id) => isActive(registrations.get(id)));
     return encodeMetadataRecord(PartitionRecordCodec, {
-      partitionId,
+      partitionId: start + i,
       topicId,
       replicas,
       isr,
@@ -108,8 +119,6 @@ export function encodeTopicRecords(
       lastKnownElr: null,
     }, 2);
   });
-  const topicRecord = encodeMetadataRecord(TopicRecordCodec, { name, topicId }, 0);
-  return [topicRecord, ...configRecords, ...partitionRecords];
 }
 
 /** The controller can choose the directory of a new replica only if the broker has exactly one. */

@@ -44,12 +44,17 @@ export class TopicPlacer {
     this.#placer = options.placer ?? createStripedPlacer(seed);
   }
 
-  /** Computes the assignments of a topic, or validates its manual ones. */
-  place(topic: FakeTopicInit, registrations: Registrations): Placement {
+  /**
+   * Computes the assignments of new partitions, or validates their manual ones.
+   *
+   * @param start The number of partitions that the topic already has.
+   */
+  place(topic: FakeTopicInit, registrations: Registrations, start = 0): Placement {
     const { assignments, partitions = 1, replicationFactor = 1 } = topic;
     if (assignments) {
       const errorCode = ErrorCode.INVALID_REPLICA_ASSIGNMENT;
-      const errorMessage = validateManualAssignments(assignments, registrations);
+      const replicaCount = start > 0 ? replicationFactor : assignments[0]?.length;
+      const errorMessage = validateManualAssignments(assignments, replicaCount, registrations);
       return { assignments, error: errorMessage ? { errorCode, errorMessage } : undefined };
     }
     const fail = (reason: string) => ({
@@ -58,7 +63,7 @@ export class TopicPlacer {
     });
     const brokers = [...registrations.values()]
       .map(({ node: { nodeId, rack, pod, isFenced } }) => ({ id: nodeId, rack, pod, isFenced }));
-    const request = { brokers, count: partitions, replicationFactor, rules: this.#rules };
+    const request = { brokers, start, count: partitions, replicationFactor, rules: this.#rules };
     try {
       const placed = placePartitions({ ...request, carryState: this.#carryState }, this.#placer);
       const assignments = placed.assignments.map(({ replicas }) => replicas);
@@ -82,10 +87,10 @@ function findLeaderless(assignments: Assignments, registrations: Registrations):
 
 function validateManualAssignments(
   assignments: Assignments,
+  replicationFactor: number | undefined,
   registrations: Registrations,
 ): string | undefined {
   const prefix = "The manual partition assignment includes";
-  const replicationFactor = assignments[0]?.length;
   for (const replicas of assignments) {
     if (replicas.length === 0) return `${prefix} an empty replica list.`;
     const unknown = replicas.find((id) => !registrations.has(id));

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { IsolationLevel } from "../../protocol/enums.ts";
 import {
   type FetchRequest,
   type FetchResponseInit,
@@ -10,7 +11,8 @@ import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from 
 
 const FIRST_CURRENT_LEADER_VERSION = 12;
 const FIRST_NODE_ENDPOINTS_VERSION = 16;
-const READ_COMMITTED = 1;
+/** The default of `fetch.max.bytes` on the broker. */
+const FETCH_MAX_BYTES = 57_671_680;
 
 /** Behaves like a broker whose fetch session cache is full (KIP-227), so clients send full requests. */
 export const fetchHandler: ApiHandler = defineHandler(FetchServer, (request, context) => {
@@ -24,7 +26,9 @@ function fetch(
   context: RequestContext,
   deadlineMs: number,
 ): FetchResponseInit | null {
-  const { apiVersion } = context;
+  const { apiVersion, cluster } = context;
+  const isReadCommitted = request.isolationLevel === IsolationLevel.READ_COMMITTED;
+  const maxTotalBytes = Math.min(request.maxBytes, FETCH_MAX_BYTES);
   let totalBytes = 0;
   const responses = request.topics.map(({ topic, topicId, partitions }) => ({
     topic,
@@ -48,16 +52,17 @@ function fetch(
         return createPartitionError(index, ErrorCode.OFFSET_OUT_OF_RANGE);
       }
       // The first batch is always complete, so that the consumer can make progress (KIP-74).
-      const maxBytes = Math.min(request.maxBytes - totalBytes, partitionMaxBytes);
-      const records = log.read(fetchOffset, { maxBytes, minOneBatch: totalBytes === 0 });
+      const maxBytes = Math.min(maxTotalBytes - totalBytes, partitionMaxBytes);
+      const endOffset = isReadCommitted ? log.lastStableOffset : log.endOffset;
+      const records = log.read(fetchOffset, { maxBytes, minOneBatch: totalBytes === 0, endOffset });
       totalBytes += records.length;
       return {
         partitionIndex: index,
         errorCode,
         highWatermark: log.endOffset,
-        lastStableOffset: log.endOffset,
+        lastStableOffset: log.lastStableOffset,
         logStartOffset: log.startOffset,
-        abortedTransactions: request.isolationLevel === READ_COMMITTED ? [] : null,
+        abortedTransactions: isReadCommitted ? log.findAborted(fetchOffset, records.length) : null,
         records,
       };
     }),
@@ -65,8 +70,11 @@ function fetch(
 
   const partitions = responses.flatMap((response) => response.partitions);
   const hasError = partitions.some(({ errorCode }) => errorCode !== ErrorCode.NONE);
-  if (totalBytes < request.minBytes && !hasError && context.nowMs < deadlineMs) {
-    return context.wait(() => fetch(request, context, deadlineMs), deadlineMs);
+  const wantsMore = partitions.length > 0 && totalBytes < Math.min(request.minBytes, maxTotalBytes);
+  if (wantsMore && !hasError && context.nowMs < deadlineMs) {
+    // When a transaction times out, its marker is appended and the last stable offset advances.
+    const retryMs = Math.min(deadlineMs, cluster.transactions.deadlineMs);
+    return context.wait(() => fetch(request, context, deadlineMs), retryMs);
   }
   const hasEndpoints = apiVersion >= FIRST_NODE_ENDPOINTS_VERSION;
   return { responses, nodeEndpoints: hasEndpoints ? getLeaderEndpoints(context, partitions) : [] };

@@ -1,10 +1,11 @@
-import { OffsetSpec } from "../../protocol/enums.ts";
+import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
 import { ListOffsetsServer } from "../../protocol/messages/list-offsets.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import type { PartitionLog } from "../partition_log.ts";
 import { findLeaderPartition } from "./shared.ts";
 
 const FIRST_LEADER_EPOCH_VERSION = 4;
+const NOT_FOUND = { offset: -1n, timestamp: -1n };
 
 export const listOffsetsHandler: ApiHandler = defineHandler(
   ListOffsetsServer,
@@ -19,7 +20,7 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
           currentLeaderEpoch,
         );
         if (!partition) return { partitionIndex, errorCode };
-        const result = findOffset(partition.log, timestamp);
+        const result = findOffset(partition.log, timestamp, request.isolationLevel);
         const hasEpoch = context.apiVersion >= FIRST_LEADER_EPOCH_VERSION && result.offset >= 0n;
         const leaderEpoch = hasEpoch ? partition.leaderEpoch : -1;
         return { partitionIndex, errorCode, ...result, leaderEpoch };
@@ -28,10 +29,19 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
   }),
 );
 
-function findOffset(log: PartitionLog, timestamp: bigint): { offset: bigint; timestamp: bigint } {
-  if (timestamp === OffsetSpec.LATEST) return { offset: log.endOffset, timestamp: -1n };
-  if (timestamp === OffsetSpec.EARLIEST) return { offset: log.startOffset, timestamp: -1n };
-  if (timestamp === OffsetSpec.MAX_TIMESTAMP) return log.findMaxTimestamp();
+function findOffset(
+  log: PartitionLog,
+  timestamp: bigint,
+  isolationLevel: number,
+): { offset: bigint; timestamp: bigint } {
+  const isReadCommitted = isolationLevel === IsolationLevel.READ_COMMITTED;
+  const endOffset = isReadCommitted ? log.lastStableOffset : log.endOffset;
+  if (timestamp === OffsetSpec.LATEST) return { offset: endOffset, timestamp: -1n };
+  if (timestamp === OffsetSpec.EARLIEST || timestamp === OffsetSpec.EARLIEST_LOCAL) {
+    return { offset: log.startOffset, timestamp: -1n };
+  }
   // The other negative timestamps refer to tiered storage, which the fake does not have.
-  return timestamp < 0n ? { offset: -1n, timestamp: -1n } : log.findByTimestamp(timestamp);
+  if (timestamp < 0n && timestamp !== OffsetSpec.MAX_TIMESTAMP) return NOT_FOUND;
+  const found = timestamp < 0n ? log.findMaxTimestamp() : log.findByTimestamp(timestamp);
+  return found.offset < endOffset ? found : NOT_FOUND;
 }

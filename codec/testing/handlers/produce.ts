@@ -1,25 +1,31 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
+  type ProduceRequest,
   type ProduceRequestPartitionProduceData,
   type ProduceRequestTopicProduceData,
   type ProduceResponsePartitionProduceResponseInit,
   ProduceServer,
 } from "../../protocol/messages/produce.ts";
+import type { Batch } from "../../protocol/records/batch.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { parseBatch } from "../partition_log.ts";
 import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
+import { validateTransactionalWrite } from "./transactions.ts";
 
+const FIRST_ZSTD_VERSION = 7;
 const FIRST_CURRENT_LEADER_VERSION = 10;
+const TRANSACTION_VERSIONS = { abortable: 11, v2: 12 };
 /** The default of `message.max.bytes`. */
 const MESSAGE_MAX_BYTES = 1_048_588;
 
-/** Supports idempotent producers, but ignores transactional IDs. */
 export const produceHandler: ApiHandler = defineHandler(
   ProduceServer,
-  ({ acks, topicData }, context) => {
+  (request, context) => {
+    const { acks, topicData } = request;
     const responses = topicData.map((topic) => ({
       name: topic.name,
       topicId: topic.topicId,
-      partitionResponses: topic.partitionData.map((data) => append(topic, data, acks, context)),
+      partitionResponses: topic.partitionData.map((data) => append(request, topic, data, context)),
     }));
     const partitions = responses.flatMap(({ partitionResponses }) => partitionResponses);
     if (acks !== 0) return { responses, nodeEndpoints: getLeaderEndpoints(context, partitions) };
@@ -31,13 +37,13 @@ export const produceHandler: ApiHandler = defineHandler(
 );
 
 function append(
+  { acks, transactionalId }: ProduceRequest,
   { name, topicId }: ProduceRequestTopicProduceData,
   { index, records }: ProduceRequestPartitionProduceData,
-  acks: number,
   context: RequestContext,
 ): ProduceResponsePartitionProduceResponseInit {
   const { apiVersion } = context;
-  const fail = (errorCode: number) => ({ index, errorCode, baseOffset: -1n, logStartOffset: -1n });
+  const fail = (errorCode: number, logStartOffset = -1n) => ({ index, errorCode, baseOffset: -1n, logStartOffset });
   if (acks < -1 || acks > 1) return fail(ErrorCode.INVALID_REQUIRED_ACKS);
   const key = apiVersion >= FIRST_TOPIC_ID_VERSION ? { topicId } : { name };
   const { errorCode, partition, currentLeader } = findLeaderPartition(context, key, index);
@@ -46,7 +52,33 @@ function append(
     return { ...fail(errorCode), ...hint };
   }
   if (records && records.length > MESSAGE_MAX_BYTES) return fail(ErrorCode.MESSAGE_TOO_LARGE);
-  const result = partition.log.tryAppend(records, partition.leaderEpoch);
-  if (result.errorCode !== ErrorCode.NONE) return fail(result.errorCode);
-  return { index, ...result, logStartOffset: partition.log.startOffset };
+  const { log, leaderEpoch } = partition;
+  const batch = parseBatch(records);
+  if (typeof batch === "number") return fail(batch);
+  if (batch.codec === "zstd" && apiVersion < FIRST_ZSTD_VERSION) {
+    return fail(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);
+  }
+  if (!isValidClientBatch(batch)) return fail(ErrorCode.INVALID_RECORD, log.startOffset);
+  if (batch.isTransactional) {
+    if (transactionalId === null) return fail(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+    const { producerId, producerEpoch, baseSequence } = batch;
+    const producer = { transactionalId, producerId, producerEpoch };
+    const errorCode = validateTransactionalWrite(context, producer, partition, TRANSACTION_VERSIONS);
+    if (errorCode === ErrorCode.INVALID_TXN_STATE) {
+      return { ...fail(errorCode), errorMessage: "Partition was not added to the transaction" };
+    }
+    if (errorCode !== ErrorCode.NONE) return fail(errorCode);
+    const mustStartAtZero = apiVersion >= TRANSACTION_VERSIONS.v2 && !log.producers.has(producerId);
+    if (mustStartAtZero && baseSequence !== 0) {
+      return fail(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, log.startOffset);
+    }
+  }
+  return { index, ...log.tryAppend(batch, leaderEpoch), logStartOffset: log.startOffset };
+}
+
+/** Only brokers write markers, assign offsets and leave gaps between them. */
+function isValidClientBatch(batch: Batch): boolean {
+  const { isControl, baseOffset, lastOffset, count, producerId, baseSequence } = batch;
+  const hasSequence = producerId < 0n || baseSequence >= 0;
+  return !isControl && hasSequence && baseOffset === 0n && Number(lastOffset) + 1 === count;
 }

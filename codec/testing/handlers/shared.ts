@@ -12,6 +12,13 @@ export const ALL_TOPIC_OPERATIONS = 3576;
 /** The first version of Produce and Fetch that identifies topics by ID instead of name (KIP-516). */
 export const FIRST_TOPIC_ID_VERSION = 13;
 
+/** The number of partitions that one CreateTopics or CreatePartitions request can add. */
+export const MAX_PARTITIONS_PER_REQUEST = 10_000;
+export const TOO_MANY_PARTITIONS: ApiError = {
+  errorCode: ErrorCode.POLICY_VIOLATION,
+  errorMessage: "Excessively large number of partitions per request.",
+};
+
 /** Kafka's message for UNKNOWN_TOPIC_OR_PARTITION. */
 export const UNKNOWN_TOPIC_MESSAGE = "This server does not host this topic-partition.";
 

@@ -1,0 +1,14 @@
+import { AddOffsetsToTxnServer } from "../../protocol/messages/add-offsets-to-txn.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
+
+const FIRST_FENCED_VERSION = 2;
+
+export const addOffsetsToTxnHandler: ApiHandler = defineHandler(
+  AddOffsetsToTxnServer,
+  (request, context) => {
+    const errorCode = validateTransactionalId(context, request.transactionalId) ??
+      context.cluster.transactions.add(request, [request.groupId], context.nowMs);
+    return { errorCode: downgradeFenced(errorCode, context.apiVersion < FIRST_FENCED_VERSION) };
+  },
+);

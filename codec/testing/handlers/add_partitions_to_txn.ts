@@ -1,0 +1,58 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import {
+  type AddPartitionsToTxnRequest,
+  AddPartitionsToTxnServer,
+} from "../../protocol/messages/add-partitions-to-txn.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
+
+const FIRST_FENCED_VERSION = 2;
+/** The first version with several transactions. Only brokers send it (KIP-890). */
+const FIRST_BATCH_VERSION = 4;
+
+export const addPartitionsToTxnHandler: ApiHandler = defineHandler(
+  AddPartitionsToTxnServer,
+  (request, context) => {
+    if (context.apiVersion >= FIRST_BATCH_VERSION) {
+      const resultsByTransaction = request.transactions.map((transaction) => ({
+        transactionalId: transaction.transactionalId,
+        topicResults: addPartitions(transaction, context),
+      }));
+      return { resultsByTransaction };
+    }
+    const transaction = {
+      transactionalId: request.v3AndBelowTransactionalId,
+      producerId: request.v3AndBelowProducerId,
+      producerEpoch: request.v3AndBelowProducerEpoch,
+      topics: request.v3AndBelowTopics,
+      verifyOnly: false,
+    };
+    return { resultsByTopicV3AndBelow: addPartitions(transaction, context) };
+  },
+);
+
+/** Adds all the partitions, or none if one of them does not exist. */
+function addPartitions(
+  request: AddPartitionsToTxnRequest["transactions"][number],
+  context: RequestContext,
+) {
+  const { apiVersion, cluster, nowMs } = context;
+  const find = (name: string, index: number) => cluster.topic(name)?.partitions[index];
+  const all = request.topics.flatMap(({ name, partitions }) => partitions.map((i) => find(name, i)));
+  let errorCode = validateTransactionalId(context, request.transactionalId);
+  if (!all.every((partition) => partition !== undefined)) {
+    errorCode = ErrorCode.OPERATION_NOT_ATTEMPTED;
+  } else if (!request.verifyOnly) errorCode ??= cluster.transactions.add(request, all, nowMs);
+
+  return request.topics.map(({ name, partitions }) => ({
+    name,
+    resultsByPartition: partitions.map((partitionIndex) => {
+      const partition = find(name, partitionIndex);
+      const result = partition
+        ? errorCode ?? cluster.transactions.verify(request, partition)
+        : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+      const partitionErrorCode = downgradeFenced(result, apiVersion < FIRST_FENCED_VERSION);
+      return { partitionIndex, partitionErrorCode };
+    }),
+  }));
+}

@@ -1,0 +1,16 @@
+import { EndTxnServer } from "../../protocol/messages/end-txn.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
+
+const FIRST_FENCED_VERSION = 2;
+/** The first version for transaction version 2 (KIP-890). */
+const FIRST_V2_VERSION = 5;
+
+export const endTxnHandler: ApiHandler = defineHandler(EndTxnServer, (request, context) => {
+  const { apiVersion, cluster } = context;
+  const errorCode = validateTransactionalId(context, request.transactionalId);
+  if (errorCode) return { errorCode };
+  const result = cluster.transactions.end(request, request.committed, apiVersion >= FIRST_V2_VERSION);
+  const isOldVersion = apiVersion < FIRST_FENCED_VERSION;
+  return { ...result, errorCode: downgradeFenced(result.errorCode, isOldVersion) };
+});

@@ -1,0 +1,218 @@
+import { ErrorCode } from "../protocol/catalog/constants.ts";
+import { ABORT_TYPE } from "../protocol/records/control_record.ts";
+import { encodePlainBatch } from "../protocol/records/encode_batch.ts";
+import type { FakePartition } from "./cluster_state.ts";
+import type { OffsetStore } from "./groups/offset_store.ts";
+
+const COMMIT_TYPE = 1;
+/** This epoch is used only in markers. The producer then gets a new ID. */
+const EXHAUSTED_EPOCH = 32_767;
+/** Kafka forgets idle transactional IDs after a week. The fake limits their number instead. */
+const MAX_TRANSACTIONAL_IDS = 10_000;
+
+export interface Producer {
+  readonly producerId: bigint;
+  readonly producerEpoch: number;
+}
+
+export interface TransactionalProducer extends Producer {
+  readonly transactionalId: string;
+}
+
+/** An error code and, on success, the ID and epoch for the producer's next request. */
+export interface ProducerResult extends Producer {
+  readonly errorCode: number;
+}
+
+/** A partition that a transaction writes to, or the ID of a group that it commits offsets for. */
+export type Participant = FakePartition | string;
+
+interface Transaction {
+  producer: Producer;
+  /** The producer before the last epoch bump, which may retry the request that caused it. */
+  previous: Producer | undefined;
+  state: "Empty" | "Ongoing" | "CompleteCommit" | "CompleteAbort";
+  timeoutMs: number;
+  readonly participants: Set<Participant>;
+}
+
+/**
+ * The producer IDs and transactions of a cluster (KIP-98). All brokers share them. Markers are
+ * written immediately, so there are no Prepare states and no CONCURRENT_TRANSACTIONS errors.
+ *
+ * @internal
+ */
+export class TransactionCoordinator {
+  readonly #offsets: OffsetStore;
+  /** Keyed by transactional ID, least recently used first. */
+  readonly #transactions = new Map<string, Transaction>();
+  /** When each ongoing transaction times out. */
+  readonly #deadlines = new Map<Transaction, number>();
+  #nextProducerId = 0n;
+
+  constructor(offsets: OffsetStore) {
+    this.#offsets = offsets;
+  }
+
+  /** When the next transaction times out, or `Infinity`. */
+  get deadlineMs(): number {
+    return [...this.#deadlines.values()].reduce((a, b) => Math.min(a, b), Infinity);
+  }
+
+  /** Aborts the transactions that have timed out, and fences their producers. */
+  expire(nowMs: number): void {
+    for (const [transaction, deadlineMs] of this.#deadlines) {
+      if (deadlineMs <= nowMs) this.#complete(transaction, "CompleteAbort", true);
+    }
+  }
+
+  createProducer(): Producer {
+    return { producerId: this.#nextProducerId++, producerEpoch: 0 };
+  }
+
+  /**
+   * Starts a new epoch, aborting any ongoing transaction. A producer that is recovering from an
+   * error passes its current ID and epoch (KIP-360), and a new one passes -1.
+   */
+  initProducer(request: TransactionalProducer, timeoutMs: number): ProducerResult {
+    const transaction = this.#find(request.transactionalId);
+    if (!transaction) return succeed(this.#create(request.transactionalId, timeoutMs));
+    const isNew = request.producerId === -1n;
+    const ids = [transaction.producer.producerId, transaction.previous?.producerId];
+    if (!isNew && !ids.includes(request.producerId)) return fail(ErrorCode.PRODUCER_FENCED);
+    if (transaction.state === "Ongoing") this.#complete(transaction, "CompleteAbort", true);
+    if (isNew || isSameProducer(request, transaction.producer)) this.#bumpEpoch(transaction);
+    else if (!isSameProducer(request, transaction.previous)) return fail(ErrorCode.PRODUCER_FENCED);
+    if (isNew) transaction.previous = undefined;
+    transaction.state = "Empty";
+    transaction.timeoutMs = timeoutMs;
+    return succeed(transaction);
+  }
+
+  /** Adds participants to a transaction, starting one if necessary. Returns an error code. */
+  add(request: TransactionalProducer, participants: readonly Participant[], nowMs: number): number {
+    const transaction = this.#find(request.transactionalId);
+    const errorCode = validateProducer(request, transaction);
+    if (!transaction || errorCode !== ErrorCode.NONE) return errorCode;
+    if (transaction.state !== "Ongoing") {
+      transaction.state = "Ongoing";
+      this.#deadlines.set(transaction, nowMs + transaction.timeoutMs);
+    }
+    for (const participant of participants) transaction.participants.add(participant);
+    return ErrorCode.NONE;
+  }
+
+  /** Returns an error code unless the participant is in the ongoing transaction (KIP-890). */
+  verify(request: TransactionalProducer, participant: Participant): number {
+    const transaction = this.#find(request.transactionalId);
+    const errorCode = validateProducer(request, transaction);
+    if (!transaction || errorCode !== ErrorCode.NONE) return errorCode;
+    const isAdded = transaction.participants.has(participant);
+    return isAdded ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE;
+  }
+
+  /**
+   * Commits or aborts a transaction.
+   *
+   * @param isV2 Whether the client uses transaction version 2 (KIP-890), in which every transaction
+   * ends with an epoch bump and an empty one can be aborted.
+   */
+  end(request: TransactionalProducer, isCommit: boolean, isV2: boolean): ProducerResult {
+    const transaction = this.#find(request.transactionalId);
+    if (!transaction) return fail(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+    const { state, producer, previous } = transaction;
+    const outcome = isCommit ? "CompleteCommit" : "CompleteAbort";
+    const isComplete = state === "CompleteCommit" || state === "CompleteAbort";
+    if (isComplete && isSameProducer(request, isV2 ? previous : producer)) {
+      // This is a retry, which must request the same outcome.
+      return state === outcome ? succeed(transaction) : fail(ErrorCode.INVALID_TXN_STATE);
+    }
+    const errorCode = validateProducer(request, transaction);
+    if (errorCode !== ErrorCode.NONE) return fail(errorCode);
+    if (state !== "Ongoing" && (isCommit || !isV2)) return fail(ErrorCode.INVALID_TXN_STATE);
+    this.#complete(transaction, outcome, isV2);
+    return succeed(transaction);
+  }
+
+  #find(transactionalId: string): Transaction | undefined {
+    const transaction = this.#transactions.get(transactionalId);
+    if (!transaction) return undefined;
+    this.#transactions.delete(transactionalId);
+    this.#transactions.set(transactionalId, transaction);
+    return transaction;
+  }
+
+  #create(transactionalId: string, timeoutMs: number): Transaction {
+    for (const [id, { state }] of this.#transactions) {
+      if (this.#transactions.size < MAX_TRANSACTIONAL_IDS) break;
+      if (state !== "Ongoing") this.#transactions.delete(id);
+    }
+    const transaction: Transaction = {
+      producer: this.createProducer(),
+      previous: undefined,
+      state: "Empty",
+      timeoutMs,
+      participants: new Set(),
+    };
+    this.#transactions.set(transactionalId, transaction);
+    return transaction;
+  }
+
+  #complete(
+    transaction: Transaction,
+    outcome: "CompleteCommit" | "CompleteAbort",
+    bumpsEpoch: boolean,
+  ): void {
+    const { producerId, producerEpoch } = transaction.producer;
+    const isCommit = outcome === "CompleteCommit";
+    const author = { producerId, producerEpoch: bumpsEpoch ? producerEpoch + 1 : producerEpoch };
+    for (const participant of transaction.participants) {
+      if (typeof participant !== "string") appendMarker(participant, author, isCommit);
+    }
+    this.#offsets.endTransaction(producerId, isCommit);
+    this.#deadlines.delete(transaction);
+    transaction.participants.clear();
+    transaction.state = outcome;
+    if (bumpsEpoch) this.#bumpEpoch(transaction);
+  }
+
+  #bumpEpoch(transaction: Transaction): void {
+    const { producerId, producerEpoch } = transaction.previous = transaction.producer;
+    transaction.producer = producerEpoch + 1 < EXHAUSTED_EPOCH
+      ? { producerId, producerEpoch: producerEpoch + 1 }
+      : this.createProducer();
+  }
+}
+
+export function fail(errorCode: number): ProducerResult {
+  return { errorCode, producerId: -1n, producerEpoch: -1 };
+}
+
+function succeed({ producer }: Transaction): ProducerResult {
+  return { errorCode: ErrorCode.NONE, ...producer };
+}
+
+function isSameProducer(a: Producer, b: Producer | undefined): boolean {
+  return a.producerId === b?.producerId && a.producerEpoch === b.producerEpoch;
+}
+
+function validateProducer(request: Producer, transaction: Transaction | undefined): number {
+  const producer = transaction?.producer;
+  if (request.producerId !== producer?.producerId) return ErrorCode.INVALID_PRODUCER_ID_MAPPING;
+  return isSameProducer(request, producer) ? ErrorCode.NONE : ErrorCode.PRODUCER_FENCED;
+}
+
+function appendMarker(
+  { log, leaderEpoch }: FakePartition,
+  producer: Producer,
+  isCommit: boolean,
+): void {
+  const record = {
+    // The fake does not know the date, so a marker repeats the newest timestamp in the log.
+    timestamp: log.lastTimestamp,
+    key: Uint8Array.of(0, 0, 0, isCommit ? COMMIT_TYPE : ABORT_TYPE),
+    value: new Uint8Array(6), // An EndTxnMarker with version 0 and coordinator epoch 0.
+  };
+  const marker = { ...producer, isTransactional: true, isControl: true, records: [record] };
+  log.append(encodePlainBatch(marker), leaderEpoch);
+}
