@@ -119,7 +119,7 @@ export class BrokerSession implements FakeSession {
   constructor(host: SessionHost, clientHost: string) {
     this.#host = { ...host, logClose: (reason) => host.logClose(this.closeReason = reason) };
     this.#clientHost = clientHost;
-    this.#sasl = new SaslAuthenticator(host.sasl);
+    this.#sasl = new SaslAuthenticator(host.sasl, () => host.broker.cluster.changes.notify());
     this.opening = host.faults.takeConnectFault() ?? "open";
     this.#isClosed = this.opening !== "open";
   }
@@ -133,9 +133,9 @@ export class BrokerSession implements FakeSession {
     this.#reader.push(bytes);
     if (!this.#waiting) return this.resume(nowMs);
     // Kafka stops reading from the socket instead, which a session cannot do.
-    const { maxRequestBytes } = this.#host;
-    if (this.#reader.buffered <= SIZE_PREFIX_BYTES + maxRequestBytes) return [];
-    return this.#close(`More than ${maxRequestBytes} bytes are queued behind a waiting request`);
+    const { buffered, maxSize } = this.#reader;
+    if (buffered <= SIZE_PREFIX_BYTES + maxSize) return [];
+    return this.#close(`More than ${maxSize} bytes are queued behind a waiting request`);
   }
 
   resume(nowMs: number): readonly FakeAction[] {
@@ -204,6 +204,7 @@ export class BrokerSession implements FakeSession {
   /** After SaslHandshake v0, tokens have no header, so there is no way to send an error. */
   #handleRawToken(frame: Uint8Array): FakeAction[] {
     const result = this.#sasl.evaluate(frame.subarray(SIZE_PREFIX_BYTES))!;
+    if (result === "pending") return this.#wait(() => this.#handleRawToken(frame), Infinity);
     const { token = new Uint8Array(0), error } = result;
     if (error !== undefined) return this.#close(error, FAILED_AUTHENTICATION_DELAY_MS);
     const bytes = new Uint8Array(SIZE_PREFIX_BYTES + token.length);

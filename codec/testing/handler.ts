@@ -35,10 +35,13 @@ export interface RequestContext<Req = never, Res = unknown> {
      * @param rawTokens Whether tokens arrive without request headers, as after SaslHandshake v0.
      */
     start(mechanism: string, rawTokens: boolean): boolean;
-    /** Evaluates a client token. Returns `undefined` if no authentication is in progress. */
+    /**
+     * Evaluates a client token. Returns `undefined` if no authentication is in progress. After
+     * `"pending"`, wait and call it again.
+     */
     evaluate(
       token: Uint8Array,
-    ): { token?: Uint8Array; principal?: string; error?: string } | undefined;
+    ): { token?: Uint8Array; principal?: string; error?: string } | "pending" | undefined;
   };
   /**
    * Calls the handler that this one replaced, and returns its response. If that handler waits, as

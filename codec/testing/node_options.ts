@@ -29,17 +29,17 @@ export interface FakeNodeOptions {
   readonly configs?: FakeConfigs;
   /** Requires clients to authenticate with SASL. */
   readonly sasl?: {
-    /** Enables the PLAIN mechanism with these passwords, keyed by user name. */
+    /** Enables PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512 with these passwords, keyed by user name. */
     readonly users?: Readonly<Record<string, string>>;
     /**
      * Custom mechanisms, keyed by name. Each is called at the start of an authentication and
-     * returns a synchronous function that evaluates the client's tokens. That function returns the
-     * next `token` to send, and ends the exchange by returning a `principal` or an `error`.
+     * returns a function that evaluates the client's tokens. That function returns, or resolves to,
+     * the next `token` to send, and ends the exchange with a `principal` or an `error`.
      */
     readonly mechanisms?: Readonly<
       Record<
         string,
-        () => (token: Uint8Array) => { token?: Uint8Array; principal?: string; error?: string }
+        () => (token: Uint8Array) => { token?: Uint8Array; principal?: string; error?: string } | Promise<{ token?: Uint8Array; principal?: string; error?: string }>
       >
     >;
     /**

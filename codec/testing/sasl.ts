@@ -1,10 +1,11 @@
 import { ApiKey } from "../protocol/catalog/constants.ts";
 import type { RequestContext } from "./handler.ts";
 import type { FakeNodeOptions } from "./node_options.ts";
+import { startScramServer } from "./scram_server.ts";
 
 type SaslState = RequestContext["sasl"];
-type SaslResult = NonNullable<ReturnType<SaslState["evaluate"]>>;
-type SaslServer = (token: Uint8Array) => SaslResult;
+type SaslResult = Exclude<ReturnType<SaslState["evaluate"]>, "pending" | undefined>;
+export type SaslServer = (token: Uint8Array) => SaslResult | Promise<SaslResult>;
 
 /** How long a Kafka 4.4 broker was observed to wait before it reports a failed authentication. */
 export const FAILED_AUTHENTICATION_DELAY_MS = 300;
@@ -15,15 +16,23 @@ export class SaslAuthenticator implements SaslState {
   readonly sessionLifetimeMs: number;
   principal: string | null = null;
   readonly #factories: ReadonlyMap<string, () => SaslServer>;
+  readonly #onRoundEnd: () => void;
   #stage: "handshake" | "authenticate" | "complete";
   #server: SaslServer | undefined;
+  /** The outcome of an asynchronous round, until `evaluate()` has returned it. */
+  #round: SaslResult | "pending" | undefined;
   #rawTokens = false;
   #hasSentApiVersions = false;
 
-  constructor(options: FakeNodeOptions["sasl"]) {
+  constructor(options: FakeNodeOptions["sasl"], onRoundEnd: () => void) {
+    this.#onRoundEnd = onRoundEnd;
     const { users, mechanisms, sessionLifetimeMs = 0 } = options ?? {};
-    const plain = users && { PLAIN: () => (token: Uint8Array) => evaluatePlain(token, users) };
-    this.#factories = new Map(Object.entries({ ...plain, ...mechanisms }));
+    const builtIn = users && {
+      "PLAIN": () => (token: Uint8Array) => evaluatePlain(token, users),
+      "SCRAM-SHA-256": () => startScramServer("SCRAM-SHA-256", users),
+      "SCRAM-SHA-512": () => startScramServer("SCRAM-SHA-512", users),
+    };
+    this.#factories = new Map(Object.entries({ ...builtIn, ...mechanisms }));
     this.mechanisms = [...this.#factories.keys()];
     this.sessionLifetimeMs = sessionLifetimeMs;
     this.#stage = options ? "handshake" : "complete";
@@ -47,8 +56,10 @@ export class SaslAuthenticator implements SaslState {
     return true;
   }
 
-  evaluate(token: Uint8Array): SaslResult | undefined {
-    const result = this.#server?.(token);
+  evaluate(token: Uint8Array): SaslResult | "pending" | undefined {
+    const result = this.#round ?? this.#startRound(token);
+    if (result === "pending") return this.#round = result;
+    this.#round = undefined;
     if (result?.principal === undefined) return result;
     this.#server = undefined;
     if (this.principal !== null && this.principal !== result.principal) {
@@ -83,6 +94,16 @@ export class SaslAuthenticator implements SaslState {
       reason: `Unexpected ${name} request between SaslHandshake and SaslAuthenticate`,
       sendsError: (isHandshake || isApiVersions) && this.principal === null,
     };
+  }
+
+  #startRound(token: Uint8Array): SaslResult | "pending" | undefined {
+    const result = this.#server?.(token);
+    if (!(result instanceof Promise)) return result;
+    result.catch((error) => ({ error: `The SASL mechanism threw ${error}` })).then((outcome) => {
+      this.#round = outcome;
+      this.#onRoundEnd();
+    });
+    return "pending";
   }
 }
 

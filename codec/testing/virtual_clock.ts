@@ -1,4 +1,5 @@
 import type { Clock } from "../client/promises/clock.ts";
+import { pendingScramProofs } from "../client/sasl/scram_proofs.ts";
 import { aFunction, aNumber, validateOptions } from "../protocol/options/validate.ts";
 
 interface Timer {
@@ -43,9 +44,9 @@ export class VirtualClock implements Clock {
    * Creates a clock.
    *
    * @param options `nowMs` is the initial time (default 0). `settle` waits for pending work before
-   * time advances. The default waits only for microtasks, which is enough for this library's
-   * clients and fakes. If your code awaits real I/O or `crypto.subtle`, pass a function such as
-   * `() => new Promise((resolve) => setTimeout(resolve, 1))`.
+   * time advances. The default waits only for microtasks and SCRAM, which is enough for this
+   * library's clients and fakes. If your code awaits real I/O or `crypto.subtle`, pass a function
+   * such as `() => new Promise((resolve) => setTimeout(resolve, 1))`.
    * @throws {OptionsError} If an option is unknown or invalid.
    */
   constructor(options: { readonly nowMs?: number; readonly settle?: () => Promise<void> } = {}) {
@@ -142,6 +143,10 @@ export class VirtualClock implements Clock {
         throw new Error("Cannot advance virtual time: the code is in an endless promise loop.");
       }
       const useCount = this.#useCount;
+      if (pendingScramProofs.size > 0) {
+        await Promise.allSettled(pendingScramProofs);
+        this.#useCount++;
+      }
       await undefined;
       idleTurns = this.#useCount === useCount ? idleTurns + 1 : 0;
     }

@@ -3,6 +3,7 @@ import type { Bytes } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import type { SaslExchange } from "./authenticator.ts";
 import type { PasswordOptions } from "./options.ts";
+import { computeScramProofs, encodeUtf8 } from "./scram_proofs.ts";
 
 /** The minimum of RFC 7677, section 4. */
 const MIN_ITERATIONS = 4096;
@@ -38,22 +39,11 @@ async function* runExchange(
   const { nonce, salt, iterations } = parseServerFirst(serverFirst, clientNonce);
   const clientFinal = `c=${formatBase64(encodeUtf8(GS2_HEADER))},r=${nonce}`;
   const authMessage = `${clientFirst},${serverFirst},${clientFinal}`;
-  const hash = mechanism === "SCRAM-SHA-256" ? "SHA-256" : "SHA-512";
-  const saltedPassword = await crypto.subtle.deriveBits(
-    { name: "PBKDF2", hash, salt, iterations },
-    await crypto.subtle.importKey("raw", encodeUtf8(password), "PBKDF2", false, ["deriveBits"]),
-    hash === "SHA-256" ? 256 : 512,
-  );
-  const clientKey = await hmac(hash, saltedPassword, "Client Key");
-  const storedKey = await crypto.subtle.digest(hash, clientKey);
-  const clientSignature = await hmac(hash, storedKey, authMessage);
-  const clientProof = clientKey.map((byte, i) => byte ^ clientSignature[i]!);
-  const serverFinal = decodeServerMessage(yield `${clientFinal},p=${formatBase64(clientProof)}`);
+  const proofs = await computeScramProofs({ mechanism, password, salt, iterations, authMessage });
+  const serverFinal = decodeServerMessage(yield `${clientFinal},p=${proofs.clientProof}`);
 
-  const serverKey = await hmac(hash, saltedPassword, "Server Key");
-  const serverSignature = await hmac(hash, serverKey, authMessage);
   // The signature is valid for this nonce only, so the comparison need not take constant time.
-  if (serverFinal.split(",")[0] !== `v=${formatBase64(serverSignature)}`) {
+  if (serverFinal.split(",")[0] !== `v=${proofs.serverSignature}`) {
     throw scramError(
       "SIGNATURE",
       "The broker's SCRAM signature is wrong, so it has not proved that it knows the password.",
@@ -96,16 +86,6 @@ function parseServerFirst(
     );
   }
   return { nonce, salt, iterations };
-}
-
-async function hmac(hash: string, keyBytes: Bytes | ArrayBuffer, text: string): Promise<Bytes> {
-  const algorithm = { name: "HMAC", hash };
-  const key = await crypto.subtle.importKey("raw", keyBytes, algorithm, false, ["sign"]);
-  return new Uint8Array(await crypto.subtle.sign("HMAC", key, encodeUtf8(text)));
-}
-
-function encodeUtf8(text: string): Bytes {
-  return new TextEncoder().encode(text);
 }
 
 /** The message must not quote the exchange, because errors end up in logs. */

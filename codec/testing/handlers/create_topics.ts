@@ -7,8 +7,8 @@ import {
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS } from "./shared.ts";
 
-const MAX_PARTITIONS = 10_000;
 /** Requests the broker's default partition count or replication factor, which are both 1. */
 const USE_DEFAULT = -1;
 
@@ -16,10 +16,12 @@ type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number 
 
 export const createTopicsHandler: ApiHandler = defineHandler(
   CreateTopicsServer,
-  (request, { cluster }) => ({
-    topics: request.topics.map(toNewTopic).map((topic) => {
+  (request, { cluster }) => {
+    const requested = request.topics.map(toNewTopic);
+    const total = requested.reduce((sum, { partitions }) => sum + Math.max(partitions, 0), 0);
+    const topics = requested.map((topic) => {
       const { name, partitions, replicationFactor } = topic;
-      const error = validateTopic(cluster, topic);
+      const error = total > MAX_PARTITIONS_PER_REQUEST ? TOO_MANY_PARTITIONS : validateTopic(cluster, topic);
       if (error) return { name, topicId: ZERO_UUID, configs: [], ...error };
       const topicId = request.validateOnly ? ZERO_UUID : cluster.createTopic(topic).topicId;
       const configs = [...cluster.configs.describe(ConfigResourceType.TOPIC, name).values()]
@@ -29,8 +31,9 @@ export const createTopicsHandler: ApiHandler = defineHandler(
         });
       const success = { errorCode: ErrorCode.NONE, errorMessage: null };
       return { name, topicId, ...success, numPartitions: partitions, replicationFactor, configs };
-    }),
-  }),
+    });
+    return { topics };
+  },
 );
 
 /** Creates a topic if `auto.create.topics.enable` is set. Returns the error code for Metadata. */
@@ -77,9 +80,6 @@ function validateTopic(cluster: ClusterState, topic: NewTopic): ApiError | undef
     const errorMessage = "Number of partitions was set to an invalid non-positive value.";
     return { errorCode: ErrorCode.INVALID_PARTITIONS, errorMessage };
   }
-  if (topic.partitions > MAX_PARTITIONS) {
-    const errorMessage = "Excessively large number of partitions per request.";
-    return { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage };
-  }
+  if (topic.partitions > MAX_PARTITIONS_PER_REQUEST) return TOO_MANY_PARTITIONS;
   return cluster.validatePlacement(topic);
 }

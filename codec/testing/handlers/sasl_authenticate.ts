@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { SaslAuthenticateServer } from "../../protocol/messages/sasl-authenticate.ts";
+import { type SaslAuthenticateResponseInit, SaslAuthenticateServer } from "../../protocol/messages/sasl-authenticate.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { FAILED_AUTHENTICATION_DELAY_MS } from "../sasl.ts";
 
@@ -7,8 +7,9 @@ const EMPTY = new Uint8Array(0);
 
 export const saslAuthenticateHandler: ApiHandler = defineHandler(
   SaslAuthenticateServer,
-  ({ authBytes }, context) => {
-    const result = context.sasl.evaluate(authBytes);
+  function authenticate(request, context): SaslAuthenticateResponseInit | null {
+    const result = context.sasl.evaluate(request.authBytes);
+    if (result === "pending") return context.wait(() => authenticate(request, context));
     if (!result) {
       const errorMessage = "SaslAuthenticate request received after successful authentication";
       return { errorCode: ErrorCode.ILLEGAL_SASL_STATE, errorMessage, authBytes: EMPTY };
