@@ -250,7 +250,10 @@ export class FakeBroker {
     const range = this.versions[name];
     if (range === null) return undefined;
     // By default, exclude the old versions that Kafka 4.0 removed (KIP-896).
-    const { min = findApi(apiKey)?.keptFrom ?? minVersion, max = LATEST_STABLE_VERSIONS[name] ?? maxVersion } = range ?? {};
+    const {
+      min = findApi(apiKey)?.keptFrom ?? minVersion,
+      max = LATEST_STABLE_VERSIONS[name] ?? maxVersion,
+    } = range ?? {};
     const versions = {
       apiKey,
       minVersion: Math.max(min, minVersion),

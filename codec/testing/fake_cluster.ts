@@ -70,7 +70,13 @@ const QUORUM_OPTIONS = [
 ] as const;
 const aNodeList = either(anInteger(0), anArrayOf(anObject()));
 export const CLUSTER_CHECKS: Checks<FakeClusterOptions> = {
-  ...pickOptions(BROKER_CHECKS, [...NODE_DEFAULTS, "topics", "nodes", "defaultConfigs", "retentionBytes"]),
+  ...pickOptions(BROKER_CHECKS, [
+    ...NODE_DEFAULTS,
+    "topics",
+    "nodes",
+    "defaultConfigs",
+    "retentionBytes",
+  ]),
   ...pickOptions(CONTROLLER_CHECKS, QUORUM_OPTIONS),
   brokers: aNodeList,
   controllers: aNodeList,
@@ -406,7 +412,10 @@ export class FakeCluster implements ClusterState {
   }
 
   /** @internal */
-  addPartitions(init: FakeTopicInit, validateOnly: boolean): ReturnType<ClusterState["addPartitions"]> {
+  addPartitions(
+    init: FakeTopicInit,
+    validateOnly: boolean,
+  ): ReturnType<ClusterState["addPartitions"]> {
     return this.#state.addPartitions(init, validateOnly);
   }
 

@@ -39,7 +39,11 @@ export interface FakeNodeOptions {
     readonly mechanisms?: Readonly<
       Record<
         string,
-        () => (token: Uint8Array) => { token?: Uint8Array; principal?: string; error?: string } | Promise<{ token?: Uint8Array; principal?: string; error?: string }>
+        () => (
+          token: Uint8Array,
+        ) =>
+          | { token?: Uint8Array; principal?: string; error?: string }
+          | Promise<{ token?: Uint8Array; principal?: string; error?: string }>
       >
     >;
     /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { PartitionLog } from "../../codec/testing/partition_log.ts";
+import { type Batch, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import { parseBatch, PartitionLog } from "../../codec/testing/partition_log.ts";
 
 const PRODUCER = { producerId: 7n, producerEpoch: 1 };
 const RECORD = { timestamp: 1n, value: new Uint8Array(1) };
@@ -12,7 +12,7 @@ function batch(baseSequence: number, records = 1, producer = PRODUCER): Uint8Arr
 
 /** Returns the base offset, or the error code if the batch is rejected. */
 function append(log: PartitionLog, bytes: Uint8Array): bigint | number {
-  const { errorCode, baseOffset } = log.tryAppend(bytes);
+  const { errorCode, baseOffset } = log.tryAppend(parseBatch(bytes) as Batch, 0);
   return errorCode === 0 ? baseOffset : errorCode;
 }
 
@@ -43,5 +43,12 @@ describe("PartitionLog with idempotent producers", () => {
     const log = new PartitionLog();
     const bytes = encodePlainBatch({ records: [RECORD] });
     expect([append(log, bytes), append(log, bytes)]).toEqual([0n, 1n]);
+  });
+  it("remembers only the 1,000 most recent producers", () => {
+    const log = new PartitionLog();
+    const from = (id: number, sequence: number) =>
+      append(log, batch(sequence, 1, { producerId: BigInt(id), producerEpoch: 0 }));
+    for (let id = 0; id <= 1000; id++) from(id, 0);
+    expect([from(1, 5), from(0, 5)]).toEqual([45, 1001n]);
   });
 });

@@ -91,7 +91,11 @@ export function encodeTopicRecords(
     }, 0)
   );
   const topicRecord = encodeMetadataRecord(TopicRecordCodec, { name, topicId }, 0);
-  return [topicRecord, ...configRecords, ...encodePartitionRecords(topicId, assignments, registrations)];
+  return [
+    topicRecord,
+    ...configRecords,
+    ...encodePartitionRecords(topicId, assignments, registrations),
+  ];
 }
 
 /** Returns the records for new partitions, of which the first has the index `start`. */

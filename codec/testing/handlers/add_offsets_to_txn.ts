@@ -9,6 +9,7 @@ export const addOffsetsToTxnHandler: ApiHandler = defineHandler(
   (request, context) => {
     const errorCode = validateTransactionalId(context, request.transactionalId) ??
       context.cluster.transactions.add(request, [request.groupId], context.nowMs);
-    return { errorCode: downgradeFenced(errorCode, context.apiVersion < FIRST_FENCED_VERSION) };
+    const isOldVersion = context.apiVersion < FIRST_FENCED_VERSION;
+    return { throttleTimeMs: 0, errorCode: downgradeFenced(errorCode, isOldVersion) };
   },
 );

@@ -18,7 +18,7 @@ export const addPartitionsToTxnHandler: ApiHandler = defineHandler(
         transactionalId: transaction.transactionalId,
         topicResults: addPartitions(transaction, context),
       }));
-      return { resultsByTransaction };
+      return { throttleTimeMs: 0, resultsByTransaction };
     }
     const transaction = {
       transactionalId: request.v3AndBelowTransactionalId,
@@ -27,7 +27,7 @@ export const addPartitionsToTxnHandler: ApiHandler = defineHandler(
       topics: request.v3AndBelowTopics,
       verifyOnly: false,
     };
-    return { resultsByTopicV3AndBelow: addPartitions(transaction, context) };
+    return { throttleTimeMs: 0, resultsByTopicV3AndBelow: addPartitions(transaction, context) };
   },
 );
 
@@ -38,7 +38,9 @@ function addPartitions(
 ) {
   const { apiVersion, cluster, nowMs } = context;
   const find = (name: string, index: number) => cluster.topic(name)?.partitions[index];
-  const all = request.topics.flatMap(({ name, partitions }) => partitions.map((i) => find(name, i)));
+  const all = request.topics.flatMap(({ name, partitions }) =>
+    partitions.map((i) => find(name, i))
+  );
   let errorCode = validateTransactionalId(context, request.transactionalId);
   if (!all.every((partition) => partition !== undefined)) {
     errorCode = ErrorCode.OPERATION_NOT_ATTEMPTED;

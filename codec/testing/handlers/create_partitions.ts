@@ -20,7 +20,7 @@ export const createPartitionsHandler: ApiHandler = defineHandler(
       if (!duplicate) return { name, ...addPartitions(cluster, topic!, validateOnly) };
       return { name, errorCode: ErrorCode.INVALID_REQUEST, errorMessage: "Duplicate topic name." };
     });
-    return { results };
+    return { throttleTimeMs: 0, results };
   },
 );
 

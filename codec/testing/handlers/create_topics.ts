@@ -21,7 +21,9 @@ export const createTopicsHandler: ApiHandler = defineHandler(
     const total = requested.reduce((sum, { partitions }) => sum + Math.max(partitions, 0), 0);
     const topics = requested.map((topic) => {
       const { name, partitions, replicationFactor } = topic;
-      const error = total > MAX_PARTITIONS_PER_REQUEST ? TOO_MANY_PARTITIONS : validateTopic(cluster, topic);
+      const error = total > MAX_PARTITIONS_PER_REQUEST
+        ? TOO_MANY_PARTITIONS
+        : validateTopic(cluster, topic);
       if (error) return { name, topicId: ZERO_UUID, configs: [], ...error };
       const topicId = request.validateOnly ? ZERO_UUID : cluster.createTopic(topic).topicId;
       const configs = [...cluster.configs.describe(ConfigResourceType.TOPIC, name).values()]

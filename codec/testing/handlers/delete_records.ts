@@ -8,6 +8,7 @@ const HIGH_WATERMARK = -1n;
 export const deleteRecordsHandler: ApiHandler = defineHandler(
   DeleteRecordsServer,
   (request, context) => ({
+    throttleTimeMs: 0,
     topics: request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, offset }) => {

@@ -9,8 +9,12 @@ const FIRST_V2_VERSION = 5;
 export const endTxnHandler: ApiHandler = defineHandler(EndTxnServer, (request, context) => {
   const { apiVersion, cluster } = context;
   const errorCode = validateTransactionalId(context, request.transactionalId);
-  if (errorCode) return { errorCode };
-  const result = cluster.transactions.end(request, request.committed, apiVersion >= FIRST_V2_VERSION);
+  if (errorCode) return { throttleTimeMs: 0, errorCode };
+  const result = cluster.transactions.end(
+    request,
+    request.committed,
+    apiVersion >= FIRST_V2_VERSION,
+  );
   const isOldVersion = apiVersion < FIRST_FENCED_VERSION;
-  return { ...result, errorCode: downgradeFenced(result.errorCode, isOldVersion) };
+  return { throttleTimeMs: 0, ...result, errorCode: downgradeFenced(result.errorCode, isOldVersion) };
 });

@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { InitProducerIdServer } from "../../protocol/messages/init-producer-id.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
-import { fail } from "../transaction_coordinator.ts";
+import { type InitProducerIdRequest, InitProducerIdServer } from "../../protocol/messages/init-producer-id.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { fail, type ProducerResult } from "../transaction_coordinator.ts";
 import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
 
 const FIRST_FENCED_VERSION = 4;
@@ -10,20 +10,24 @@ const MAX_TIMEOUT_MS = 900_000;
 
 export const initProducerIdHandler: ApiHandler = defineHandler(
   InitProducerIdServer,
-  ({ transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch }, context) => {
-    const { transactions } = context.cluster;
-    if ((producerId === -1n) !== (producerEpoch === -1)) return fail(ErrorCode.INVALID_REQUEST);
-    if (transactionalId === null) {
-      return { errorCode: ErrorCode.NONE, ...transactions.createProducer() };
-    }
-    const errorCode = validateTransactionalId(context, transactionalId);
-    if (errorCode) return fail(errorCode);
-    if (timeoutMs <= 0 || timeoutMs > MAX_TIMEOUT_MS) {
-      return fail(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
-    }
-    const producer = { transactionalId, producerId, producerEpoch };
-    const result = transactions.initProducer(producer, timeoutMs);
-    const isOldVersion = context.apiVersion < FIRST_FENCED_VERSION;
-    return { ...result, errorCode: downgradeFenced(result.errorCode, isOldVersion) };
+  (request, context) => {
+    const result = initProducer(request, context);
+    const errorCode = downgradeFenced(result.errorCode, context.apiVersion < FIRST_FENCED_VERSION);
+    return { throttleTimeMs: 0, ...result, errorCode };
   },
 );
+
+function initProducer(request: InitProducerIdRequest, context: RequestContext): ProducerResult {
+  const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
+  const { transactions } = context.cluster;
+  if ((producerId === -1n) !== (producerEpoch === -1)) return fail(ErrorCode.INVALID_REQUEST);
+  if (transactionalId === null) {
+    return { errorCode: ErrorCode.NONE, ...transactions.createProducer() };
+  }
+  const errorCode = validateTransactionalId(context, transactionalId);
+  if (errorCode) return fail(errorCode);
+  if (timeoutMs <= 0 || timeoutMs > MAX_TIMEOUT_MS) {
+    return fail(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
+  }
+  return transactions.initProducer({ transactionalId, producerId, producerEpoch }, timeoutMs);
+}

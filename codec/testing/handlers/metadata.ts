@@ -24,7 +24,8 @@ export const metadataHandler: ApiHandler = defineHandler(
     // Version 0 has no null array, and uses an empty one to request all topics.
     const requested = apiVersion === 0 && request.topics?.length === 0 ? null : request.topics;
     // Like Kafka, report each topic once, so that a small request cannot cause a huge response.
-    const unique = requested && new Map(requested.map((it) => [it.name ?? it.topicId, it])).values();
+    const unique = requested &&
+      new Map(requested.map((it) => [it.name ?? it.topicId, it])).values();
     const topics = unique && [...unique].map(({ name, topicId }) => {
       const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
       if (topic) return describe(topic);

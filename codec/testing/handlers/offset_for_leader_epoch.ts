@@ -11,7 +11,12 @@ export const offsetForLeaderEpochHandler: ApiHandler = defineHandler(
       topic,
       partitions: partitions.map(({ partition: index, currentLeaderEpoch, leaderEpoch }) => {
         const key = { name: topic };
-        const { errorCode, partition } = findLeaderPartition(context, key, index, currentLeaderEpoch);
+        const { errorCode, partition } = findLeaderPartition(
+          context,
+          key,
+          index,
+          currentLeaderEpoch,
+        );
         return { partition: index, errorCode, ...partition && findEnd(partition, leaderEpoch) };
       }),
     })),

@@ -43,7 +43,12 @@ function append(
   context: RequestContext,
 ): ProduceResponsePartitionProduceResponseInit {
   const { apiVersion } = context;
-  const fail = (errorCode: number, logStartOffset = -1n) => ({ index, errorCode, baseOffset: -1n, logStartOffset });
+  const fail = (errorCode: number, logStartOffset = -1n) => ({
+    index,
+    errorCode,
+    baseOffset: -1n,
+    logStartOffset,
+  });
   if (acks < -1 || acks > 1) return fail(ErrorCode.INVALID_REQUIRED_ACKS);
   const key = apiVersion >= FIRST_TOPIC_ID_VERSION ? { topicId } : { name };
   const { errorCode, partition, currentLeader } = findLeaderPartition(context, key, index);
@@ -63,7 +68,12 @@ function append(
     if (transactionalId === null) return fail(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
     const { producerId, producerEpoch, baseSequence } = batch;
     const producer = { transactionalId, producerId, producerEpoch };
-    const errorCode = validateTransactionalWrite(context, producer, partition, TRANSACTION_VERSIONS);
+    const errorCode = validateTransactionalWrite(
+      context,
+      producer,
+      partition,
+      TRANSACTION_VERSIONS,
+    );
     if (errorCode === ErrorCode.INVALID_TXN_STATE) {
       return { ...fail(errorCode), errorMessage: "Partition was not added to the transaction" };
     }

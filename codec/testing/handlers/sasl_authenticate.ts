@@ -1,5 +1,8 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { type SaslAuthenticateResponseInit, SaslAuthenticateServer } from "../../protocol/messages/sasl-authenticate.ts";
+import {
+  type SaslAuthenticateResponseInit,
+  SaslAuthenticateServer,
+} from "../../protocol/messages/sasl-authenticate.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { FAILED_AUTHENTICATION_DELAY_MS } from "../sasl.ts";
 

@@ -36,6 +36,7 @@ export function validateTransactionalWrite(
     ? transactions.add(producer, [participant], nowMs)
     : transactions.verify(producer, participant);
   if (errorCode === ErrorCode.PRODUCER_FENCED) return ErrorCode.INVALID_PRODUCER_EPOCH;
-  const isUnknown = errorCode === ErrorCode.TRANSACTION_ABORTABLE && apiVersion < versions.abortable;
+  const isUnknown = errorCode === ErrorCode.TRANSACTION_ABORTABLE &&
+    apiVersion < versions.abortable;
   return isUnknown ? ErrorCode.INVALID_TXN_STATE : errorCode;
 }
