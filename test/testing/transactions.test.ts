@@ -1,0 +1,275 @@
+// The expected error codes, epochs and offsets are those of a Kafka 4.4 broker.
+
+import { describe, expect, it } from "vitest";
+import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
+import { AddOffsetsToTxn } from "../../codec/protocol/messages/add-offsets-to-txn.ts";
+import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions-to-txn.ts";
+import { EndTxn } from "../../codec/protocol/messages/end-txn.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
+import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
+import { Produce } from "../../codec/protocol/messages/produce.ts";
+import { TxnOffsetCommit } from "../../codec/protocol/messages/txn-offset-commit.ts";
+import {
+  type BatchInit,
+  encodePlainBatch,
+  readBatches,
+} from "../../codec/protocol/records/mod.ts";
+import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
+import { call, send } from "./requests.ts";
+
+const {
+  NONE,
+  INVALID_PRODUCER_EPOCH,
+  INVALID_PRODUCER_ID_MAPPING,
+  INVALID_TXN_STATE,
+  OUT_OF_ORDER_SEQUENCE_NUMBER,
+  PRODUCER_FENCED,
+  TRANSACTION_ABORTABLE,
+} = ErrorCode;
+const TIMEOUT_MS = 60_000;
+const FETCH = {
+  maxWaitMs: 0,
+  minBytes: 1,
+  isolationLevel: 1,
+  topics: [{
+    topic: "orders",
+    partitions: [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 10_000 }],
+  }],
+};
+
+const createBroker = () => new FakeBroker({ topics: [{ name: "orders", partitions: 2 }] });
+
+/** Sends the requests of a transactional producer, and returns their error codes. */
+class Producer {
+  readonly broker: FakeBroker;
+  readonly transactionalId: string;
+  id = { producerId: -1n, producerEpoch: -1 };
+
+  constructor(broker: FakeBroker, transactionalId = "tx") {
+    this.broker = broker;
+    this.transactionalId = transactionalId;
+    this.init();
+  }
+
+  get #fields() {
+    return { transactionalId: this.transactionalId, ...this.id };
+  }
+
+  init(version = 5): number {
+    const request = { ...this.#fields, transactionTimeoutMs: TIMEOUT_MS };
+    const { errorCode, producerId, producerEpoch } = call(this.broker, InitProducerId, request, version);
+    if (errorCode === NONE) this.id = { producerId, producerEpoch };
+    return errorCode;
+  }
+
+  add(partitions = [0], version = 3): number[] {
+    const { resultsByTopicV3AndBelow: [topic] } = call(this.broker, AddPartitionsToTxn, {
+      v3AndBelowTransactionalId: this.transactionalId,
+      v3AndBelowProducerId: this.id.producerId,
+      v3AndBelowProducerEpoch: this.id.producerEpoch,
+      v3AndBelowTopics: [{ name: "orders", partitions }],
+    }, version);
+    return topic!.resultsByPartition.map(({ partitionErrorCode }) => partitionErrorCode);
+  }
+
+  produce(baseSequence: number, version = 12, fields: Partial<BatchInit> = {}): number {
+    const batch = { ...this.id, baseSequence, isTransactional: true, records: [{ timestamp: 5n }] };
+    const records = encodePlainBatch({ ...batch, ...fields });
+    const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
+    const request = { transactionalId: this.transactionalId, acks: -1, timeoutMs: 1, topicData };
+    return call(this.broker, Produce, request, version).responses[0]!.partitionResponses[0]!.errorCode;
+  }
+
+  addOffsets(): number {
+    return call(this.broker, AddOffsetsToTxn, { ...this.#fields, groupId: "g" }).errorCode;
+  }
+
+  commitOffset(committedOffset: bigint, version: number): number {
+    const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: null }];
+    const request = { ...this.#fields, groupId: "g", topics: [{ name: "orders", partitions }] };
+    return call(this.broker, TxnOffsetCommit, request, version).topics[0]!.partitions[0]!.errorCode;
+  }
+
+  end(committed: boolean, version = 5): number {
+    const request = { ...this.#fields, committed };
+    const { errorCode, producerId, producerEpoch } = call(this.broker, EndTxn, request, version);
+    if (producerId >= 0n) this.id = { producerId, producerEpoch };
+    return errorCode;
+  }
+}
+
+/** Returns what a consumer sees. Each batch is shown as its kind and producer epoch. */
+function consume(broker: FakeBroker, isolationLevel = 1) {
+  const { responses } = call(broker, Fetch, { ...FETCH, isolationLevel }, 12);
+  const { records, lastStableOffset, abortedTransactions } = responses[0]!.partitions[0]!;
+  const batches = [...readBatches(records)]
+    .map(({ isControl, producerEpoch }) => `${isControl ? "marker" : "data"} ${producerEpoch}`);
+  return { batches, lastStableOffset, abortedTransactions };
+}
+
+describe("FakeBroker InitProducerId", () => {
+  const request = { transactionalId: "tx", transactionTimeoutMs: 1000 };
+  it("returns a new ID to each idempotent producer", () => {
+    const broker = createBroker();
+    const init = () => call(broker, InitProducerId, { ...request, transactionalId: null }, 5);
+    expect([init(), init()]).toMatchObject([{ producerId: 0n }, { producerId: 1n }]);
+  });
+  it("rejects invalid IDs and timeouts", () => {
+    const errorCodes = [
+      { transactionalId: "" },
+      { producerId: 5n },
+      { transactionTimeoutMs: 0 },
+      { transactionTimeoutMs: 900_001 },
+    ].map((fields) => call(createBroker(), InitProducerId, { ...request, ...fields }, 5).errorCode);
+    expect(errorCodes).toEqual([42, 42, 50, 50]);
+  });
+  it("is served only by the coordinator", () => {
+    const { brokers } = new FakeCluster({ brokers: 2 });
+    const errorCodes = brokers.map((broker) => call(broker, InitProducerId, request, 5).errorCode);
+    expect(errorCodes.sort()).toEqual([NONE, ErrorCode.NOT_COORDINATOR]);
+  });
+  it("bumps the epoch only once if a recovering producer retries", () => {
+    const producer = new Producer(createBroker());
+    const { id } = producer;
+    producer.init();
+    producer.id = id;
+    expect([producer.init(), producer.id.producerEpoch]).toEqual([NONE, 1]);
+  });
+  it("aborts the transaction of the previous producer and fences it", () => {
+    const zombie = new Producer(createBroker());
+    zombie.produce(0);
+    expect(new Producer(zombie.broker).id).toEqual({ producerId: 0n, producerEpoch: 2 });
+    expect(consume(zombie.broker).batches).toEqual(["data 0", "marker 1"]);
+    expect([...zombie.add(), zombie.addOffsets(), zombie.end(true), zombie.init()])
+      .toEqual(Array(4).fill(PRODUCER_FENCED));
+    expect([zombie.produce(1), zombie.commitOffset(1n, 5), zombie.end(true, 1), zombie.init(3)])
+      .toEqual(Array(4).fill(INVALID_PRODUCER_EPOCH));
+  });
+  it("assigns a new producer ID when the epoch is exhausted", () => {
+    const producer = new Producer(createBroker());
+    const { transactions } = producer.broker.cluster;
+    const fresh = { transactionalId: "tx", producerId: -1n, producerEpoch: -1 };
+    for (let i = 1; i < 32_766; i++) transactions.initProducer(fresh, TIMEOUT_MS);
+    producer.id = fresh;
+    producer.init();
+    expect([producer.produce(0), producer.end(true)]).toEqual([NONE, NONE]);
+    expect(producer.id).toEqual({ producerId: 1n, producerEpoch: 0 });
+    expect(consume(producer.broker).batches).toEqual(["data 32766", "marker 32767"]);
+  });
+});
+
+describe("FakeBroker with transaction version 1", () => {
+  it("accepts records and offsets only after they were added to the transaction", () => {
+    const producer = new Producer(createBroker());
+    expect([producer.produce(0, 11), producer.commitOffset(1n, 4)])
+      .toEqual([TRANSACTION_ABORTABLE, TRANSACTION_ABORTABLE]);
+    expect([producer.produce(0, 10), producer.commitOffset(1n, 3)])
+      .toEqual([INVALID_TXN_STATE, INVALID_TXN_STATE]);
+    expect([...producer.add(), producer.addOffsets()]).toEqual([NONE, NONE]);
+    expect([producer.produce(0, 11), producer.commitOffset(1n, 4)]).toEqual([NONE, NONE]);
+  });
+  it("adds no partition if one of them is unknown", () => {
+    const producer = new Producer(createBroker());
+    expect(producer.add([0, 9]))
+      .toEqual([ErrorCode.OPERATION_NOT_ATTEMPTED, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION]);
+    expect(producer.end(false, 4)).toBe(INVALID_TXN_STATE);
+  });
+  it("keeps the epoch, and accepts a retry only with the same outcome", () => {
+    const producer = new Producer(createBroker());
+    producer.add();
+    producer.produce(0, 11);
+    expect([producer.end(false, 4), producer.end(false, 4), producer.end(true, 4)])
+      .toEqual([NONE, NONE, INVALID_TXN_STATE]);
+    expect([...producer.add(), producer.produce(1, 11)]).toEqual([NONE, NONE]);
+    expect(consume(producer.broker, 0).batches).toEqual(["data 0", "marker 0", "data 0"]);
+  });
+  it("rejects the ID of another producer", () => {
+    const producer = new Producer(createBroker());
+    producer.id = new Producer(producer.broker, "other").id;
+    expect([...producer.add(), producer.produce(0), producer.end(true)])
+      .toEqual(Array(3).fill(INVALID_PRODUCER_ID_MAPPING));
+  });
+});
+
+describe("FakeBroker with transaction version 2", () => {
+  it("bumps the epoch after each transaction, which restarts the sequence", () => {
+    const producer = new Producer(createBroker());
+    expect([producer.produce(5), producer.produce(0), producer.end(true)])
+      .toEqual([OUT_OF_ORDER_SEQUENCE_NUMBER, NONE, NONE]);
+    expect([producer.produce(1), producer.produce(0), producer.end(true)])
+      .toEqual([OUT_OF_ORDER_SEQUENCE_NUMBER, NONE, NONE]);
+    expect(consume(producer.broker).batches).toEqual(["data 0", "marker 1", "data 1", "marker 2"]);
+  });
+  it("can abort an empty transaction but not commit one", () => {
+    const producer = new Producer(createBroker());
+    expect([producer.end(true), producer.end(false)]).toEqual([INVALID_TXN_STATE, NONE]);
+    expect(producer.id.producerEpoch).toBe(1);
+  });
+  it("accepts a retry of EndTxn with the previous epoch, but no late records", () => {
+    const producer = new Producer(createBroker());
+    const { id } = producer;
+    producer.produce(0);
+    producer.end(true);
+    producer.id = id;
+    expect([producer.produce(1), producer.end(false), producer.end(true)])
+      .toEqual([INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE, NONE]);
+    expect(producer.id.producerEpoch).toBe(1);
+  });
+  it("applies offsets only if the transaction commits", () => {
+    const producer = new Producer(createBroker());
+    const getOffset = () => producer.broker.cluster.offsets.get("g", "orders", 0)?.offset;
+    producer.commitOffset(3n, 5);
+    expect(getOffset()).toBe(undefined);
+    producer.end(true);
+    producer.commitOffset(4n, 5);
+    producer.end(false);
+    expect(getOffset()).toBe(3n);
+  });
+  it("rejects a batch outside the open transaction, and markers from clients", () => {
+    const producer = new Producer(createBroker());
+    producer.produce(0);
+    expect(producer.produce(1, 12, { isTransactional: false })).toBe(INVALID_TXN_STATE);
+    expect(producer.produce(1, 12, { isControl: true })).toBe(ErrorCode.INVALID_RECORD);
+  });
+});
+
+describe("FakeBroker with a read_committed consumer", () => {
+  it("stops at the oldest open transaction and lists the aborted ones", () => {
+    const broker = createBroker();
+    const [first, second] = [new Producer(broker, "a"), new Producer(broker, "b")];
+    first.produce(0);
+    second.produce(0);
+    second.end(false);
+    expect(consume(broker)).toEqual({ batches: [], lastStableOffset: 0n, abortedTransactions: [] });
+    expect(consume(broker, 0).batches.length).toBe(3);
+    first.end(true);
+    expect(consume(broker)).toMatchObject({
+      lastStableOffset: 4n,
+      abortedTransactions: [{ producerId: second.id.producerId, firstOffset: 1n }],
+    });
+  });
+  it("hides the open transaction from ListOffsets", () => {
+    const producer = new Producer(createBroker());
+    producer.produce(0);
+    const list = (isolationLevel: number) =>
+      [-1n, 5n, -3n].map((timestamp) => {
+        const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, timestamp }] }];
+        return call(producer.broker, ListOffsets, { replicaId: -1, isolationLevel, topics })
+          .topics[0]!.partitions[0]!.offset;
+      });
+    expect([list(0), list(1)]).toEqual([[1n, 0n, 0n], [0n, -1n, -1n]]);
+  });
+  it("completes a waiting Fetch when a transaction times out, and lets its producer recover", () => {
+    const producer = new Producer(createBroker());
+    producer.produce(0);
+    const session = producer.broker.accept();
+    expect(send(session, Fetch, { ...FETCH, maxWaitMs: 2 * TIMEOUT_MS }, 12)).toEqual([]);
+    expect(session.deadlineMs).toBe(TIMEOUT_MS);
+    expect(session.resume(TIMEOUT_MS)).toMatchObject([{ type: "send" }]);
+    expect(consume(producer.broker).abortedTransactions).toMatchObject([{ firstOffset: 0n }]);
+    expect([producer.produce(1), producer.end(true, 4), producer.end(true), producer.init()])
+      .toEqual([INVALID_PRODUCER_EPOCH, PRODUCER_FENCED, INVALID_TXN_STATE, NONE]);
+    expect(producer.id.producerEpoch).toBe(1);
+  });
+});
