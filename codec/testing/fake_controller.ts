@@ -82,13 +82,19 @@ const NODE_OPTION_NAMES = Object.keys(NODE_CHECKS) as (keyof FakeNodeOptions)[];
 
 /** Disables the APIs that a controller listener does not serve. */
 const BROKER_ONLY_APIS = {
+  AddOffsetsToTxn: null,
+  AddPartitionsToTxn: null,
   ConsumerGroupDescribe: null,
   ConsumerGroupHeartbeat: null,
+  CreatePartitions: null,
   DeleteGroups: null,
+  DeleteRecords: null,
   DescribeGroups: null,
+  EndTxn: null,
   FindCoordinator: null,
   Heartbeat: null,
   IncrementalAlterConfigs: null,
+  InitProducerId: null,
   JoinGroup: null,
   LeaveGroup: null,
   ListGroups: null,
@@ -97,8 +103,10 @@ const BROKER_ONLY_APIS = {
   OffsetCommit: null,
   OffsetDelete: null,
   OffsetFetch: null,
+  OffsetForLeaderEpoch: null,
   Produce: null,
   SyncGroup: null,
+  TxnOffsetCommit: null,
 };
 
 /**

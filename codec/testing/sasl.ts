@@ -29,8 +29,8 @@ export class SaslAuthenticator implements SaslState {
     const { users, mechanisms, sessionLifetimeMs = 0 } = options ?? {};
     const builtIn = users && {
       "PLAIN": () => (token: Uint8Array) => evaluatePlain(token, users),
-      "SCRAM-SHA-256": () => startScramServer("SCRAM-SHA-256", users),
       "SCRAM-SHA-512": () => startScramServer("SCRAM-SHA-512", users),
+      "SCRAM-SHA-256": () => startScramServer("SCRAM-SHA-256", users),
     };
     this.#factories = new Map(Object.entries({ ...builtIn, ...mechanisms }));
     this.mechanisms = [...this.#factories.keys()];

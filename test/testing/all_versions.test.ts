@@ -2,19 +2,27 @@
 // on each other, have their own matrix in groups/all_versions.test.ts.
 
 import { describe, expect, it } from "vitest";
+import { AddOffsetsToTxn } from "../../codec/protocol/messages/add-offsets-to-txn.ts";
+import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions-to-txn.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
+import { CreatePartitions } from "../../codec/protocol/messages/create-partitions.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DeleteRecords } from "../../codec/protocol/messages/delete-records.ts";
 import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
+import { EndTxn } from "../../codec/protocol/messages/end-txn.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
+import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
 import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { OffsetForLeaderEpoch } from "../../codec/protocol/messages/offset-for-leader-epoch.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
 import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
+import { TxnOffsetCommit } from "../../codec/protocol/messages/txn-offset-commit.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
 import { type Api, ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
@@ -47,6 +55,8 @@ function row<Req, Res extends object>(
 }
 
 const node = { host: "localhost", port: 9092 };
+/** This producer has an open transaction that includes the group `g`. */
+const producer = { transactionalId: "tx", producerId: 0n, producerEpoch: 0 };
 const batch = encodePlainBatch({
   records: [{ timestamp: 1000n, value: Uint8Array.of(1) }, { timestamp: 3000n }],
 });
@@ -303,6 +313,70 @@ const rows: readonly Row[] = [
       clusterAuthorizedOperations: 8096,
     }),
   }),
+  row(DeleteRecords, {
+    versions: [0, 2],
+    throttlesFrom: 0,
+    request: () => ({ timeoutMs: 1, topics: [{ name: "orders", partitions: [{ partitionIndex: 0, offset: 1n }] }] }),
+    expected: () => ({ topics: [{ partitions: [{ errorCode: 0, lowWatermark: 1n }] }] }),
+  }),
+  row(OffsetForLeaderEpoch, {
+    versions: [2, 4],
+    throttlesFrom: 2,
+    request: () => ({ topics: [{ topic: "orders", partitions: [{ partition: 0, leaderEpoch: 0 }] }] }),
+    expected: () => ({ topics: [{ partitions: [{ errorCode: 0, leaderEpoch: 0, endOffset: 2n }] }] }),
+  }),
+  row(CreatePartitions, {
+    versions: [0, 3],
+    throttlesFrom: 0,
+    request: () => ({ timeoutMs: 1, validateOnly: false, topics: [{ name: "orders", count: 3, assignments: null }] }),
+    expected: () => ({ results: [{ name: "orders", errorCode: 0, errorMessage: null }] }),
+  }),
+  row(InitProducerId, {
+    versions: [0, 5],
+    throttlesFrom: 0,
+    request: () => ({ transactionalId: "new", transactionTimeoutMs: 1000 }),
+    expected: () => ({ errorCode: 0, producerId: 1n, producerEpoch: 0 }),
+  }),
+  row(AddPartitionsToTxn, {
+    versions: [0, 5],
+    throttlesFrom: 0,
+    request: (version) => {
+      const topics = [{ name: "orders", partitions: [1] }];
+      return version >= 4 ? { transactions: [{ ...producer, topics }] } : {
+        v3AndBelowTransactionalId: producer.transactionalId,
+        v3AndBelowProducerId: producer.producerId,
+        v3AndBelowProducerEpoch: producer.producerEpoch,
+        v3AndBelowTopics: topics,
+      };
+    },
+    expected: (version) => {
+      const topicResults = [{ resultsByPartition: [{ partitionIndex: 1, partitionErrorCode: 0 }] }];
+      return version >= 4 ? { resultsByTransaction: [{ topicResults }] } : { resultsByTopicV3AndBelow: topicResults };
+    },
+  }),
+  row(AddOffsetsToTxn, {
+    versions: [0, 4],
+    throttlesFrom: 0,
+    request: () => ({ ...producer, groupId: "g" }),
+    expected: () => ({ errorCode: 0 }),
+  }),
+  row(EndTxn, {
+    versions: [0, 5],
+    throttlesFrom: 0,
+    request: () => ({ ...producer, committed: true }),
+    expected: (version) => ({ errorCode: 0, producerEpoch: version < 5 ? -1 : 1 }),
+  }),
+  row(TxnOffsetCommit, {
+    versions: [0, 6],
+    throttlesFrom: 0,
+    request: () => {
+      const partitions = [{ partitionIndex: 0, committedOffset: 1n, committedMetadata: null }];
+      return { ...producer, groupId: "g", topics: [{ name: "orders", topicId: TOPIC_ID, partitions }] };
+    },
+    expected: (version) => ({
+      topics: [{ ...version < 6 ? { name: "orders" } : { topicId: TOPIC_ID }, partitions: [{ partitionIndex: 0, errorCode: 0 }] }],
+    }),
+  }),
 ];
 
 function newBroker(throttleTimeMs = 0): FakeBroker {
@@ -319,6 +393,8 @@ function newBroker(throttleTimeMs = 0): FakeBroker {
     throttleTimeMs,
   });
   broker.cluster.topic("orders")!.partitions[0]!.log.append(batch);
+  broker.cluster.transactions.initProducer(producer, 1000);
+  broker.cluster.transactions.add(producer, ["g"], 0);
   return broker;
 }
 
@@ -330,7 +406,7 @@ describe("FakeBroker's built-in APIs", () => {
         apiKey: api.key,
         minVersion,
         maxVersion,
-      })),
+      })).sort((a, b) => a.apiKey - b.apiKey),
     )
       .toEqual(new FakeBroker().supportedApis.filter(({ apiKey }) => !groupKeys.includes(apiKey)));
   });

@@ -237,11 +237,7 @@ describe("FakeCluster sends the same bytes as the real cluster in a recording", 
 });
 
 describe("FakeBroker replaying sasl.pcap", () => {
-  const stubMechanism = () => () => ({});
-  const sasl = {
-    users: { alice: "alice-secret" },
-    mechanisms: { "SCRAM-SHA-512": stubMechanism, "SCRAM-SHA-256": stubMechanism },
-  };
+  const sasl = { users: { alice: "alice-secret" } };
   it("sends the same SaslHandshake and PLAIN responses for valid and invalid passwords", async () => {
     const tally = new Tally();
     const sessions = new Map<number, FakeSession>();

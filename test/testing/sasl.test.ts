@@ -16,6 +16,7 @@ import { fromHex, toHex } from "../support/hex.ts";
 import { call, responseHex, send } from "./requests.ts";
 
 const sasl = { users: { alice: "alice-secret", admin: "admin-secret" } };
+const MECHANISMS = ["PLAIN", "SCRAM-SHA-512", "SCRAM-SHA-256"] as const;
 const FAILURE_DELAY_MS = 300;
 
 const token = (text: string) => new TextEncoder().encode(text);
@@ -52,7 +53,7 @@ describe("FakeBroker with SASL", () => {
     expect(call(session, ApiVersions, versionsRequest).errorCode).toBe(0);
     expect(call(session, SaslHandshake, { mechanism: "PLAIN" })).toEqual({
       errorCode: 0,
-      mechanisms: ["PLAIN"],
+      mechanisms: MECHANISMS,
     });
     const frame = encodeRequestFrame(
       SaslAuthenticate,
@@ -128,7 +129,7 @@ describe("FakeBroker with SASL", () => {
         send(session, SaslHandshake, { mechanism: "GSSAPI" }, version),
       );
       expect(response).toBe(
-        "00000011" + "00000007" + "0021" + "00000001" + "0005" + toHex(token("PLAIN")),
+        "0000002f" + "00000007" + "0021" + "00000003" + toHex(token("\0\x05PLAIN\0\x0dSCRAM-SHA-512\0\x0dSCRAM-SHA-256")),
       );
     });
   }
@@ -245,27 +246,33 @@ describe("A custom SASL mechanism", () => {
   });
 });
 
-describe("A client of a FakeBroker with SASL", () => {
-  const connectAs = (password: string) => {
-    const clock = new VirtualClock();
-    const dial = memoryDial(new FakeBroker({ sasl }), { clock });
-    const credentials = { mechanism: "PLAIN", username: "alice", password } as const;
-    return clock.run(connectBroker(dial, {
-      host: "localhost",
-      port: 9092,
-      clock,
-      tls: false,
-      sasl: credentials,
-    }));
-  };
-  it("connects with the right password", async () => {
-    const client = await connectAs("alice-secret");
-    expect((await client.call(Metadata, { topics: [] })).brokers.length).toBe(1);
-    await client.close();
-  });
-  it("fails with AUTH_FAILED for a wrong password", async () => {
-    const error = await connectAs("wrong").catch((error) => error);
-    expect(error).toBeInstanceOf(ClientError);
-    expect(error.reason).toBe("AUTH_FAILED");
-  });
-});
+for (const mechanism of MECHANISMS) {
+  for (const max of [0, 1]) {
+    describe(`A client that uses ${mechanism} after SaslHandshake v${max}`, () => {
+      const connectAs = (username: string, password: string) => {
+        const clock = new VirtualClock();
+        const users = { "a=b,c": "secret" };
+        const broker = new FakeBroker({ sasl: { users }, versions: { SaslHandshake: { max } } });
+        return clock.run(connectBroker(memoryDial(broker, { clock }), {
+          host: "localhost",
+          port: 9092,
+          clock,
+          tls: false,
+          sasl: { mechanism, username, password },
+        }));
+      };
+      it("connects with the right password", async () => {
+        const client = await connectAs("a=b,c", "secret");
+        expect((await client.call(Metadata, { topics: [] })).brokers.length).toBe(1);
+        await client.close();
+      });
+      it("is rejected with a wrong password or an unknown user name", async () => {
+        for (const [username, password] of [["a=b,c", "wrong"], ["constructor", "secret"]] as const) {
+          const error = await connectAs(username, password).catch((error) => error);
+          expect(error).toBeInstanceOf(ClientError);
+          expect(error.reason).toBe("AUTH_FAILED");
+        }
+      });
+    });
+  }
+}

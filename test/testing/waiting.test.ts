@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker } from "../../codec/client/promises/mod.ts";
 import { Fetch, FetchServer } from "../../codec/protocol/messages/fetch.ts";
-import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
+import { Metadata, type MetadataResponseInit, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
 import { send } from "./requests.ts";
@@ -64,7 +64,7 @@ describe("A Fetch that waits for records", () => {
 
 describe("RequestContext.wait()", () => {
   it("lets a retry move the deadline", () => {
-    const session = new FakeBroker().on(MetadataServer, function handle(request, context): ReturnType<typeof context.next> {
+    const session = new FakeBroker().on(MetadataServer, function handle(request, context): MetadataResponseInit | null {
       if (context.nowMs >= 20) return context.next(request);
       return context.wait(() => handle(request, context), context.nowMs + 10);
     }).accept();

@@ -16,5 +16,9 @@ export const endTxnHandler: ApiHandler = defineHandler(EndTxnServer, (request, c
     apiVersion >= FIRST_V2_VERSION,
   );
   const isOldVersion = apiVersion < FIRST_FENCED_VERSION;
-  return { throttleTimeMs: 0, ...result, errorCode: downgradeFenced(result.errorCode, isOldVersion) };
+  return {
+    throttleTimeMs: 0,
+    ...result,
+    errorCode: downgradeFenced(result.errorCode, isOldVersion),
+  };
 });

@@ -1,5 +1,8 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { type InitProducerIdRequest, InitProducerIdServer } from "../../protocol/messages/init-producer-id.ts";
+import {
+  type InitProducerIdRequest,
+  InitProducerIdServer,
+} from "../../protocol/messages/init-producer-id.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
 import { fail, type ProducerResult } from "../transaction_coordinator.ts";
 import { downgradeFenced, validateTransactionalId } from "./transactions.ts";

@@ -1,17 +1,23 @@
 import type { ApiHandler } from "../handler.ts";
+import { addOffsetsToTxnHandler } from "./add_offsets_to_txn.ts";
+import { addPartitionsToTxnHandler } from "./add_partitions_to_txn.ts";
 import { apiVersionsHandler } from "./api_versions.ts";
 import { consumerGroupDescribeHandler } from "./consumer_group_describe.ts";
 import { consumerGroupHeartbeatHandler } from "./consumer_group_heartbeat.ts";
+import { createPartitionsHandler } from "./create_partitions.ts";
 import { createTopicsHandler } from "./create_topics.ts";
 import { deleteGroupsHandler } from "./delete_groups.ts";
+import { deleteRecordsHandler } from "./delete_records.ts";
 import { deleteTopicsHandler } from "./delete_topics.ts";
 import { describeClusterHandler } from "./describe_cluster.ts";
 import { describeConfigsHandler } from "./describe_configs.ts";
 import { describeGroupsHandler } from "./describe_groups.ts";
+import { endTxnHandler } from "./end_txn.ts";
 import { fetchHandler } from "./fetch.ts";
 import { findCoordinatorHandler } from "./find_coordinator.ts";
 import { heartbeatHandler } from "./heartbeat.ts";
 import { incrementalAlterConfigsHandler } from "./incremental_alter_configs.ts";
+import { initProducerIdHandler } from "./init_producer_id.ts";
 import { joinGroupHandler } from "./join_group.ts";
 import { leaveGroupHandler } from "./leave_group.ts";
 import { listGroupsHandler } from "./list_groups.ts";
@@ -20,29 +26,37 @@ import { metadataHandler } from "./metadata.ts";
 import { offsetCommitHandler } from "./offset_commit.ts";
 import { offsetDeleteHandler } from "./offset_delete.ts";
 import { offsetFetchHandler } from "./offset_fetch.ts";
+import { offsetForLeaderEpochHandler } from "./offset_for_leader_epoch.ts";
 import { produceHandler } from "./produce.ts";
 import { saslAuthenticateHandler } from "./sasl_authenticate.ts";
 import { saslHandshakeHandler } from "./sasl_handshake.ts";
 import { syncGroupHandler } from "./sync_group.ts";
+import { txnOffsetCommitHandler } from "./txn_offset_commit.ts";
 
 /**
  * The built-in handlers of a fake broker. To add an API, write a handler file and list it here.
  * Controllers inherit these handlers, except for those in `BROKER_ONLY_APIS`.
  */
 export const BROKER_HANDLERS: readonly ApiHandler[] = [
+  addOffsetsToTxnHandler,
+  addPartitionsToTxnHandler,
   apiVersionsHandler,
   consumerGroupDescribeHandler,
   consumerGroupHeartbeatHandler,
+  createPartitionsHandler,
   createTopicsHandler,
   deleteGroupsHandler,
+  deleteRecordsHandler,
   deleteTopicsHandler,
   describeClusterHandler,
   describeConfigsHandler,
   describeGroupsHandler,
+  endTxnHandler,
   fetchHandler,
   findCoordinatorHandler,
   heartbeatHandler,
   incrementalAlterConfigsHandler,
+  initProducerIdHandler,
   joinGroupHandler,
   leaveGroupHandler,
   listGroupsHandler,
@@ -51,8 +65,10 @@ export const BROKER_HANDLERS: readonly ApiHandler[] = [
   offsetCommitHandler,
   offsetDeleteHandler,
   offsetFetchHandler,
+  offsetForLeaderEpochHandler,
   produceHandler,
   saslAuthenticateHandler,
   saslHandshakeHandler,
   syncGroupHandler,
+  txnOffsetCommitHandler,
 ];

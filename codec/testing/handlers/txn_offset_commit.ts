@@ -10,7 +10,8 @@ export const txnOffsetCommitHandler: ApiHandler = defineHandler(
   TxnOffsetCommitServer,
   (request, context) => {
     const { groupId, producerId } = request;
-    const validate = () => validateTransactionalWrite(context, request, groupId, TRANSACTION_VERSIONS);
+    const validate = () =>
+      validateTransactionalWrite(context, request, groupId, TRANSACTION_VERSIONS);
     const usesIds = context.apiVersion >= FIRST_TOPIC_ID_VERSION;
     const topics = commitOffsets(request, context, usesIds, { producerId, validate });
     return { throttleTimeMs: 0, topics };

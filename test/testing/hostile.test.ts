@@ -1,0 +1,105 @@
+// Sends requests that can be decoded but contain extreme values, in every version of every API.
+
+import { describe, expect, it } from "vitest";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
+import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
+import { allMessageVersions, type Plan, type PlannedField } from "../support/plan.ts";
+import { hashSeed, Random } from "../support/random.ts";
+import { call, send } from "./requests.ts";
+
+const REQUESTS_PER_VERSION = 25;
+const TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAMQ";
+const records = [{ timestamp: 1n, value: new Uint8Array(100) }];
+const BATCH = encodePlainBatch({ records });
+const PRODUCER = { producerId: 0n, producerEpoch: 0, baseSequence: 0 };
+
+/** The first value of each type names something that exists, so that requests get past lookups. */
+const VALUES: Record<string, readonly unknown[]> = {
+  bool: [false, true],
+  int8: [0, 1, 2, 4, -1, 127, -128],
+  int16: [0, 1, -1, 32_767, -32_768],
+  uint16: [0, 65_535],
+  int32: [0, 1, 2, -1, -2, 10_001, 2 ** 31 - 1, -(2 ** 31)],
+  int64: [0n, 1n, -1n, -2n, -3n, 2n ** 63n - 1n, -(2n ** 63n)],
+  uuid: [TOPIC_ID, "AAAAAAAAAAAAAAAAAAAAAA"],
+  string: ["a", "", "b", "__proto__", "(", "x".repeat(32_767)],
+  bytes: [BATCH, new Uint8Array(0), BATCH.subarray(0, 70)],
+  records: [
+    BATCH,
+    new Uint8Array(0),
+    BATCH.subarray(0, 70),
+    encodePlainBatch({ records: [] }),
+    encodePlainBatch({ records, ...PRODUCER, isTransactional: true }),
+    encodePlainBatch({ records, ...PRODUCER, isControl: true }),
+  ],
+};
+
+function createStruct({ fields }: Plan, random: Random): object {
+  const createValue = ({ struct, type }: PlannedField) => {
+    if (struct) return createStruct(struct, random);
+    return random.chance(60) ? VALUES[type]![0] : random.one(VALUES[type]!);
+  };
+  const entries = fields.filter(({ present }) => present).map((field) => {
+    if (field.nullable && random.chance(20)) return [field.name, null];
+    const list = () => Array.from({ length: random.below(3) }, () => createValue(field));
+    return [field.name, field.list ? list() : createValue(field)];
+  });
+  return Object.fromEntries(entries);
+}
+
+describe("A fake cluster that receives extreme values", () => {
+  for (const { apiKey, minVersion, maxVersion } of new FakeBroker().supportedApis) {
+    const api = registry.api(apiKey)!;
+    it(`responds to ${api.name} and keeps its records`, () => {
+      const random = new Random(hashSeed(api.name));
+      for (let version = minVersion; version <= maxVersion; version++) {
+        const topics = [{ name: "a", topicId: TOPIC_ID }, { name: "untouched" }];
+        const cluster = new FakeCluster({ brokers: 1, controllers: version % 2, topics });
+        const logs = cluster.topics.map(({ partitions }) => partitions[0]!.log);
+        for (const log of logs) log.append(BATCH);
+        cluster.transactions.initProducer({ ...PRODUCER, transactionalId: "a" }, 1000);
+        const name = `${api.name}Request v${version}`;
+        const { plan } = allMessageVersions().find((model) => model.name === name)!;
+        for (let i = 0; i < REQUESTS_PER_VERSION; i++) {
+          const session = cluster.broker(1).accept();
+          send(session, api, createStruct(plan, random), version);
+          session.resume(2 ** 32);
+          expect(session.closeReason ?? "").toMatch(/^$|acks=0/);
+          expect(session.deadlineMs).toBe(Infinity);
+        }
+        expect(() => [...readBatches(logs[0]!.read(0n))]).not.toThrow();
+        expect(logs[1]!.read(0n).length).toBe(BATCH.length);
+        // Whatever the requests have stored can still be reported.
+        call(cluster.broker(1), Metadata, { topics: null }, 1);
+      }
+    });
+  }
+});
+
+describe("A small request that asks for a lot", () => {
+  it("gets a repeated topic only once from Metadata", () => {
+    const broker = new FakeBroker({ topics: [{ name: "a" }] });
+    expect(call(broker, Metadata, { topics: Array(100).fill({ name: "a" }) }).topics.length).toBe(1);
+  });
+  it("cannot create more than 10,000 partitions", () => {
+    const topic = { numPartitions: 6000, replicationFactor: 1, assignments: [], configs: [] };
+    const topics = ["a", "b"].map((name) => ({ name, ...topic }));
+    expect(call(new FakeBroker(), CreateTopics, { topics }).topics.map(({ errorCode }) => errorCode))
+      .toEqual([44, 44]);
+  });
+  it("gets at most fetch.max.bytes from Fetch", () => {
+    const broker = new FakeBroker({ topics: [{ name: "a" }] });
+    const value = new Uint8Array(1_000_000);
+    broker.cluster.topic("a")!.partitions[0]!.log
+      .append(encodePlainBatch({ records: [{ timestamp: 1n, value }] }));
+    const partitions = Array(100).fill({ partition: 0, fetchOffset: 0n, partitionMaxBytes: 2e6 });
+    const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "a", partitions }] };
+    const { responses } = call(broker, Fetch, request, 12);
+    expect(responses[0]!.partitions.reduce((sum, { records }) => sum + records!.length, 0))
+      .toBe(57_671_680);
+  });
+});
