@@ -34,7 +34,7 @@ import { type FakeNodeOptions, NODE_CHECKS } from "./node_options.ts";
 export interface FakeBrokerOptions extends FakeNodeOptions {
   /**
    * A cluster to join, such as a `FakeCluster` or another broker's `cluster`. Without it, the
-   * broker creates its own cluster from `clusterId`, `topics`, `nodes` and `defaultConfigs`.
+   * broker creates its own cluster from the options below.
    */
   readonly cluster?: ClusterState;
   /** The cluster ID. Default `ZmFrZS1jbHVzdGVyLTAwMQ`. */
@@ -71,16 +71,12 @@ const SECURITY_PROTOCOL_PLAINTEXT = 0;
 const LATEST_STABLE_VERSIONS: Readonly<Record<string, number>> = { InitProducerId: 5 };
 
 /**
- * An in-memory broker that responds as Kafka 4.4 does. It is deterministic and does no I/O. Connect
- * to it with `memoryDial()`, or put it on a socket with `serve()`.
+ * An in-memory broker that responds as Kafka 4.4 does. It does no I/O. Connect to it with
+ * `memoryDial()`, or put it on a socket with `serve()`.
  *
- * | APIs | Limits |
- * | --- | --- |
- * | ApiVersions, Metadata, DescribeCluster, FindCoordinator | Topics are auto-created only if `auto.create.topics.enable` is set. |
- * | CreateTopics, DeleteTopics | Topic names are not validated. |
- * | DescribeConfigs, IncrementalAlterConfigs | Config names and values are not validated. |
- * | SaslHandshake, SaslAuthenticate | Only PLAIN is built in. |
- * | Produce, Fetch, ListOffsets | There are no fetch sessions or transactions. |
+ * It serves the APIs that producers and consumers need, including groups, transactions and SASL,
+ * and those that manage topics and configs. {@linkcode FakeBroker.supportedApis} lists them, and
+ * the testing guide lists the differences from Kafka.
  *
  * Add or override APIs with {@linkcode FakeBroker.on}. Like Kafka, the broker closes the connection
  * if a request is unsupported or malformed. {@linkcode FakeBroker.closeReasons} explains why.

@@ -316,19 +316,30 @@ const rows: readonly Row[] = [
   row(DeleteRecords, {
     versions: [0, 2],
     throttlesFrom: 0,
-    request: () => ({ timeoutMs: 1, topics: [{ name: "orders", partitions: [{ partitionIndex: 0, offset: 1n }] }] }),
+    request: () => ({
+      timeoutMs: 1,
+      topics: [{ name: "orders", partitions: [{ partitionIndex: 0, offset: 1n }] }],
+    }),
     expected: () => ({ topics: [{ partitions: [{ errorCode: 0, lowWatermark: 1n }] }] }),
   }),
   row(OffsetForLeaderEpoch, {
     versions: [2, 4],
     throttlesFrom: 2,
-    request: () => ({ topics: [{ topic: "orders", partitions: [{ partition: 0, leaderEpoch: 0 }] }] }),
-    expected: () => ({ topics: [{ partitions: [{ errorCode: 0, leaderEpoch: 0, endOffset: 2n }] }] }),
+    request: () => ({
+      topics: [{ topic: "orders", partitions: [{ partition: 0, leaderEpoch: 0 }] }],
+    }),
+    expected: () => ({
+      topics: [{ partitions: [{ errorCode: 0, leaderEpoch: 0, endOffset: 2n }] }],
+    }),
   }),
   row(CreatePartitions, {
     versions: [0, 3],
     throttlesFrom: 0,
-    request: () => ({ timeoutMs: 1, validateOnly: false, topics: [{ name: "orders", count: 3, assignments: null }] }),
+    request: () => ({
+      timeoutMs: 1,
+      validateOnly: false,
+      topics: [{ name: "orders", count: 3, assignments: null }],
+    }),
     expected: () => ({ results: [{ name: "orders", errorCode: 0, errorMessage: null }] }),
   }),
   row(InitProducerId, {
@@ -351,7 +362,9 @@ const rows: readonly Row[] = [
     },
     expected: (version) => {
       const topicResults = [{ resultsByPartition: [{ partitionIndex: 1, partitionErrorCode: 0 }] }];
-      return version >= 4 ? { resultsByTransaction: [{ topicResults }] } : { resultsByTopicV3AndBelow: topicResults };
+      return version >= 4
+        ? { resultsByTransaction: [{ topicResults }] }
+        : { resultsByTopicV3AndBelow: topicResults };
     },
   }),
   row(AddOffsetsToTxn, {
@@ -371,10 +384,17 @@ const rows: readonly Row[] = [
     throttlesFrom: 0,
     request: () => {
       const partitions = [{ partitionIndex: 0, committedOffset: 1n, committedMetadata: null }];
-      return { ...producer, groupId: "g", topics: [{ name: "orders", topicId: TOPIC_ID, partitions }] };
+      return {
+        ...producer,
+        groupId: "g",
+        topics: [{ name: "orders", topicId: TOPIC_ID, partitions }],
+      };
     },
     expected: (version) => ({
-      topics: [{ ...version < 6 ? { name: "orders" } : { topicId: TOPIC_ID }, partitions: [{ partitionIndex: 0, errorCode: 0 }] }],
+      topics: [{
+        ...version < 6 ? { name: "orders" } : { topicId: TOPIC_ID },
+        partitions: [{ partitionIndex: 0, errorCode: 0 }],
+      }],
     }),
   }),
 ];

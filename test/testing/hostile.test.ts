@@ -1,7 +1,7 @@
 // Sends requests that can be decoded but contain extreme values, in every version of every API.
 
 import { describe, expect, it } from "vitest";
-import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { findApi } from "../../codec/protocol/frame/headers.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
@@ -53,7 +53,7 @@ function createStruct({ fields }: Plan, random: Random): object {
 
 describe("A fake cluster that receives extreme values", () => {
   for (const { apiKey, minVersion, maxVersion } of new FakeBroker().supportedApis) {
-    const api = registry.api(apiKey)!;
+    const api = findApi(apiKey)!;
     it(`responds to ${api.name} and keeps its records`, () => {
       const random = new Random(hashSeed(api.name));
       for (let version = minVersion; version <= maxVersion; version++) {
@@ -63,10 +63,11 @@ describe("A fake cluster that receives extreme values", () => {
         for (const log of logs) log.append(BATCH);
         cluster.transactions.initProducer({ ...PRODUCER, transactionalId: "a" }, 1000);
         const name = `${api.name}Request v${version}`;
-        const { plan } = allMessageVersions().find((model) => model.name === name)!;
+        const { plan, codec } = allMessageVersions().find((model) => model.name === name)!;
+        const client = { ...api, encodeRequest: codec.encode, decodeResponse: () => null };
         for (let i = 0; i < REQUESTS_PER_VERSION; i++) {
           const session = cluster.broker(1).accept();
-          send(session, api, createStruct(plan, random), version);
+          send(session, client, createStruct(plan, random), version);
           session.resume(2 ** 32);
           expect(session.closeReason ?? "").toMatch(/^$|acks=0/);
           expect(session.deadlineMs).toBe(Infinity);
@@ -83,12 +84,16 @@ describe("A fake cluster that receives extreme values", () => {
 describe("A small request that asks for a lot", () => {
   it("gets a repeated topic only once from Metadata", () => {
     const broker = new FakeBroker({ topics: [{ name: "a" }] });
-    expect(call(broker, Metadata, { topics: Array(100).fill({ name: "a" }) }).topics.length).toBe(1);
+    expect(call(broker, Metadata, { topics: Array(100).fill({ name: "a" }) }).topics.length).toBe(
+      1,
+    );
   });
   it("cannot create more than 10,000 partitions", () => {
     const topic = { numPartitions: 6000, replicationFactor: 1, assignments: [], configs: [] };
     const topics = ["a", "b"].map((name) => ({ name, ...topic }));
-    expect(call(new FakeBroker(), CreateTopics, { topics }).topics.map(({ errorCode }) => errorCode))
+    expect(
+      call(new FakeBroker(), CreateTopics, { topics }).topics.map(({ errorCode }) => errorCode),
+    )
       .toEqual([44, 44]);
   });
   it("gets at most fetch.max.bytes from Fetch", () => {

@@ -10,11 +10,19 @@ const BATCH = encodePlainBatch({ records: [{ timestamp: 1n, value: new Uint8Arra
 
 for (const controllers of [0, 1]) {
   describe(`CreatePartitions in a cluster with ${controllers} controllers`, () => {
-    function grow(fields: { count: number; name?: string }, replicas?: number[][], validateOnly = false) {
+    function grow(
+      fields: { count: number; name?: string },
+      replicas?: number[][],
+      validateOnly = false,
+    ) {
       const cluster = new FakeCluster({ brokers: 2, controllers, topics: [{ name: "orders" }] });
       const assignments = replicas?.map((brokerIds) => ({ brokerIds })) ?? null;
       const topics = [{ name: "orders", ...fields, assignments }];
-      const { results } = call(cluster.broker(1), CreatePartitions, { topics, timeoutMs: 1, validateOnly });
+      const { results } = call(cluster.broker(1), CreatePartitions, {
+        topics,
+        timeoutMs: 1,
+        validateOnly,
+      });
       return { ...results[0]!, partitions: cluster.topic("orders")!.partitions };
     }
     it("adds partitions with the topic's replication factor", () => {
@@ -22,7 +30,10 @@ for (const controllers of [0, 1]) {
         .toEqual([[0, 2], [1, 2], [2, 2]]);
     });
     it("uses manual assignments", () => {
-      expect(grow({ count: 2 }, [[2, 1]]).partitions[1]).toMatchObject({ leaderId: 2, replicas: [2, 1] });
+      expect(grow({ count: 2 }, [[2, 1]]).partitions[1]).toMatchObject({
+        leaderId: 2,
+        replicas: [2, 1],
+      });
     });
     it("changes nothing for an invalid request or with validateOnly", () => {
       const results = [
@@ -44,7 +55,10 @@ describe("FakeBroker DeleteRecords", () => {
     const broker = new FakeBroker({ topics: [{ name: "orders" }] });
     for (let i = 0; i < 3; i++) broker.cluster.topic("orders")!.partitions[0]!.log.append(BATCH);
     const partitions = [1n, 0n, 4n, -2n, -1n].map((offset) => ({ partitionIndex: 0, offset }));
-    const { topics } = call(broker, DeleteRecords, { timeoutMs: 1, topics: [{ name: "orders", partitions }] });
+    const { topics } = call(broker, DeleteRecords, {
+      timeoutMs: 1,
+      topics: [{ name: "orders", partitions }],
+    });
     expect(topics[0]!.partitions.map(({ errorCode, lowWatermark }) => [errorCode, lowWatermark]))
       .toEqual([[0, 1n], [0, 1n], [1, -1n], [1, -1n], [0, 3n]]);
   });
@@ -57,7 +71,9 @@ describe("FakeBroker OffsetForLeaderEpoch", () => {
     for (const epoch of [1, 1, 3]) partition.log.append(BATCH, epoch);
     partition.leaderEpoch = 4;
     const partitions = [-1, 0, 1, 2, 3, 4, 5].map((leaderEpoch) => ({ partition: 0, leaderEpoch }));
-    const { topics } = call(broker, OffsetForLeaderEpoch, { topics: [{ topic: "orders", partitions }] });
+    const { topics } = call(broker, OffsetForLeaderEpoch, {
+      topics: [{ topic: "orders", partitions }],
+    });
     expect(topics[0]!.partitions.map(({ leaderEpoch, endOffset }) => `${leaderEpoch}@${endOffset}`))
       .toEqual(["-1@-1", "0@0", "1@2", "1@2", "3@3", "4@3", "-1@-1"]);
   });
@@ -75,6 +91,8 @@ describe("FakeCluster with retentionBytes", () => {
     }
     expect([quiet!.startOffset, busy!.endOffset]).toEqual([0n, 200n]);
     expect(busy!.sizeBytes).toBeGreaterThan(20_000);
-    expect(busy!.read(busy!.startOffset).length).toBe(Number(200n - busy!.startOffset) * BATCH.length);
+    expect(busy!.read(busy!.startOffset).length).toBe(
+      Number(200n - busy!.startOffset) * BATCH.length,
+    );
   });
 });

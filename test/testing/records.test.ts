@@ -198,7 +198,7 @@ describe("FakeBroker Produce", () => {
     const broker = newBroker();
     const partition = broker.cluster.topic("orders")!.partitions[0]!;
     partition.leaderEpoch = 5;
-    const batch = createBatch(["a", "b"], { baseOffset: 77n, partitionLeaderEpoch: 3 });
+    const batch = createBatch(["a", "b"], { partitionLeaderEpoch: 3 });
     const before = batch.slice();
     produce(broker, batch);
     produce(broker, batch);
@@ -211,6 +211,14 @@ describe("FakeBroker Produce", () => {
       5,
     ]);
     expect(second.subarray(16)).toEqual(batch.subarray(16));
+  });
+  it("rejects offsets that do not count up from 0, and a producer without a sequence", () => {
+    const broker = newBroker();
+    for (
+      const fields of [{ baseOffset: 5n }, { lastOffset: 5n }, { producerId: 1n, producerEpoch: 0 }]
+    ) {
+      expect(produce(broker, createBatch(["a"], fields))).toMatchObject({ errorCode: 87 });
+    }
   });
 });
 
@@ -385,7 +393,8 @@ describe("FakeBroker ListOffsets", () => {
     [-1n, 7n, -1n],
     [-2n, 0n, -1n],
     [-3n, 4n, 2000n],
-    [-4n, -1n, -1n],
+    [-4n, 0n, -1n],
+    [-5n, -1n, -1n],
     [0n, 0n, 1000n],
     [1001n, 1n, 1001n],
     [1002n, 4n, 2000n],

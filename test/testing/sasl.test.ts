@@ -129,7 +129,8 @@ describe("FakeBroker with SASL", () => {
         send(session, SaslHandshake, { mechanism: "GSSAPI" }, version),
       );
       expect(response).toBe(
-        "0000002f" + "00000007" + "0021" + "00000003" + toHex(token("\0\x05PLAIN\0\x0dSCRAM-SHA-512\0\x0dSCRAM-SHA-256")),
+        "0000002f" + "00000007" + "0021" + "00000003" +
+          toHex(token("\0\x05PLAIN\0\x0dSCRAM-SHA-512\0\x0dSCRAM-SHA-256")),
       );
     });
   }
@@ -267,10 +268,13 @@ for (const mechanism of MECHANISMS) {
         await client.close();
       });
       it("is rejected with a wrong password or an unknown user name", async () => {
-        for (const [username, password] of [["a=b,c", "wrong"], ["constructor", "secret"]] as const) {
+        for (
+          const [username, password] of [["a=b,c", "wrong"], ["constructor", "secret"]] as const
+        ) {
           const error = await connectAs(username, password).catch((error) => error);
           expect(error).toBeInstanceOf(ClientError);
-          expect(error.reason).toBe("AUTH_FAILED");
+          // After v0, the broker has no way to report the failure but to close the connection.
+          expect(error.reason).toBe(max === 0 ? "PEER_CLOSED" : "AUTH_FAILED");
         }
       });
     });

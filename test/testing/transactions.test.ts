@@ -10,11 +10,7 @@ import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.t
 import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
 import { TxnOffsetCommit } from "../../codec/protocol/messages/txn-offset-commit.ts";
-import {
-  type BatchInit,
-  encodePlainBatch,
-  readBatches,
-} from "../../codec/protocol/records/mod.ts";
+import { type BatchInit, encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
 import { call, send } from "./requests.ts";
 
@@ -58,7 +54,12 @@ class Producer {
 
   init(version = 5): number {
     const request = { ...this.#fields, transactionTimeoutMs: TIMEOUT_MS };
-    const { errorCode, producerId, producerEpoch } = call(this.broker, InitProducerId, request, version);
+    const { errorCode, producerId, producerEpoch } = call(
+      this.broker,
+      InitProducerId,
+      request,
+      version,
+    );
     if (errorCode === NONE) this.id = { producerId, producerEpoch };
     return errorCode;
   }
@@ -78,7 +79,8 @@ class Producer {
     const records = encodePlainBatch({ ...batch, ...fields });
     const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
     const request = { transactionalId: this.transactionalId, acks: -1, timeoutMs: 1, topicData };
-    return call(this.broker, Produce, request, version).responses[0]!.partitionResponses[0]!.errorCode;
+    return call(this.broker, Produce, request, version).responses[0]!.partitionResponses[0]!
+      .errorCode;
   }
 
   addOffsets(): number {

@@ -1,7 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker } from "../../codec/client/promises/mod.ts";
 import { Fetch, FetchServer } from "../../codec/protocol/messages/fetch.ts";
-import { Metadata, type MetadataResponseInit, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
+import {
+  Metadata,
+  type MetadataResponseInit,
+  MetadataServer,
+} from "../../codec/protocol/messages/metadata.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
 import { send } from "./requests.ts";
@@ -10,14 +14,25 @@ const BATCH = encodePlainBatch({ records: [{ timestamp: 1n }] });
 
 /** Starts a Fetch that waits for up to 500 ms on the leader of an empty partition. */
 async function startFetch(prepare?: (broker: FakeBroker) => void) {
-  const cluster = new FakeCluster({ brokers: 2, topics: [{ name: "orders", assignments: [[1, 2]] }] });
+  const cluster = new FakeCluster({
+    brokers: 2,
+    topics: [{ name: "orders", assignments: [[1, 2]] }],
+  });
   const broker = cluster.broker(1);
   prepare?.(broker);
   const clock = new VirtualClock();
-  const client = await connectBroker(memoryDial(broker, { clock }), { host: broker.host, port: broker.port, clock });
+  const client = await connectBroker(memoryDial(broker, { clock }), {
+    host: broker.host,
+    port: broker.port,
+    clock,
+  });
   const { topicId, partitions: [partition] } = cluster.topic("orders")!;
   const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1000 }];
-  const fetched = client.call(Fetch, { maxWaitMs: 500, minBytes: 1, topics: [{ topicId, partitions }] })
+  const fetched = client.call(Fetch, {
+    maxWaitMs: 500,
+    minBytes: 1,
+    topics: [{ topicId, partitions }],
+  })
     .then(({ responses, sessionId }) => {
       const { errorCode, records } = responses[0]!.partitions[0]!;
       return { atMs: clock.nowMs(), errorCode, bytes: records?.length, sessionId };
@@ -64,10 +79,13 @@ describe("A Fetch that waits for records", () => {
 
 describe("RequestContext.wait()", () => {
   it("lets a retry move the deadline", () => {
-    const session = new FakeBroker().on(MetadataServer, function handle(request, context): MetadataResponseInit | null {
-      if (context.nowMs >= 20) return context.next(request);
-      return context.wait(() => handle(request, context), context.nowMs + 10);
-    }).accept();
+    const session = new FakeBroker().on(
+      MetadataServer,
+      function handle(request, context): MetadataResponseInit | null {
+        if (context.nowMs >= 20) return context.next(request);
+        return context.wait(() => handle(request, context), context.nowMs + 10);
+      },
+    ).accept();
     expect([send(session, Metadata, { topics: [] }), session.deadlineMs]).toEqual([[], 10]);
     expect([session.resume(10), session.deadlineMs]).toEqual([[], 20]);
     expect([session.resume(20).length, session.deadlineMs]).toEqual([1, Infinity]);
@@ -79,6 +97,8 @@ describe("RequestContext.wait()", () => {
     send(session, Metadata, { topics: [] });
     expect(session.receive(new Uint8Array(104))).toEqual([]);
     expect(session.receive(new Uint8Array(1))).toEqual([{ type: "close", afterMs: 0 }]);
-    expect(broker.closeReasons).toEqual(["More than 100 bytes are queued behind a waiting request"]);
+    expect(broker.closeReasons).toEqual([
+      "More than 100 bytes are queued behind a waiting request",
+    ]);
   });
 });

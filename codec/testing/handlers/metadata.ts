@@ -9,11 +9,23 @@ import { type ApiHandler, defineHandler } from "../handler.ts";
 import { autoCreateTopic } from "./create_topics.ts";
 import { ALL_CLUSTER_OPERATIONS, ALL_TOPIC_OPERATIONS } from "./shared.ts";
 
+const FIRST_TOPIC_ID_VERSION = 12;
+
 /** Unlike Kafka, it includes an auto-created topic in the same response instead of a later one. */
 export const metadataHandler: ApiHandler = defineHandler(
   MetadataServer,
   (request, context) => {
     const { apiVersion, cluster } = context;
+    // Versions 10 and 11 can encode a topic without a name, but brokers do not support that.
+    if (apiVersion < FIRST_TOPIC_ID_VERSION && request.topics?.some(({ name }) => name === null)) {
+      const error = { errorCode: ErrorCode.INVALID_REQUEST, isInternal: false, partitions: [] };
+      const topics = request.topics.map(({ name, topicId }) => ({
+        name: name ?? "",
+        topicId,
+        ...error,
+      }));
+      return { brokers: [], topics };
+    }
     const { liveNodes } = cluster;
     const liveIds = new Set(liveNodes.map(({ nodeId }) => nodeId));
     const describe = (topic: FakeTopic) => ({
