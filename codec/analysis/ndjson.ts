@@ -1,5 +1,6 @@
 import type { CaptureEvent } from "../capture/event.ts";
 import { formatEndpoint } from "../capture/format.ts";
+import { mapIfChanged } from "../capture/map_if_changed.ts";
 import type { CaptureTime } from "../capture/packet.ts";
 import { formatBase64 } from "../protocol/wire/base64.ts";
 import type { CoordinatorRecord } from "../protocol/records/mod.ts";
@@ -23,17 +24,8 @@ import { escapeControls } from "./text/strings.ts";
 /** How many bytes of an unknown tagged field are checked for text. */
 const TEXT_PREVIEW_BYTES = 256;
 
-/**
- * A string built with `+` keeps all its parts, and takes ten times the memory of its text. `join`
- * copies them, so long arrays are joined in slices.
- */
-const ELEMENTS_PER_JOIN = 64;
-
 /** Each of the flat `errors` repeats several names, and the line must fit in a string. */
 const MAX_FLAT_ERRORS = 50_000;
-
-/** Matches printable ASCII without quotes and backslashes, which needs no escaping. */
-const PLAIN_STRING = /^[ !#-[\]-~]*$/;
 
 /**
  * Formats the events of one capture as the lines of `kafka-wire decode --ndjson`.
@@ -57,7 +49,7 @@ export class NdjsonFormatter {
     const connection = this.#connections.update(event);
     const json = formatEventAsJson(event);
     if (event.kind !== "message" && event.kind !== "undecodable") return json;
-    return `${json.slice(0, -1)},${formatStruct(getFlatFields(event, connection)).slice(1)}`;
+    return `${json.slice(0, -1)},${stringify(getFlatFields(event, connection)).slice(1)}`;
   }
 }
 
@@ -105,93 +97,76 @@ function getFlatFields(event: FrameEvent, { client, server }: KnownConnection): 
  * ```
  */
 export function formatEventAsJson(event: CaptureEvent): string {
-  if (event.kind !== "message") return formatStruct(event);
+  if (event.kind !== "message") return stringify(convertStruct(event));
   const message = getExpandedBody(event);
-  return formatStruct(message === event.message ? event : { ...event, message });
+  return stringify(convertStruct(message === event.message ? event : { ...event, message }));
 }
 
-function formatStruct(struct: object): string {
-  let json = "";
+function stringify(value: object): string {
+  return escapeControls(JSON.stringify(value));
+}
+
+/**
+ * Replaces the values that JSON cannot represent. Whatever has none is returned as it is, which
+ * makes this several times faster than a replacer function or building the text by hand.
+ */
+function convertStruct(struct: object): object {
+  let copy: Record<string, unknown> | undefined;
   // Events are plain objects, and `for...in` avoids allocating an array of keys for each one.
   for (const key in struct) {
     const value = (struct as Struct)[key];
-    if (value === undefined) continue;
-    json += `${json === "" ? "" : ","}"${key}":${formatField(key, value)}`;
-    if ((key === "key" || key === "value") && isBytes(value)) {
-      json += formatDecodedPayload(struct, key === "key" ? "decodedKey" : "decodedValue", value);
-    }
+    if (typeof value === "string" || typeof value === "boolean" || value === undefined) continue;
+    const converted = convertField(key, value);
+    if (converted === value) continue;
+    if ((key === "key" || key === "value") && isBytes(value)) return convertRecord(struct);
+    (copy ??= { ...struct })[key] = converted;
   }
-  return `{${json}}`;
+  return copy ?? struct;
 }
 
-/** Returns the field that follows the key or value of a record or header, or `""`. */
-function formatDecodedPayload(record: object, name: string, bytes: Uint8Array): string {
+/** Converts a record or header, and adds what its key and value contain after them. */
+function convertRecord(record: object): object {
   // Kafka's own records start with a version, which can look like a schema ID.
-  if ("coordinator" in record || "control" in record || "metadata" in record) return "";
-  const { format, text, schemaId } = recognizePayload(bytes);
-  if (text === undefined && schemaId === undefined) return "";
-  return `,"${name}":${formatStruct({ format, text, schemaId })}`;
+  const isInternal = "coordinator" in record || "control" in record || "metadata" in record;
+  const copy: Record<string, unknown> = {};
+  for (const key in record) {
+    const value = (record as Struct)[key];
+    if (value === undefined) continue;
+    copy[key] = convertField(key, value);
+    if (isInternal || (key !== "key" && key !== "value") || !isBytes(value)) continue;
+    const { format, text, schemaId } = recognizePayload(value);
+    if (text === undefined && schemaId === undefined) continue;
+    copy[key === "key" ? "decodedKey" : "decodedValue"] = { format, text, schemaId };
+  }
+  return copy;
 }
 
-function formatField(key: string, value: unknown): string {
+function convertField(key: string, value: unknown): unknown {
   switch (key) {
     case "time": // No Kafka message has a field named `time`, so this is always a timestamp.
-      return value === -1n ? "null" : `"${formatUnixTime(value as CaptureTime | bigint)}"`;
+      return value === -1n ? null : formatUnixTime(value as CaptureTime | bigint);
     case "coordinator":
-      return formatValue(expandCoordinatorRecord(value as CoordinatorRecord));
+      return convertValue(expandCoordinatorRecord(value as CoordinatorRecord));
     case "unknownTaggedFields":
-      return formatArray(value as readonly unknown[], formatTaggedField);
-    case "topicNames": {
-      // DeleteTopics also has a `topicNames` array. The event's map has untrusted keys.
-      if (Array.isArray(value)) return formatValue(value);
-      const entries = Object.entries(value as Readonly<Record<string, string>>);
-      return `{${entries.map(([id, name]) => `${quote(id)}:${quote(name)}`).join(",")}}`;
-    }
+      return (value as readonly object[]).map(convertTaggedField);
     default:
-      return formatValue(value);
+      return convertValue(value);
   }
 }
 
-function formatValue(value: unknown): string {
-  switch (typeof value) {
-    case "string":
-      return quote(value);
-    case "number":
-      return Number.isFinite(value) ? `${value}` : `"${value}"`;
-    case "bigint":
-      return isSafeInteger(value) ? `${value}` : `"${value}"`;
-    case "boolean":
-      return value ? "true" : "false";
-  }
-  if (typeof value !== "object" || value === null) return "null";
-  if (Array.isArray(value)) return formatArray(value, formatValue);
-  if (isBytes(value)) return `"${formatBase64(value)}"`;
-  if (!(value instanceof Error)) return formatStruct(value);
-  return formatStruct({ ...value, name: undefined, message: value.message });
-}
-
-function formatArray(array: readonly unknown[], format: (element: unknown) => string): string {
-  if (array.length > ELEMENTS_PER_JOIN) {
-    const parts: string[] = [];
-    for (let i = 0; i < array.length; i += ELEMENTS_PER_JOIN) {
-      parts.push(array.slice(i, i + ELEMENTS_PER_JOIN).map((item) => format(item)).join(","));
-    }
-    return `[${parts.join(",")}]`;
-  }
-  let json = "";
-  for (let i = 0; i < array.length; i++) {
-    json += i === 0 ? format(array[i]) : `,${format(array[i])}`;
-  }
-  return `[${json}]`;
-}
-
-function quote(text: string): string {
-  return PLAIN_STRING.test(text) ? `"${text}"` : escapeControls(JSON.stringify(text));
+function convertValue(value: unknown): unknown {
+  if (typeof value === "number") return Number.isFinite(value) ? value : `${value}`;
+  if (typeof value === "bigint") return isSafeInteger(value) ? Number(value) : `${value}`;
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return mapIfChanged(value, convertValue);
+  if (isBytes(value)) return formatBase64(value);
+  if (!(value instanceof Error)) return convertStruct(value);
+  return convertStruct({ ...value, name: undefined, message: value.message });
 }
 
 /** Returns whether an int64 can be converted to a number without losing precision. */
 export function isSafeInteger(value: bigint): boolean {
-  return value >= Number.MIN_SAFE_INTEGER && value <= Number.MAX_SAFE_INTEGER;
+  return Number.isSafeInteger(Number(value));
 }
 
 /** Returns a packet time, or a record timestamp in milliseconds, as seconds with nine decimals. */
@@ -207,12 +182,12 @@ function formatSeconds(seconds: bigint, nanoseconds: number): string {
   return `${seconds}.${`${nanoseconds}`.padStart(9, "0")}`;
 }
 
-function formatTaggedField(field: unknown): string {
+function convertTaggedField(field: object): object {
   const { data } = field as { readonly data: unknown };
-  if (!isBytes(data)) return formatStruct(field as object); // The data was redacted.
+  if (!isBytes(data)) return convertStruct(field); // The data was redacted.
   const preview = data.subarray(0, TEXT_PREVIEW_BYTES);
   const text = toAscii(preview);
   const asciiBytes = preview.filter((byte, i) => byte === text.charCodeAt(i)).length;
   const isMostlyAscii = asciiBytes * 2 > preview.length;
-  return formatStruct({ ...field as object, text: isMostlyAscii ? text : undefined });
+  return convertStruct({ ...field, text: isMostlyAscii ? text : undefined });
 }

@@ -124,7 +124,9 @@ class SourceDecoder {
           throw new Error("A capture can be iterated only once. Decode the source again instead.");
         }
         hasStarted = true;
-        return new EventIterator(this.#openRecordBatches(batches));
+        return new EventIterator(
+          this.#options.records === "batches" ? batches : this.#openRecordBatches(batches),
+        );
       },
       statistics: this.#tracker.statistics,
       observe: (observer) => this.#tracker.observe(observer),
@@ -135,14 +137,17 @@ class SourceDecoder {
     const hasRecords = (event: CaptureEvent): event is MessageEvent =>
       event.kind === "message" && event.records !== undefined;
     for await (const events of batches) {
-      if (!events.some(hasRecords)) {
-        yield events;
-        continue;
+      let start = 0;
+      for (let i = 0; i < events.length; i++) {
+        const event = events[i]!;
+        if (!hasRecords(event)) continue;
+        // Yield after each message, so that only one is held in decompressed form.
+        const ready = events.slice(start, i);
+        ready.push(await openBatches(event, this.#registry, this.#options));
+        start = i + 1;
+        yield ready;
       }
-      // Yield one at a time, so that only one message is held in decompressed form.
-      for (const event of events) {
-        yield [hasRecords(event) ? await openBatches(event, this.#registry, this.#options) : event];
-      }
+      yield events.slice(start);
     }
   }
 

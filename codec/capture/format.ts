@@ -35,5 +35,6 @@ export function formatEndpoint({ address, port }: TcpEndpoint): string {
 
 /** Formats an integer with commas as thousands separators. */
 export function formatNumber(n: number | bigint): string {
-  return `${n}`.replace(/\B(?=(\d{3})+$)/g, ",");
+  const digits = `${n}`;
+  return digits.length <= 3 ? digits : digits.replace(/\B(?=(\d{3})+$)/g, ",");
 }

@@ -22,7 +22,6 @@ import { formatToken } from "./bytes.ts";
 import { formatFrame } from "./frames.ts";
 import { DEFAULT_WIDTH, DETAIL_INDENT, findShape, type TextSettings, wrapWords } from "./layout.ts";
 import { formatEventId, LogFormatter } from "./log_formatter.ts";
-import { formatMaskingHint } from "./masking.ts";
 import { escapeControls, formatCount, formatString } from "./strings.ts";
 import { formatRelativeTime, formatWallClock } from "./time.ts";
 
@@ -149,7 +148,7 @@ export class EventFormatter {
     const lines = this.#formatEvent(event).map(escapeControls);
     const style = this.#hasColor ? chooseStyle(event) : undefined;
     if (style !== undefined) lines[0] = `\x1b[${style}m${lines[0]}\x1b[${Style.RESET}m`;
-    return [...this.flush(), ...lines];
+    return this.#log.isEmpty ? lines : [...this.flush(), ...lines];
   }
 
   /** Returns the lines that are still buffered. Call it after the last event. */
@@ -162,10 +161,7 @@ export class EventFormatter {
     switch (event.kind) {
       case "message":
       case "undecodable":
-        return [
-          ...formatFrame(this.#formatPrefix(event), event, connection, this.#settings),
-          ...formatMaskingHint(event, this.#settings),
-        ];
+        return formatFrame(this.#formatPrefix(event), event, connection, this.#settings);
       case "sasl": {
         const name = event.mechanism === undefined
           ? "SASL"

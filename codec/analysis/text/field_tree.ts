@@ -144,7 +144,11 @@ export function isWorthPrinting(
     return depth === 0 && MAIN_ARRAY.test(name);
   }
   if (isErrorCodeField(name) || name === "throttleTimeMs") return value !== 0;
-  if (field?.default !== undefined) return String(value) !== String(field.default);
+  const defaultValue = field?.default;
+  if (defaultValue !== undefined) {
+    // A shape may give the default of an int64 as a number.
+    return value !== (typeof value === "bigint" ? BigInt(defaultValue!) : defaultValue);
+  }
   if (!field && value === AUTHORIZED_OPERATIONS_OMITTED) return false;
   if (!field && /epoch$|^generationId$/i.test(name) && (value === -1 || value === -1n)) {
     return false;

@@ -1,6 +1,6 @@
 // Formats requests and responses.
 
-import type { MessageEvent, UndecodableEvent } from "../../capture/event.ts";
+import type { UndecodableEvent } from "../../capture/event.ts";
 import { formatNumber } from "../../capture/format.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { formatPath } from "../../protocol/wire/mod.ts";
@@ -10,6 +10,7 @@ import { dumpBytes, ROW_BYTES } from "./bytes.ts";
 import { formatDecodeFailure } from "./decode_failure.ts";
 import { buildFieldTree } from "./field_tree.ts";
 import { DETAIL_INDENT, layOutFields, type TextSettings } from "./layout.ts";
+import { formatMaskingHint } from "./masking.ts";
 import { describeContents, describeProblems, prepareMessage } from "./message_text.ts";
 import { formatIssues, formatRecordSet } from "./records.ts";
 import { formatCount, formatLongString } from "./strings.ts";
@@ -27,27 +28,41 @@ export function formatFrame(
   settings: TextSettings,
 ): string[] {
   const { width, details, findShape } = settings;
-  const columns = `${prefix} ${formatColumns(event)}  `;
-  const heading = (columns + describeFrame(event, findShape, width - columns.length)).trimEnd();
+  const columns = `${prefix} ${formatColumns(event)}`;
+  const text = describeFrame(event, findShape, width - columns.length - 2);
+  const heading = text === "" ? columns : `${columns}  ${text}`;
+  const isPlain = event.kind === "message" && event.issues.length === 0 && !event.masked;
+  if (isPlain && details !== "all") return [heading];
+  return [
+    heading,
+    ...formatDetails(event, connection, settings),
+    ...formatMaskingHint(event, settings),
+  ];
+}
 
+function formatDetails(
+  event: FrameEvent,
+  connection: KnownConnection,
+  settings: TextSettings,
+): string[] {
+  const { width, details, findShape } = settings;
   if (event.kind === "undecodable") {
     const { failedAt, rawBytes } = event;
     if (details !== "none" && failedAt) {
-      return [heading, ...formatDecodeFailure(event, failedAt, connection, width)];
+      return formatDecodeFailure(event, failedAt, connection, width);
     }
-    if (details !== "all" || !rawBytes) return [heading];
+    if (details !== "all" || !rawBytes) return [];
     const dump = dumpBytes(rawBytes.subarray(0, MAX_DUMPED_BYTES));
     const omitted = rawBytes.length - MAX_DUMPED_BYTES;
     if (omitted > 0) dump.push(`… ${formatCount(omitted, "more byte")}`);
-    return [heading, ...dump.map((line) => DETAIL_INDENT + line)];
+    return dump.map((line) => DETAIL_INDENT + line);
   }
 
   const issues = details === "none" ? [] : formatIssues(event.issues, DETAIL_INDENT);
-  if (details !== "all") return [heading, ...issues];
+  if (details !== "all") return issues;
   const { message, context } = prepareMessage(event, findShape);
   const { records = [] } = event;
   return [
-    heading,
     ...layOutFields(buildFieldTree(message, context), DETAIL_INDENT, width),
     ...records.flatMap((recordSet) => formatRecordSet(recordSet, settings)),
     ...issues,
@@ -73,8 +88,8 @@ function formatColumns(event: FrameEvent): string {
     columns += `  client ${formatLongString(header.clientId, MAX_CLIENT_ID_LENGTH)}`;
   }
   if (direction === "response" && latencyMs !== undefined) {
-    const [whole, fraction] = latencyMs.toFixed(3).split(".");
-    columns += `  ${formatNumber(Number(whole))}.${fraction} ms`;
+    const fixed = latencyMs.toFixed(3);
+    columns += `  ${formatNumber(Number(fixed.slice(0, -4)))}${fixed.slice(-4)} ms`;
   }
   return columns;
 }
@@ -89,23 +104,20 @@ export function describeFrame(
   width: number,
 ): string {
   const { flags, enclosedBy, range, header } = event;
-  const notes = [
-    enclosedBy === undefined ? "" : `forwarded in event ${enclosedBy}`,
-    flags.length === 0 ? "" : `[${flags.join(", ")}]`,
-    range.missing > 0 ? `${formatCount(range.missing, "byte")} missing` : "",
-    header.guessed ? "header version guessed" : "",
-    ...(event.kind === "message" ? listMessageNotes(event) : [`✗ ${describeReason(event)}`]),
-    ...describeProblems(event),
-  ].filter((note) => note !== "").map((note) => `${note}  `).join("");
+  let notes = "";
+  if (enclosedBy !== undefined) notes += `forwarded in event ${enclosedBy}  `;
+  if (flags.length > 0) notes += `[${flags.join(", ")}]  `;
+  if (range.missing > 0) notes += `${formatCount(range.missing, "byte")} missing  `;
+  if (header.guessed) notes += "header version guessed  ";
+  if (event.kind === "undecodable") notes += `✗ ${describeReason(event)}  `;
+  else {
+    const { trailingBytes, issues } = event;
+    if (trailingBytes) notes += `${formatCount(trailingBytes, "byte")} after the last field  `;
+    if (issues.length > 0) notes += `! ${formatCount(issues.length, "issue")}  `;
+  }
+  for (const problem of describeProblems(event)) notes += `${problem}  `;
   if (event.kind === "undecodable") return notes.trimEnd();
   return (notes + describeContents(event, findShape, width - notes.length)).trimEnd();
-}
-
-function listMessageNotes({ trailingBytes, issues }: MessageEvent): string[] {
-  return [
-    trailingBytes ? `${formatCount(trailingBytes, "byte")} after the last field` : "",
-    issues.length > 0 ? `! ${formatCount(issues.length, "issue")}` : "",
-  ];
 }
 
 /** Returns why a frame could not be decoded. */

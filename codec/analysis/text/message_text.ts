@@ -1,6 +1,6 @@
 // Describes the contents of a request or response on one line. The CLI and the inspector share it.
 
-import type { MessageEvent } from "../../capture/event.ts";
+import type { Direction, MessageEvent } from "../../capture/event.ts";
 import { formatNumber } from "../../capture/format.ts";
 import { listGroups, toName, visitTopics } from "../../capture/kafka/resources.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
@@ -33,10 +33,20 @@ const SUBJECT_FIELDS: ReadonlySet<string> = new Set([
   ...["transactionalId", "v3AndBelowTransactionalId"],
 ]);
 
+const messageNames = /* @__PURE__ */ new Map<string, Readonly<Record<Direction, string>>>();
+
 /** Returns the errors of a frame with their subjects and messages, and its throttle time. */
 export function describeProblems(event: FrameEvent): string[] {
   if (event.direction === "request") return [];
-  const byName = groupBy(findErrors(event), ({ name }) => name);
+  const errors = findErrors(event);
+  const problems = errors.length === 0 ? [] : describeErrors(event, errors);
+  const throttleTimeMs = getThrottleTimeMs(event);
+  if (throttleTimeMs > 0) problems.push(`throttled ${formatNumber(throttleTimeMs)} ms`);
+  return problems;
+}
+
+function describeErrors(event: FrameEvent, allErrors: readonly ResponseError[]): string[] {
+  const byName = groupBy(allErrors, ({ name }) => name);
   const problems = [...byName].slice(0, MAX_ERROR_CODES).map(([name, errors]) => {
     const subjects = formatErrorSubjects(event, errors);
     const message = errors.find(({ message }) => message !== null)?.message;
@@ -46,8 +56,6 @@ export function describeProblems(event: FrameEvent): string[] {
   });
   const omitted = byName.size - MAX_ERROR_CODES;
   if (omitted > 0) problems.push(`… ${formatCount(omitted, "more error code")}`);
-  const throttleTimeMs = getThrottleTimeMs(event);
-  if (throttleTimeMs > 0) problems.push(`throttled ${formatNumber(throttleTimeMs)} ms`);
   return problems;
 }
 
@@ -71,8 +79,7 @@ export function prepareMessage(
   findShape: TextSettings["findShape"],
 ): { message: Struct; context: MessageContext } {
   const { apiName, direction, version, topicNames } = event;
-  const suffix = direction === "request" ? "Request" : "Response";
-  const shape = apiName === undefined ? undefined : findShape(apiName + suffix);
+  const shape = apiName === undefined ? undefined : findShape(getMessageName(apiName, direction));
   let message = getExpandedBody(event) ?? {};
   if (hasUnknownFeatureLevels(event)) {
     const finalizedFeatures = (message["finalizedFeatures"] as readonly Struct[])
@@ -80,6 +87,16 @@ export function prepareMessage(
     message = { ...message, finalizedFeatures };
   }
   return { message, context: { shape, version, topicNames } };
+}
+
+/** The names are reused, because a string that was just concatenated is slow to look up. */
+function getMessageName(apiName: string, direction: Direction): string {
+  let names = messageNames.get(apiName);
+  if (names === undefined) {
+    names = { request: `${apiName}Request`, response: `${apiName}Response` };
+    messageNames.set(apiName, names);
+  }
+  return names[direction];
 }
 
 /** Returns the group, topics, brokers and other fields of a message in about `width` characters. */
@@ -101,8 +118,8 @@ function describeSubject(event: MessageEvent, message: Struct): string {
   const { request, records, apiKey, direction } = event;
   const words: string[] = [];
 
-  let groups = listGroups(message);
-  if (groups.length === 0) groups = [...request?.groups ?? []];
+  let groups: readonly string[] = listGroups(message);
+  if (groups.length === 0) groups = request?.groups ?? groups;
   // The outline shows a list of groups, such as that of DescribeGroups.
   else if (!message["groupId"] && apiKey !== ApiKey.FindCoordinator) groups = [];
   if (groups.length > 0) words.push(`group=${formatNames(groups)}`);
@@ -117,10 +134,11 @@ function describeSubject(event: MessageEvent, message: Struct): string {
   }
 
   const isFetch = apiKey === ApiKey.Fetch || apiKey === ApiKey.ShareFetch;
-  const batches = records?.flatMap((set) => set.batches) ?? [];
-  if (isFetch && direction === "response" && batches.length === 0) words.push("no records ");
-  else if (records && records.length > 1) {
-    words.push(`${formatCount(countRecords(batches), "record")}:`);
+  if (isFetch && direction === "response" && !records?.some((set) => set.batches.length > 0)) {
+    words.push("no records ");
+  } else if (records && records.length > 1) {
+    const count = records.reduce((sum, { batches }) => sum + countRecords(batches), 0);
+    words.push(`${formatCount(count, "record")}:`);
   }
   return words.join(" ");
 }
@@ -145,11 +163,12 @@ function simplify({ apiKey }: MessageEvent, message: Struct): Struct {
   }
   if (apiKey !== ApiKey.Fetch && apiKey !== ApiKey.ShareFetch) return message;
   // In a fetch session, these arrays list only the partitions that changed (KIP-227).
-  const emptyList = ["topics", "responses"].find((name) => isEmptyArray(message[name]));
-  return emptyList === undefined ? message : { ...message, [emptyList]: undefined };
+  if (isEmptyArray(message["topics"])) return { ...message, topics: undefined };
+  return isEmptyArray(message["responses"]) ? { ...message, responses: undefined } : message;
 }
 
 function formatNames(names: readonly string[]): string {
+  if (names.length === 1) return formatName(names[0]!);
   return names.slice(0, MAX_NAMES).map(formatName).join(",") + formatMore(names.length);
 }
 

@@ -34,6 +34,18 @@ interface Item {
   readonly partition: number | undefined;
 }
 
+/** A field of a struct, and what its name implies for the outline. */
+interface Field {
+  readonly name: string;
+  readonly shape: FieldShape | undefined;
+  readonly isKey: boolean;
+  readonly isMinor: boolean;
+  /** Whether the label of a topic or partition shows it. */
+  readonly isInTopicLabel: boolean;
+  /** Whether it holds a decoded subscription or assignment. */
+  readonly isConsumerData: boolean;
+}
+
 /** The minimum width of a list in characters, even if the line is full. */
 const MIN_LIST_WIDTH = 90;
 /** Operators compare advertised addresses, so this fits those of a small cluster. */
@@ -68,7 +80,7 @@ const LABEL_FIELDS = [...splitWords(`
 const NODE_ID_FIELDS = ["nodeId", "brokerId", "leaderId"];
 
 /** The fields that a label or the list of errors already shows. */
-const SHOWN_ELSEWHERE = /^(?:topic|topicName|topicId|partition|partitionI\w+|index)$/;
+const TOPIC_LABEL_FIELD = /^(?:name|topic|topicName|topicId|partition|partitionI\w+|index)$/;
 const ERROR_FIELD = /(?:^e|(?<!batchIndex)E)rror(?:Code|Message)$/;
 
 /** The arrays of topics that are printed without their field name, which adds no information. */
@@ -78,6 +90,9 @@ const UNNAMED_LIST = /^(?:topics|topicData|responses|results\w*|topicResults|v3A
 const UUID_TAIL = /(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
 const LIST_OFFSETS_TIMESTAMPS = new Map([[-1n, "latest"], [-2n, "earliest"]]);
+
+/** The fields of each shape, by version. Classifying them for every struct would be slow. */
+const fieldsByShape = /* @__PURE__ */ new WeakMap<StructShape, (readonly Field[])[]>();
 
 /**
  * Returns the fields of a message in about `width` characters. Topics, addresses and the other key
@@ -89,35 +104,44 @@ export function formatOutline(message: Struct, context: OutlineContext, width: n
 
 class Outline {
   readonly #context: OutlineContext;
-  readonly #recordSets = new Map<string, RecordSet>();
+  /** The sets that have batches, by topic and partition. */
+  readonly #recordSets: Map<string | undefined, Map<number | undefined, RecordSet>> | undefined;
   #depth = 0;
 
   constructor(context: OutlineContext) {
     this.#context = context;
     for (const set of context.records ?? []) {
-      if (set.batches.length > 0) this.#recordSets.set(`${set.topic}-${set.partition}`, set);
+      if (set.batches.length === 0) continue;
+      const byTopic = this.#recordSets ??= new Map();
+      byTopic.set(set.topic, (byTopic.get(set.topic) ?? new Map()).set(set.partition, set));
     }
   }
 
   formatMessage(message: Struct, width: number): string {
+    const { shape, version, omit } = this.#context;
     const address = formatAddress(message);
-    const fields = this.#listPrintedFields(message, this.#context.shape)
-      .filter(([name]) => !this.#context.omit?.has(name) && !address?.fields.includes(name));
-    const ranks: (typeof fields)[] = [[], [], [], []];
-    for (const field of fields) ranks[rankField(field[0], message[field[0]])]!.push(field);
+    const hasFailed = Boolean(message["errorCode"]);
+    const ranks: Field[][] = [[], [], [], []];
+    for (const field of getFields(message, shape, version)) {
+      const { name } = field;
+      const value = message[name];
+      if (!this.#isPrinted(field, value, hasFailed)) continue;
+      if (omit?.has(name) || address?.fields.includes(name)) continue;
+      ranks[rankField(field, value)]!.push(field);
+    }
 
     let line = address?.text ?? "";
     let hasSkipped = false;
-    for (const [rank, rankedFields] of ranks.entries()) {
-      for (const [name, field] of rankedFields) {
+    for (let rank = 0; rank < ranks.length; rank++) {
+      for (const field of ranks[rank]!) {
         const remaining = width - line.length;
         const isRequired = rank <= Rank.STRUCT && remaining > -MAX_OVERFLOW;
-        if (!isRequired && remaining < name.length + 4) {
+        if (!isRequired && remaining < field.name.length + 4) {
           hasSkipped ||= rank !== Rank.MINOR;
           continue;
         }
         const listWidth = isRequired ? Math.max(remaining, MIN_LIST_WIDTH) : remaining;
-        const text = this.#formatField(name, message, field, listWidth);
+        const text = this.#formatField(field, message, listWidth);
         if (isRequired || text.length + 3 <= remaining) line = join(line, text);
         else hasSkipped ||= rank !== Rank.MINOR;
       }
@@ -127,30 +151,27 @@ class Outline {
     return hasSkipped ? join(line, "…") : line;
   }
 
-  #listPrintedFields(struct: Struct, shape: StructShape | undefined) {
+  #isPrinted({ name, shape }: Field, value: unknown, hasFailed: boolean): boolean {
     // The offsets and IDs of something that failed are placeholders.
-    const hasFailed = Boolean(struct["errorCode"]);
-    return listFields(struct, shape, this.#context.version).filter(([name, field]) => {
-      const value = struct[name];
-      if (!isWorthPrinting(name, value, field, this.#depth) || field?.type === "records") {
-        return false;
-      }
-      if (hasFailed && (value === -1 || value === -1n || isEmptyArray(value))) return false;
-      return !ERROR_FIELD.test(name);
-    });
+    if (hasFailed && (value === -1 || value === -1n || isEmptyArray(value))) return false;
+    return isWorthPrinting(name, value, shape, this.#depth);
+  }
+
+  #findRecords({ topic, partition }: Item): RecordSet | undefined {
+    return this.#recordSets?.get(topic)?.get(partition);
   }
 
   /** Returns `name=value`, or `""` if the value has nothing to show. */
-  #formatField(name: string, struct: Struct, field: FieldShape | undefined, width: number): string {
+  #formatField({ name, shape, isConsumerData }: Field, struct: Struct, width: number): string {
     const value = struct[name];
     const special = formatSpecialField(name, value, struct);
     if (special !== undefined) return special;
     if (isStruct(value)) {
-      const item = { struct: value, shape: field?.struct, topic: undefined, partition: undefined };
+      const item = { struct: value, shape: shape?.struct, topic: undefined, partition: undefined };
       const address = formatAddress(value);
       const text = address?.text ?? this.#formatDetails(item, undefined, width);
       // A subscription or an assignment is shown as if its fields were those of the member.
-      if (name.startsWith("consumer") || text === "") return text;
+      if (isConsumerData || text === "") return text;
       return address ? `${name}=${text}` : `${name}={${text}}`;
     }
     if (!Array.isArray(value)) return `${name}=${formatPrimitive(name, value, this.#context)}`;
@@ -159,7 +180,7 @@ class Outline {
         .map((element) => formatPrimitive(name, element, this.#context));
       return `${name}=${formatList(texts, value.length, ",")}`;
     }
-    const items = this.#listItems(name, value.filter(isStruct), field?.struct);
+    const items = this.#listItems(name, value, shape?.struct);
     const text = this.#formatItems(
       items,
       Math.max(width - name.length, name === "brokers" ? MIN_BROKER_LIST_WIDTH : 0),
@@ -168,9 +189,10 @@ class Outline {
     return isUnnamed || text === "" ? text : `${name}=[${text}]`;
   }
 
-  #listItems(name: string, structs: readonly Struct[], shape: StructShape | undefined): Item[] {
+  #listItems(name: string, array: readonly unknown[], shape: StructShape | undefined): Item[] {
     const items: Item[] = [];
-    for (const struct of structs) {
+    for (const struct of array) {
+      if (!isStruct(struct)) continue;
       const id = getTopicId(struct);
       const ownName = getTopicName(struct, name);
       const topic = ownName ? limitName(ownName) : id && (this.#context.topicNames?.[id] ?? id);
@@ -190,8 +212,8 @@ class Outline {
         });
       }
     }
-    if (this.#recordSets.size === 0 || items.length === 1) return items;
-    const hasRecords = (item: Item) => this.#recordSets.has(`${item.topic}-${item.partition}`);
+    if (!this.#recordSets || items.length === 1) return items;
+    const hasRecords = (item: Item) => this.#findRecords(item) !== undefined;
     return [...items.filter(hasRecords), ...items.filter((item) => !hasRecords(item))];
   }
 
@@ -231,32 +253,56 @@ class Outline {
   /** Returns the records of an item and its first fields, apart from those in its label. */
   #formatDetails(item: Item, labelFields: readonly string[] | undefined, width: number): string {
     if (this.#depth === MAX_DEPTH) return "…";
-    const { struct, shape, topic, partition } = item;
-    const records = this.#recordSets.get(`${topic}-${partition}`);
+    const { struct, shape, topic } = item;
+    const records = this.#findRecords(item);
+    const hasFailed = Boolean(struct["errorCode"]);
     let text = records ? formatRecords(records) : "";
     this.#depth++;
-    for (const [name, field] of this.#listPrintedFields(struct, shape)) {
-      if (MINOR_FIELDS.has(name) || labelFields?.includes(name)) continue;
-      if (topic !== undefined && (name === "name" || SHOWN_ELSEWHERE.test(name))) continue;
-      const isKey = text === "" || KEY_FIELDS.has(name) || name.startsWith("consumer");
+    for (const field of getFields(struct, shape, this.#context.version)) {
+      if (field.isMinor || topic !== undefined && field.isInTopicLabel) continue;
+      if (!this.#isPrinted(field, struct[field.name], hasFailed)) continue;
+      if (labelFields?.includes(field.name)) continue;
+      const isKey = text === "" || field.isKey || field.isConsumerData;
       if (!isKey && text.length > Math.max(width, MIN_LIST_WIDTH)) {
         if (!text.endsWith(" …")) text += " …";
         continue;
       }
       const remaining = Math.max(width - text.length, MIN_LIST_WIDTH / 2);
-      text = join(text, this.#formatField(name, struct, field, remaining));
+      text = join(text, this.#formatField(field, struct, remaining));
     }
     this.#depth--;
     return text;
   }
 }
 
-function rankField(name: string, value: unknown): number {
-  if (isStruct(value) || (Array.isArray(value) && isStruct(value[0]))) {
-    return MINOR_FIELDS.has(name) ? Rank.MINOR : Rank.STRUCT;
+/** Returns the fields of a struct, apart from its records and errors. */
+function getFields(struct: Struct, shape: StructShape | undefined, version = 0): readonly Field[] {
+  if (shape === undefined || "consumerSubscription" in struct || "consumerAssignment" in struct) {
+    return classifyFields(struct, shape, version);
   }
-  if (KEY_FIELDS.has(name)) return Rank.KEY;
-  return MINOR_FIELDS.has(name) || isEmptyArray(value) ? Rank.MINOR : Rank.OTHER;
+  let byVersion = fieldsByShape.get(shape);
+  if (byVersion === undefined) fieldsByShape.set(shape, byVersion = []);
+  return byVersion[version] ??= classifyFields(struct, shape, version);
+}
+
+function classifyFields(struct: Struct, shape: StructShape | undefined, version: number): Field[] {
+  return listFields(struct, shape, version)
+    .filter(([name, field]) => field?.type !== "records" && !ERROR_FIELD.test(name))
+    .map(([name, field]) => ({
+      name,
+      shape: field,
+      isKey: KEY_FIELDS.has(name),
+      isMinor: MINOR_FIELDS.has(name),
+      isInTopicLabel: TOPIC_LABEL_FIELD.test(name),
+      isConsumerData: name.startsWith("consumer"),
+    }));
+}
+
+function rankField({ isKey, isMinor }: Field, value: unknown): number {
+  if (isMinor) return Rank.MINOR;
+  if (isStruct(value) || (Array.isArray(value) && isStruct(value[0]))) return Rank.STRUCT;
+  if (isKey) return Rank.KEY;
+  return isEmptyArray(value) ? Rank.MINOR : Rank.OTHER;
 }
 
 /** Formats the few common fields for which the general rules give a poor result. */

@@ -1,15 +1,22 @@
 // Formats counts and untrusted strings for a terminal or a web page.
 
 import { formatNumber } from "../../capture/format.ts";
-import { escapeControls } from "../../protocol/wire/escape.ts";
-
-export { escapeControls };
+import { escapeControls as escapeAllControls } from "../../protocol/wire/escape.ts";
 
 const PLAIN_WORD = /^[\w.:/@+*-]+$/;
 const REDACTION_PLACEHOLDER = /^«\d{1,15} bytes»$/;
 const MAX_STRING_LENGTH = 40;
 /** The longest topic name that Kafka allows. */
 const MAX_NAME_LENGTH = 249;
+
+/** Matches anything but printable ASCII and the symbols that the formatters print themselves. */
+const UNUSUAL_CHARACTER = /[^ -~«»×…←→]/;
+
+/** Replaces characters that could move the cursor or hide text with `\uXXXX` escapes. */
+export function escapeControls(text: string): string {
+  // All output passes through here, and this test is much faster than one for Unicode categories.
+  return UNUSUAL_CHARACTER.test(text) ? escapeAllControls(text) : text;
+}
 
 /**
  * Returns an untrusted string escaped, limited to 40 characters, and quoted unless it is one word.

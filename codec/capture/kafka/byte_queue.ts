@@ -18,7 +18,7 @@ export interface StreamSlice {
   /** The cause of the first hole. */
   readonly holeCause?: Chunk["cause"];
   /** The time of the last chunk. */
-  readonly t?: CaptureTime;
+  readonly t?: CaptureTime | undefined;
   readonly packets: readonly number[];
   readonly file: ByteRange["file"];
   readonly retransmitted: boolean;
@@ -156,7 +156,8 @@ export class ByteQueue {
         length,
         bytes: length === bytes.length ? bytes : bytes.subarray(from, from + length),
         missing: 0,
-        ...(t && { t }),
+        holeCause: undefined,
+        t,
         packets: first.packets ?? (packet === undefined ? [] : [packet]),
         file: fileOffset === undefined ? [] : [[fileOffset + from, length]],
         retransmitted,
@@ -290,8 +291,8 @@ class SliceBuilder {
       length,
       bytes: concatBytes(this.#parts),
       missing: this.#missing,
-      ...(this.#holeCause && { holeCause: this.#holeCause }),
-      ...(this.#t && { t: this.#t }),
+      holeCause: this.#holeCause,
+      t: this.#t,
       packets: this.#packets.sort((a, b) => a - b),
       file: this.#file,
       retransmitted: this.#retransmitted,

@@ -16,7 +16,7 @@ import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } 
 import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
 import type { CaptureTime } from "../packet.ts";
 import type { Draft } from "./event_queue.ts";
-import { findFields, groupByMessage, type Struct } from "./fields.ts";
+import { groupByMessage, type Struct, visitFieldsAt } from "./fields.ts";
 import {
   type ApiHeader,
   MAX_API_KEY,
@@ -419,9 +419,10 @@ function reportMisplacedTags(
   if (flexibleFrom === null || version < flexibleFrom) return;
   for (const { path: names, tag, versions: [min, max] } of TAGGED_FIELDS.get(name) ?? []) {
     if (version >= min && version <= max) continue;
-    for (const { path, parents } of findFields(message, names)) {
+    visitFieldsAt(message, names, (_, fieldPath, parents) => {
       const unknown = parents.at(-1)!["unknownTaggedFields"] as readonly TaggedField[] | undefined;
-      if (!unknown?.some((field) => field.tag === tag)) continue;
+      if (!unknown?.some((field) => field.tag === tag)) return;
+      const path = [...fieldPath];
       const error = new DecodeError({
         reason: "unsupported-version",
         subject: name,
@@ -430,6 +431,6 @@ function reportMisplacedTags(
         problem: `tag ${tag} is not valid in version ${version}`,
       });
       issues.push({ path, offset: 0, what: error.message, error });
-    }
+    });
   }
 }

@@ -225,8 +225,9 @@ class Search {
     const { dropped } = this;
     if (!dropped) return slice;
     return {
-      ...dropped,
       ...slice,
+      t: slice.t ?? dropped.t,
+      holeCause: slice.holeCause ?? dropped.holeCause,
       start: dropped.start,
       length: dropped.length + slice.length,
       missing: dropped.missing + slice.missing,

@@ -153,6 +153,8 @@ export function tryDecode<T>(decode: () => T): T | undefined {
   }
 }
 
+const UTF8 = /* @__PURE__ */ new TextDecoder("utf-8", { ignoreBOM: true });
+
 // Consecutive requests nearly always have the same client ID, so the last one is cached.
 let cachedClientIdBytes: Uint8Array = /* @__PURE__ */ new Uint8Array(0);
 let cachedClientId = "";
@@ -171,6 +173,6 @@ export function readClientId(frame: Uint8Array): string | null | undefined {
   }
   // Copy with the constructor, because slice() on a Node Buffer returns a view.
   cachedClientIdBytes = new Uint8Array(frame.subarray(CLIENT_ID_START, CLIENT_ID_START + length));
-  cachedClientId = new TextDecoder("utf-8", { ignoreBOM: true }).decode(cachedClientIdBytes);
+  cachedClientId = UTF8.decode(cachedClientIdBytes);
   return cachedClientId;
 }

@@ -23,7 +23,8 @@ import { DecodeError, type Path, type Registry } from "../../protocol/wire/mod.t
 import type { CaptureEvent, MessageEvent, RecordBatch, RecordSet } from "../event.ts";
 import { formatNumber } from "../format.ts";
 import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
-import { findFields } from "./fields.ts";
+import { visitFieldsAt } from "./fields.ts";
+import type { Mutable } from "./header.ts";
 import { redactRecord } from "./redaction.ts";
 import type { TopicNames } from "./topic_names.ts";
 
@@ -64,8 +65,8 @@ export function readRecordSets(
   if (fieldNames === undefined) return undefined;
   const sets: RecordSet[] = [];
   let count = 0;
-  for (const { value, path, parents } of findFields(message, fieldNames)) {
-    if (!(value instanceof Uint8Array) || value.length === 0) continue;
+  visitFieldsAt(message, fieldNames, (value, path, parents) => {
+    if (!(value instanceof Uint8Array) || value.length === 0) return false;
     const parent = parents.at(-1)!;
     const topic = topics.findTopic(parents);
     const partition = parent["partitionIndex"] ?? parent["index"] ?? parent["partition"];
@@ -87,21 +88,18 @@ export function readRecordSets(
       }
     }
     if (count === countBefore) count++; // A set without batches also takes memory.
-    const set = {
-      path,
-      ...(topic !== undefined && { topic }),
-      ...(typeof partition === "number" && { partition }),
-      batches,
-    };
+    const set = { path: path.slice() } as Mutable<RecordSet>;
+    if (topic !== undefined) set.topic = topic;
+    if (typeof partition === "number") set.partition = partition;
+    set.batches = batches;
     originals.set(set, { bytes: value, content });
     sets.push(set);
-    if (count > maxBatches) {
-      const problem = "the message has too many batches (limits.messageRecords), so this one " +
-        "and those after it were not read";
-      issues.push(createLimitIssue([...path, batches.length], problem));
-      break;
-    }
-  }
+    if (count <= maxBatches) return false;
+    const problem = "the message has too many batches (limits.messageRecords), so this one " +
+      "and those after it were not read";
+    issues.push(createLimitIssue([...path, batches.length], problem));
+    return true;
+  });
   return sets.length === 0 ? undefined : sets;
 }
 

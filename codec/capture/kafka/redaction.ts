@@ -18,6 +18,7 @@ import type {
   MessageEvent,
   UndecodableEvent,
 } from "../event.ts";
+import { mapIfChanged } from "../map_if_changed.ts";
 import type { Draft } from "./event_queue.ts";
 import { groupByMessage, type Struct } from "./fields.ts";
 import {
@@ -59,6 +60,8 @@ const BINARY_CHARACTER = /[^\P{Cc}\t\n\r]/u;
  */
 const NUL = /\0/;
 
+const UTF8 = /* @__PURE__ */ new TextEncoder();
+
 /** Maps each masked `rawBytes` to the original frame. */
 const unmaskedFrames = /* @__PURE__ */ new WeakMap<Uint8Array, Uint8Array>();
 
@@ -68,9 +71,7 @@ export function formatMask(length: number): string {
 }
 
 function mask(secret: string | Uint8Array): string {
-  return formatMask(
-    (typeof secret === "string" ? new TextEncoder().encode(secret) : secret).length,
-  );
+  return formatMask((typeof secret === "string" ? UTF8.encode(secret) : secret).length);
 }
 
 /** Masks a name with control characters, because its length may be corrupt and cover a secret. */
@@ -100,7 +101,10 @@ export function chooseMasking(decoding: Decoding): Masking {
   if (CREDENTIAL_FIELDS.has(name)) {
     if (fit === "mismatch") return "body";
     if (fit === "exact") {
-      return hasString(redactFields(name, fields), BINARY_CHARACTER) ? "body" : undefined;
+      // The secrets themselves may be binary, but most messages have no such string at all.
+      const isSuspect = hasString(fields, BINARY_CHARACTER) &&
+        hasString(redactFields(name, fields), BINARY_CHARACTER);
+      return isSuspect ? "body" : undefined;
     }
   }
   const isTrusted = fit === "exact" || fit === "incomplete" && !SECRET_FIELDS.has(name);
@@ -108,14 +112,20 @@ export function chooseMasking(decoding: Decoding): Masking {
   return hasTextInNumbers(decoding) ? "body" : "text";
 }
 
+/** This runs for every message, so it allocates nothing and makes no call for a number. */
 function hasString(value: unknown, pattern: RegExp): boolean {
   if (typeof value === "string") return pattern.test(value);
-  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
+  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return false;
   if (Array.isArray(value)) {
-    return typeof value[0] !== "number" && value.some((item) => hasString(item, pattern));
+    for (let i = 0; i < value.length && typeof value[i] !== "number"; i++) {
+      if (hasString(value[i], pattern)) return true;
+    }
+    return false;
   }
-  // This runs for every message, and `for...in` avoids allocating an array for each struct.
-  for (const name in value) if (hasString((value as Struct)[name], pattern)) return true;
+  for (const name in value) {
+    const child = (value as Struct)[name];
+    if (typeof child !== "number" && hasString(child, pattern)) return true;
+  }
   return false;
 }
 
@@ -196,22 +206,30 @@ function redactFields(name: string, message: object): object {
   const fields = SECRET_FIELDS.get(name);
   if (fields === undefined) return message;
   // In a message with credentials, a newer version may have added one in a tagged field.
-  const struct = CREDENTIAL_FIELDS.has(name) ? maskUnknownTags(message) : message;
-  return fields.reduce((struct, { path, when }) => maskField(struct, path, when), struct as Struct);
+  let struct = (CREDENTIAL_FIELDS.has(name) ? maskUnknownTags(message) : message) as Struct;
+  for (const field of fields) struct = maskField(struct, field, 0);
+  return struct;
 }
 
-/** Masks the field at `path`, unless the flag at `when` (such as `isSensitive`) is false. */
-function maskField(struct: Struct, path: readonly string[], when: SecretField["when"]): Struct {
-  const [name, ...rest] = path as [string, ...string[]];
+/**
+ * Masks the field at `path`, unless the flag at `when` (such as `isSensitive`) is false. Only the
+ * structs and arrays that contain a masked value are copied.
+ */
+function maskField(struct: Struct, field: SecretField, depth: number): Struct {
+  const { path, when } = field;
+  if (when?.length === depth + 1 && struct[when[depth]!] === false) return struct;
+  const name = path[depth]!;
   const value = struct[name];
   if (value === null || value === undefined) return struct;
-  if (when?.length === 1 && struct[when[0]!] === false) return struct;
-  const innerWhen = when && when.length > 1 ? when.slice(1) : null;
   const redact = (item: unknown) =>
-    rest.length === 0
+    depth === path.length - 1
       ? mask(item as string | Uint8Array)
-      : maskField(item as Struct, rest, innerWhen);
-  return { ...struct, [name]: Array.isArray(value) ? value.map(redact) : redact(value) };
+      : maskField(item as Struct, field, depth + 1);
+  const masked = Array.isArray(value) ? mapIfChanged(value, redact) : redact(value);
+  if (masked === value) return struct;
+  const copy = { ...struct };
+  copy[name] = masked;
+  return copy;
 }
 
 function maskUnknownTags(value: unknown, name?: string): unknown {
@@ -221,11 +239,15 @@ function maskUnknownTags(value: unknown, name?: string): unknown {
 }
 
 function hasUnknownTags(value: unknown): boolean {
-  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
-  if (Array.isArray(value)) return value.some(hasUnknownTags);
+  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return false;
+  if (Array.isArray(value)) {
+    for (let i = 0; i < value.length; i++) if (hasUnknownTags(value[i])) return true;
+    return false;
+  }
   for (const name in value) {
     const child = (value as Struct)[name];
-    if (name === "unknownTaggedFields" ? child !== undefined : hasUnknownTags(child)) return true;
+    if (name === "unknownTaggedFields" && child !== undefined) return true;
+    if (typeof child === "object" && hasUnknownTags(child)) return true;
   }
   return false;
 }

@@ -79,8 +79,9 @@ export function visitTopics(
   if (depth === MAX_DEPTH) return;
   for (const field in struct) {
     const value = struct[field];
+    if (typeof value !== "object") continue;
     if (isStruct(value)) visitTopics(value, visit, field, depth + 1);
-    if (!Array.isArray(value)) continue;
+    if (!Array.isArray(value) || value.length === 0) continue;
     if (typeof value[0] === "string" && TOPIC_LIST_FIELD.test(field)) {
       for (const topic of value) visit(topic, undefined);
     } else if (isStruct(value[0])) {
@@ -91,16 +92,17 @@ export function visitTopics(
 
 /** Returns the group IDs in a message. No message has them below its top-level arrays. */
 export function listGroups(message: Struct): string[] {
-  const groups = [getGroup(message)];
+  const ownGroup = getGroup(message);
+  const groups = ownGroup === undefined ? [] : [ownGroup];
   for (const field in message) {
     const value = message[field];
-    if (!Array.isArray(value)) continue;
+    if (!Array.isArray(value) || value.length === 0) continue;
     const isGroupList = GROUP_LIST_FIELDS.includes(field) ||
       (field === "coordinatorKeys" && message["keyType"] === CoordinatorType.GROUP);
     for (const element of value) {
-      if (isStruct(element)) groups.push(getGroup(element));
-      else if (isGroupList) groups.push(toName(element));
+      const group = isStruct(element) ? getGroup(element) : isGroupList && toName(element);
+      if (group) groups.push(group);
     }
   }
-  return groups.filter((group) => group !== undefined);
+  return groups;
 }

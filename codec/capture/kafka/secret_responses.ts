@@ -2,7 +2,7 @@
 
 import { apis } from "../../protocol/frame/apis.ts";
 import { DecodeError, type MessageCodec, Reader, type Registry } from "../../protocol/wire/mod.ts";
-import { findFields } from "./fields.ts";
+import { visitFieldsAt } from "./fields.ts";
 import { readResponseHeader } from "./header.ts";
 import { SECRET_FIELDS } from "./redaction.ts";
 
@@ -31,7 +31,7 @@ export class SecretResponses {
 
 function hasSecret(name: string, message: object): boolean {
   return SECRET_FIELDS.get(name)!.some(({ path }) =>
-    [...findFields(message, path)].some(({ value }) => (value as string | null)?.length)
+    visitFieldsAt(message, path, (value) => Boolean((value as string | null)?.length))
   );
 }
 

@@ -4,7 +4,7 @@ import { topicIdFields } from "../../protocol/catalog/field_locations.ts";
 import { decodeMetadataRecord, readMetadataFrame } from "../../protocol/records/metadata_record.ts";
 import { type Batch, readRecords } from "../../protocol/records/mod.ts";
 import { type Registry, ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { groupByMessage, type Struct } from "./fields.ts";
+import { groupByMessage, type Struct, visitFieldsAt } from "./fields.ts";
 import { tryDecode } from "./header.ts";
 import { limitName, MAX_NAME_LENGTH } from "./resources.ts";
 
@@ -28,24 +28,17 @@ export class TopicNames {
   resolve(messageName: string, message: Struct): Readonly<Record<string, string>> | undefined {
     const fields = TOPIC_ID_FIELDS.get(messageName);
     if (fields === undefined) return undefined;
-    const resolved = new Map<string, string>();
-    for (const { path } of fields) this.#visit(message, path, 0, resolved);
-    return resolved.size === 0 ? undefined : Object.fromEntries(resolved);
-  }
-
-  /** This runs for every topic of every message, so it avoids the allocations of `findFields`. */
-  #visit(struct: Struct, path: readonly string[], depth: number, out: Map<string, string>): void {
-    const value = struct[path[depth]!];
-    if (depth < path.length - 1) {
-      if (Array.isArray(value)) {
-        for (const item of value) this.#visit(item, path, depth + 1, out);
-      } else if (value) this.#visit(value as Struct, path, depth + 1, out);
-    } else if (value !== ZERO_UUID) {
-      const ownName = findName(struct);
-      if (ownName !== undefined) return this.#store(value, ownName);
-      const name = this.#byId.get(value as string);
-      if (name !== undefined) out.set(value as string, name);
+    let resolved: Record<string, string> | undefined;
+    for (const { path } of fields) {
+      visitFieldsAt(message, path, (id, _, parents) => {
+        if (id === ZERO_UUID) return;
+        const ownName = findName(parents[parents.length - 1]!);
+        if (ownName !== undefined) return this.#store(id, ownName);
+        const name = this.#byId.get(id as string);
+        if (name !== undefined) (resolved ??= {})[id as string] = name;
+      });
     }
+    return resolved;
   }
 
   /** Stores the names in a batch of the metadata log. Kafka never compresses these batches. */

@@ -106,16 +106,17 @@ export function findErrors(response: object): ResponseError[] {
 
 function hasError(value: unknown): boolean {
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return false;
-  if (Array.isArray(value)) return value.some(hasError);
+  if (Array.isArray(value)) {
+    for (let i = 0; i < value.length && typeof value[i] !== "number"; i++) {
+      if (hasError(value[i])) return true;
+    }
+    return false;
+  }
   for (const field in value) {
     const child = (value as Struct)[field];
-    if (
-      typeof child === "number"
-        ? child !== ErrorCode.NONE && isErrorCodeField(field)
-        : hasError(child)
-    ) {
-      return true;
-    }
+    if (typeof child === "number") {
+      if (child !== ErrorCode.NONE && isErrorCodeField(field)) return true;
+    } else if (typeof child === "object" && hasError(child)) return true;
   }
   return false;
 }
