@@ -76,6 +76,7 @@ export function parseFilter(
 ): (event: CaptureEvent) => boolean {
   validateOptions({ expression }, { expression: required(aString) });
   validateOptions(options, { statistics: anObject(), shapes: anArrayOf(anObject()) });
+  if (expression === "") return () => true;
   const predicate = new FilterParser(expression, [...shapes, ...options.shapes ?? []]).parse();
   const connections = new ConnectionTable();
   let start: CaptureTime | undefined;

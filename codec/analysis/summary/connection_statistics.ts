@@ -15,6 +15,9 @@ const MAX_PENDING_PER_CONNECTION = 64;
 const MAX_PENDING = 50_000;
 const MAX_REPORTED_REQUESTS = 10;
 
+/** Every request gets one, so absent fields are `undefined`, which makes it cheap to create. */
+type PendingRequest = { readonly [K in keyof UnansweredRequest]: UnansweredRequest[K] | undefined };
+
 /** What a summary knows about an open connection. */
 export interface OpenConnection {
   clientAddress?: string;
@@ -26,7 +29,7 @@ export interface OpenConnection {
   /** The connection uses TLS and is not decrypted. */
   isEncrypted?: boolean;
   /** Requests that are waiting for a response, by event ID. */
-  readonly pending: Map<number, UnansweredRequest>;
+  readonly pending: Map<number, PendingRequest>;
 }
 
 /** Counts connections by protocol, and tracks the requests that are pending on them. */
@@ -97,16 +100,7 @@ export class ConnectionStatistics {
     const version = getRequestVersion(frame);
     if (apiKey === undefined || version === undefined) return;
     this.#pendingCount++;
-    pending.set(id, {
-      id,
-      connection,
-      apiKey,
-      ...(apiName !== undefined && { apiName }),
-      version,
-      ...(correlationId !== undefined && { correlationId }),
-      ...(clientId !== undefined && { clientId }),
-      ...(time && { time }),
-    });
+    pending.set(id, { id, connection, apiKey, apiName, version, correlationId, clientId, time });
   }
 
   /** Stops tracking the requests of a connection whose responses may not have been captured. */
@@ -147,15 +141,17 @@ export class ConnectionStatistics {
     const waits = [...this.#longestWaits];
     for (const { pending } of connections) {
       for (const request of pending.values()) {
-        waits.push({
-          ...request,
-          ...(until && request.time && { waitedMs: Math.max(0, elapsedMs(request.time, until)) }),
-          ...(ended !== undefined && { ended }),
-        });
+        const { time } = request;
+        const waitedMs = until && time && Math.max(0, elapsedMs(time, until));
+        const last = waits[MAX_REPORTED_REQUESTS - 1];
+        if (last && (waitedMs ?? 0) <= (last.waitedMs ?? 0)) continue;
+        const fields = Object.entries({ ...request, waitedMs, ended })
+          .filter(([, value]) => value !== undefined);
+        waits.push(Object.fromEntries(fields) as unknown as UnansweredRequest);
+        waits.sort((a, b) => (b.waitedMs ?? 0) - (a.waitedMs ?? 0)).splice(MAX_REPORTED_REQUESTS);
       }
     }
-    waits.sort((a, b) => (b.waitedMs ?? 0) - (a.waitedMs ?? 0));
-    return waits.slice(0, MAX_REPORTED_REQUESTS);
+    return waits;
   }
 
   #getOrAdd(id: number): OpenConnection {

@@ -183,10 +183,11 @@ export class EventFormatter {
 
   #formatConnection(event: TcpConnectionEvent, { client, server }: KnownConnection): string[] {
     const { state, detail, advice, encryptedBytes } = event;
-    const endpoints = [client, server].map((end) => end ? formatEndpoint(end) : "?").join(" → ");
+    const from = client ? formatEndpoint(client) : "?";
+    const to = server ? formatEndpoint(server) : "?";
     const description = CONNECTION_STATES[state] + (detail ? `: ${detail}` : "") +
       (encryptedBytes ? `, ${formatCount(encryptedBytes, "byte")} not decrypted` : "");
-    const line = `${this.#formatPrefix(event)} ${endpoints}  ${description}`;
+    const line = `${this.#formatPrefix(event)} ${from} → ${to}  ${description}`;
     // Many connections get the same advice, for example on TLS, so it is not repeated.
     const { details, width } = this.#settings;
     if (advice === undefined || this.#printedAdvice.has(advice) || details === "none") {

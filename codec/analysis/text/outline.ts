@@ -323,9 +323,11 @@ function isPartitionMetadata(struct: Struct): boolean {
 /** Returns the leader of each partition of a topic, such as `leaders=[1,2,1]`. */
 function formatLeaders(partitions: readonly Struct[]): string {
   const count = (list: unknown) => Array.isArray(list) ? list.length : 0;
+  const compare = (a: Struct, b: Struct) =>
+    Number(a["partitionIndex"]) - Number(b["partitionIndex"]);
   const underReplicated = partitions.filter((p) => count(p["isrNodes"]) < count(p["replicaNodes"]));
-  const leaders = [...partitions]
-    .sort((a, b) => Number(a["partitionIndex"]) - Number(b["partitionIndex"]))
+  const isSorted = partitions.every((p, i) => i === 0 || compare(partitions[i - 1]!, p) <= 0);
+  const leaders = (isSorted ? partitions : [...partitions].sort(compare))
     .slice(0, MAX_LISTED_VALUES).map(({ leaderId }) => leaderId === -1 ? "none" : `${leaderId}`);
   const text = `leaders=${formatList(leaders, partitions.length, ",")}`;
   return underReplicated.length === 0

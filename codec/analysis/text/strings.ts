@@ -10,12 +10,13 @@ const MAX_STRING_LENGTH = 40;
 const MAX_NAME_LENGTH = 249;
 
 /** Matches anything but printable ASCII and the symbols that the formatters print themselves. */
-const UNUSUAL_CHARACTER = /[^ -~«»×…←→]/;
+const UNUSUAL_CHARACTERS = /[^ -~«»×…←→]+/g;
 
 /** Replaces characters that could move the cursor or hide text with `\uXXXX` escapes. */
 export function escapeControls(text: string): string {
-  // All output passes through here, and this test is much faster than one for Unicode categories.
-  return UNUSUAL_CHARACTER.test(text) ? escapeAllControls(text) : text;
+  // All output passes through here, and this search is much faster than one for Unicode categories.
+  if (text.search(UNUSUAL_CHARACTERS) < 0) return text;
+  return text.replace(UNUSUAL_CHARACTERS, (characters) => escapeAllControls(characters));
 }
 
 /**

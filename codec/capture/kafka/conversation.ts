@@ -4,9 +4,9 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { findApi } from "../../protocol/frame/mod.ts";
 import { readInt32 } from "../bytes.ts";
-import type { ByteRange, Direction, TcpConnectionEvent } from "../event.ts";
+import type { ByteRange, Direction } from "../event.ts";
 import { formatEndpoint } from "../format.ts";
-import type { CaptureTime } from "../packet.ts";
+import type { CaptureTime, TcpEndpoint } from "../packet.ts";
 import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
 import { readLeadingAlert } from "../tls/record.ts";
 import type { Chunk } from "./chunk.ts";
@@ -31,7 +31,7 @@ import type { FrameMatcher, Match } from "./resync.ts";
 import { SaslTokenExchange } from "./sasl_tokens.ts";
 
 export interface ConversationStart {
-  readonly endpoints: Pick<TcpConnectionEvent, "client" | "server">;
+  readonly endpoints: Readonly<Record<"client" | "server", TcpEndpoint | undefined>>;
   /** Whether the first captured bytes may be in the middle of a frame. */
   readonly midstream: boolean;
   /** The length of the PROXY protocol header that precedes the first request, or 0. */
@@ -302,6 +302,7 @@ export class Conversation {
   }
 
   #takeEarlyResponse(correlationId: number): EarlyResponse | undefined {
+    if (this.#earlyResponses.length === 0) return undefined;
     const index = this.#earlyResponses.findIndex(({ frame }) =>
       readResponseCorrelationId(frame.bytes) === correlationId
     );

@@ -48,7 +48,8 @@ export class ErrorThrottle {
 
   /** Returns one warning for each distinct error that was suppressed. */
   createWarnings(connection: number): Draft<WarningEvent>[] {
-    return [...this.#counts ?? []].filter(([, count]) => count.suppressed > 0).map((
+    if (!this.#counts) return [];
+    return [...this.#counts].filter(([, count]) => count.suppressed > 0).map((
       [key, count],
     ) => ({
       kind: "warning",

@@ -59,7 +59,8 @@ export class EventQueue {
   /** Removes the events that are no longer delayed, assigns their IDs and returns them. */
   drain(): CaptureEvent[] {
     const events: CaptureEvent[] = [];
-    const [barrier] = this.barriers.size > 0 ? this.barriers : NO_BARRIERS;
+    if (this.#slots.length === 0) return events;
+    const barrier = this.barriers.size > 0 ? this.barriers.values().next().value : undefined;
     for (; this.#head < this.#slots.length; this.#head++) {
       const slot = this.#slots[this.#head]!;
       if (slot.event === undefined || barrier && slot.seq >= barrier.seq) break;
@@ -74,8 +75,10 @@ export class EventQueue {
       for (const observer of this.observers) observer(event as CaptureEvent);
       if (!slot.isSuppressed) events.push(event as CaptureEvent);
     }
-    if (this.#head === this.#slots.length) this.#slots.length = this.#head = 0;
-    else if (this.#head > 1_024 && 2 * this.#head > this.#slots.length) {
+    if (this.#head === this.#slots.length) {
+      // There is usually one slot, and pop() is much faster than assigning to length.
+      for (; this.#head > 0; this.#head--) this.#slots.pop();
+    } else if (this.#head > 1_024 && 2 * this.#head > this.#slots.length) {
       this.#slots = this.#slots.slice(this.#head);
       this.#head = 0;
     }
@@ -94,5 +97,3 @@ function estimateBytes(event: Slot["event"]): number {
   }
   return bytes;
 }
-
-const NO_BARRIERS: readonly Barrier[] = [];

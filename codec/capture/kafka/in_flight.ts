@@ -56,6 +56,10 @@ export class InFlightRequests {
 
   /** Returns the requests that still expect a response, oldest first. */
   pending(): readonly InFlightRequest[] {
-    return [...this.#byCorrelationId.values()].flat().filter((request) => request.expectsResponse);
+    const pending: InFlightRequest[] = [];
+    for (const queue of this.#byCorrelationId.values()) {
+      for (const request of queue) if (request.expectsResponse) pending.push(request);
+    }
+    return pending;
   }
 }

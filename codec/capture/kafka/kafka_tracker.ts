@@ -455,18 +455,9 @@ export class KafkaTracker {
       state.isOtherProtocol = true;
       if (!state.tls) state.clientSide = opener ?? (broker[0] > broker[1] ? 1 : 0);
       this.#statistics.skipped.otherProtocolBytes += detector.bytes;
-      const { detail } = detection;
-      events.add({
-        seq: firstSeq,
-        event: {
-          kind: "connection",
-          connection: state.number,
-          ...(t && { time: t }),
-          state: "not-kafka",
-          ...nameEndpoints(endpoints, state.clientSide),
-          detail,
-        },
-      });
+      const event = createConnectionEvent(state, t, "not-kafka");
+      event.detail = detection.detail;
+      events.add({ seq: firstSeq, event });
       return;
     }
     const target = detection.kind === "tls"
@@ -478,7 +469,7 @@ export class KafkaTracker {
       const skipped = isClient ? Math.min(proxyBytes, chunk.length) : 0;
       proxyBytes -= skipped;
       if (skipped === chunk.length) continue;
-      const rest = skipBytes(chunk, skipped);
+      const rest = skipped === 0 ? chunk : skipBytes(chunk, skipped);
       if (target instanceof TlsSession) target.push(isClient ? "client" : "server", rest, seq);
       else target.push(isClient ? "request" : "response", rest, seq);
     }
@@ -498,19 +489,11 @@ export class KafkaTracker {
         state.barrier = undefined;
         if (tls.decrypted) state.detector = new ProtocolDetector(registry, limits.frameBytes);
         const advice = findTlsAdvice(tls);
-        events.add({
-          seq,
-          event: {
-            kind: "connection",
-            connection,
-            ...(t && { time: t }),
-            state: "tls",
-            ...nameEndpoints(state.endpoints, client),
-            detail: describeTls(tls) + (proxy ? `, ${proxy.detail}` : ""),
-            tls,
-            ...(advice && { advice }),
-          },
-        });
+        const event = createConnectionEvent(state, t, "tls", client);
+        event.detail = describeTls(tls) + (proxy ? `, ${proxy.detail}` : "");
+        event.tls = tls;
+        if (advice) event.advice = advice;
+        events.add({ seq, event });
       },
       onAlert: (alert, t, seq) => {
         const warning = { connection, code: "tls-alert", text: describeAlert(alert), count: 1 };
@@ -543,25 +526,19 @@ export class KafkaTracker {
     t: CaptureTime | undefined,
   ): Conversation {
     const { number, midstream } = state;
-    const endpoints = nameEndpoints(state.endpoints, client);
+    const endpoints = { client: state.endpoints[client], server: state.endpoints[1 - client] };
     const length = proxy?.length ?? 0;
     if (endpoints.server) this.#brokers.add(formatEndpoint(endpoints.server));
     this.#ports.addServer(endpoints.server?.port);
-    if (!state.tls) {
-      this.#context.events.add({
-        seq,
-        event: {
-          kind: "connection",
-          connection: number,
-          ...(t && { time: t }),
-          state: midstream ? "midstream" : "open",
-          ...endpoints,
-          ...(proxy &&
-            { detail: proxy.detail, range: { stream: 0, length, missing: 0, file: [] } }),
-        },
-      });
-    }
     state.clientSide = client;
+    if (!state.tls) {
+      const event = createConnectionEvent(state, t, midstream ? "midstream" : "open");
+      if (proxy) {
+        event.detail = proxy.detail;
+        event.range = { stream: 0, length, missing: 0, file: [] };
+      }
+      this.#context.events.add({ seq, event });
+    }
     const start = { endpoints, midstream: midstream && !state.tls, proxyHeaderBytes: length };
     return state.conversation = new Conversation(this.#context, number, start);
   }
@@ -591,16 +568,10 @@ export class KafkaTracker {
       : toSide(by) === state.clientSide
       ? "client"
       : "server";
-    const event: Draft<TcpConnectionEvent> = {
-      kind: "connection",
-      connection: state.number,
-      ...(t && { time: t }),
-      state: how === "reset" ? "reset" : "closed",
-      ...nameEndpoints(state.endpoints, state.clientSide),
-      ...(closedBy && { closedBy }),
-      ...(tls && tls.encryptedBytes > 0 && { encryptedBytes: tls.encryptedBytes }),
-      detail: (closedBy ? `${detail} by ${closedBy}` : detail) + (isEmpty ? ", no data" : ""),
-    };
+    const event = createConnectionEvent(state, t, how === "reset" ? "reset" : "closed");
+    if (closedBy) event.closedBy = closedBy;
+    if (tls && tls.encryptedBytes > 0) event.encryptedBytes = tls.encryptedBytes;
+    event.detail = (closedBy ? `${detail} by ${closedBy}` : detail) + (isEmpty ? ", no data" : "");
     if (conversation) {
       let suffix = closedBy ? ` by the ${closedBy}` : "";
       if (how === "idle") {
@@ -614,18 +585,13 @@ export class KafkaTracker {
   }
 
   #closeEmptyConnection(state: Connection, close: Draft<TcpConnectionEvent>): void {
-    const { number, midstream, openedAt, endpoints, clientSide } = state;
+    const { midstream, openedAt } = state;
     if (!close.server || midstream && !close.closedBy) {
       this.#statistics.skipped.idleConnections++;
       return;
     }
-    this.#reportByPort([{
-      kind: "connection",
-      connection: number,
-      ...(openedAt && { time: openedAt }),
-      state: midstream ? "midstream" : "open",
-      ...nameEndpoints(endpoints, clientSide),
-    }, close]);
+    const open = createConnectionEvent(state, openedAt, midstream ? "midstream" : "open");
+    this.#reportByPort([open, close]);
   }
 
   #failAttempt(state: Connection, attempt: FailedAttempt, t: CaptureTime | undefined): void {
@@ -637,15 +603,10 @@ export class KafkaTracker {
     }
     const silence = `no response to ${countItems(syns, "SYN")} in ${formatSeconds(waitedMs)}`;
     const detail = icmp ? ICMP_ERRORS[icmp] : outcome === "unanswered" && silence;
-    this.#reportByPort([{
-      kind: "connection",
-      connection: state.number,
-      ...(t && { time: t }),
-      state: outcome,
-      ...nameEndpoints(state.endpoints, 0),
-      ...(outcome === "unanswered" && { waitedMs }),
-      ...(detail && { detail }),
-    }]);
+    const event = createConnectionEvent(state, t, outcome, 0);
+    if (outcome === "unanswered") event.waitedMs = waitedMs;
+    if (detail) event.detail = detail;
+    this.#reportByPort([event]);
   }
 
   /** Emits the events of a connection without data, once its server is known to be a broker. */
@@ -691,6 +652,7 @@ export class KafkaTracker {
       earlyResponses.shift();
       if (isWaiting) conversation.expireOldestResponse();
     }
+    if (events.barriers.size === 0) return;
     for (const barrier of events.barriers) {
       if (!this.#isOverdue(barrier.t)) break;
       events.barriers.delete(barrier);
@@ -709,11 +671,20 @@ function toSide(direction: Direction | Side): Side {
   return direction === "request" ? 0 : 1;
 }
 
-function nameEndpoints(
-  endpoints: Endpoints,
-  clientSide: Side,
-): Pick<ConnectionInfo, "client" | "server"> {
+/** Creates an event with the fields that all connection events have; the caller adds the others. */
+function createConnectionEvent(
+  connection: Connection,
+  t: CaptureTime | undefined,
+  state: TcpConnectionEvent["state"],
+  clientSide: Side = connection.clientSide,
+): Mutable<Draft<TcpConnectionEvent>> {
+  const { number, endpoints } = connection;
+  const event: Mutable<Draft<TcpConnectionEvent>> = t
+    ? { kind: "connection", connection: number, time: t, state }
+    : { kind: "connection", connection: number, state };
   const client = endpoints[clientSide];
   const server = endpoints[1 - clientSide];
-  return { ...(client && { client }), ...(server && { server }) };
+  if (client) event.client = client;
+  if (server) event.server = server;
+  return event;
 }

@@ -6,6 +6,7 @@ const HTTP_START = /^(?:(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|CONNECT) |HTTP
 
 /** Identifies a stream that starts like HTTP or SSH. */
 export function identifyOtherProtocol(bytes: Uint8Array): "http" | "ssh" | undefined {
+  if (!bytes[0]) return undefined; // Most streams start with the size of a Kafka frame.
   const start = String.fromCharCode(...bytes.subarray(0, 8));
   if (HTTP_START.test(start)) return "http";
   return start.startsWith("SSH-") ? "ssh" : undefined;
@@ -27,6 +28,7 @@ const AF_INET6 = 2;
 
 /** Reads the PROXY protocol header at the start of a stream, if there is one. */
 export function readProxyHeader(bytes: Uint8Array): ProxyHeader | undefined {
+  if (!bytes[0]) return undefined;
   const text = String.fromCharCode(...bytes.subarray(0, PROXY_V1_MAX_BYTES));
   if (text.startsWith("PROXY ")) {
     const end = text.indexOf("\r\n");

@@ -88,12 +88,12 @@ export function readRecordSets(
       }
     }
     if (count === countBefore) count++; // A set without batches also takes memory.
-    const set = { path: path.slice() } as Mutable<RecordSet>;
+    const set: Partial<Mutable<RecordSet>> = { path: path.slice() };
     if (topic !== undefined) set.topic = topic;
     if (typeof partition === "number") set.partition = partition;
     set.batches = batches;
-    originals.set(set, { bytes: value, content });
-    sets.push(set);
+    originals.set(set as RecordSet, { bytes: value, content });
+    sets.push(set as RecordSet);
     if (count <= maxBatches) return false;
     const problem = "the message has too many batches (limits.messageRecords), so this one " +
       "and those after it were not read";

@@ -54,11 +54,17 @@ const MIN_TEXT_BYTES = 4;
 /** Control characters other than white space. The length prefixes of most fields contain them. */
 const BINARY_CHARACTER = /[^\P{Cc}\t\n\r]/u;
 
+function isBinary(text: string): boolean {
+  return BINARY_CHARACTER.test(text);
+}
+
 /**
  * A string that contains NUL was probably read with a wrong length. Nearly every size prefix, header
  * and PLAIN token contains NUL, and real names do not.
  */
-const NUL = /\0/;
+function hasNul(text: string): boolean {
+  return text.includes("\0");
+}
 
 const UTF8 = /* @__PURE__ */ new TextEncoder();
 
@@ -102,29 +108,29 @@ export function chooseMasking(decoding: Decoding): Masking {
     if (fit === "mismatch") return "body";
     if (fit === "exact") {
       // The secrets themselves may be binary, but most messages have no such string at all.
-      const isSuspect = hasString(fields, BINARY_CHARACTER) &&
-        hasString(redactFields(name, fields), BINARY_CHARACTER);
+      const isSuspect = hasString(fields, isBinary) &&
+        hasString(redactFields(name, fields), isBinary);
       return isSuspect ? "body" : undefined;
     }
   }
   const isTrusted = fit === "exact" || fit === "incomplete" && !SECRET_FIELDS.has(name);
-  if (isTrusted && !hasString(fields, NUL)) return undefined;
+  if (isTrusted && !hasString(fields, hasNul)) return undefined;
   return hasTextInNumbers(decoding) ? "body" : "text";
 }
 
 /** This runs for every message, so it allocates nothing and makes no call for a number. */
-function hasString(value: unknown, pattern: RegExp): boolean {
-  if (typeof value === "string") return pattern.test(value);
+function hasString(value: unknown, matches: (text: string) => boolean): boolean {
+  if (typeof value === "string") return matches(value);
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return false;
   if (Array.isArray(value)) {
     for (let i = 0; i < value.length && typeof value[i] !== "number"; i++) {
-      if (hasString(value[i], pattern)) return true;
+      if (hasString(value[i], matches)) return true;
     }
     return false;
   }
   for (const name in value) {
     const child = (value as Struct)[name];
-    if (typeof child !== "number" && hasString(child, pattern)) return true;
+    if (typeof child !== "number" && hasString(child, matches)) return true;
   }
   return false;
 }
@@ -170,7 +176,7 @@ export function redactEvent(
   masking: Masking,
 ): void {
   const { header, rawBytes } = event;
-  if (header.clientId && (masking || !codec || NUL.test(header.clientId))) {
+  if (header.clientId && (masking || !codec || hasNul(header.clientId))) {
     (header as Mutable<typeof header>).clientId = redactName(header.clientId);
   }
   if (masking) event.masked = masking;

@@ -91,9 +91,13 @@ export class RebalanceStorm implements Rule {
   onRequest({ host }: Connection, { time }: Request, event: FrameEvent): void {
     const memberId = getFrameBody(event)?.["memberId"];
     if (typeof memberId !== "string" || memberId === "") return;
-    const latest = { lastConnection: event.connection, lastSeen: time };
-    const create = () => ({ host, firstConnection: event.connection, ...latest });
-    Object.assign(this.#activities.getOrAdd(quote(memberId), create), latest);
+    const { connection } = event;
+    const activity = this.#activities.getOrAdd(
+      quote(memberId),
+      () => ({ host, firstConnection: connection, lastConnection: connection, lastSeen: time }),
+    );
+    activity.lastConnection = connection;
+    activity.lastSeen = time;
   }
 
   read(now: number): Finding[] {
