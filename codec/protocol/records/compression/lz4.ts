@@ -1,12 +1,18 @@
 // The LZ4 frame format: https://github.com/lz4/lz4/blob/dev/doc/lz4_Frame_format.md
 
-import { createMatchTable, findMatches } from "./matches.ts";
+import { findMatches } from "./matches.ts";
 import {
+  borrowScratch,
+  COPY_SLACK,
   copyBytes,
   copyMatch,
+  copyOut,
+  copyWords,
   OutputBuffer,
   readInt32LE,
   readUintLE,
+  SHORT_COPY,
+  toDataView,
   writeUint32LE,
 } from "./output.ts";
 
@@ -31,7 +37,7 @@ export function decompressLz4(
   block: Uint8Array,
   { maxBytes }: { readonly maxBytes?: number } = {},
 ): Uint8Array {
-  const out = new OutputBuffer("lz4 block", maxBytes, 3 * block.length);
+  const out = OutputBuffer.inScratch("lz4 block", maxBytes);
   let at = 0;
   do at = readFrame(block, at, out); while (readUintLE(block, at, 4) === MAGIC);
   return out.finish();
@@ -137,10 +143,41 @@ function readSequences(
   maxBlock: number,
   historyStart: number,
 ): void {
-  let { bytes, length: n } = out;
-  const limit = n + maxBlock;
+  const start = out.length;
+  const limit = start + maxBlock;
+  const bytes = out.reserve(Math.min(maxBlock, out.maxBytes - start), at);
+  const input = toDataView(block);
+  const output = toDataView(bytes);
+  // A short sequence that starts before these positions fits, including the overrun of its copies.
+  const safeInput = end - SHORT_COPY - COPY_SLACK - 4 | 0;
+  const safeOutput = Math.min(limit, bytes.length) - 2 * SHORT_COPY - COPY_SLACK | 0;
+  let n = start;
   while (at < end) {
     const token = block[at++]!;
+
+    // The shortcut for a short, valid sequence. The code after it handles all others.
+    if (at < safeInput && n < safeOutput) {
+      let from = at;
+      let literals = token >> 4;
+      if (literals === 15) literals += block[from++]!;
+      if (literals <= SHORT_COPY) {
+        const word = input.getInt32(from + literals | 0, true);
+        const distance = word & 0xffff;
+        // 1 if the length continues in the next byte, or else 0. A branch would be hard to predict.
+        const extension = (token & 15) + 1 >> 4;
+        const length = MIN_MATCH + (token & 15) + (word >> 16 & 255 & -extension) | 0;
+        const matchAt = n + literals | 0;
+        const source = matchAt - distance | 0;
+        if (length <= SHORT_COPY && distance >= 4 && source >= historyStart) {
+          copyWords(input, from, output, n, literals);
+          copyWords(output, source, output, matchAt, length);
+          at = from + literals + 2 + extension | 0;
+          n = matchAt + length | 0;
+          continue;
+        }
+      }
+    }
+
     let length = token >> 4;
     if (length === 15) {
       for (let byte = 255; byte === 255; length += byte) byte = block[at++] ?? 0;
@@ -148,7 +185,7 @@ function readSequences(
     if (length > Math.min(end - at, limit - n)) {
       throw out.corrupt(at, "literals extend past the end of the block");
     }
-    if (n + length > bytes.length) bytes = out.reserve(length, at, n);
+    out.checkDeclaredSize(n + length - start, at);
     copyBytes(block, at, bytes, n, length);
     at += length;
     n += length;
@@ -169,7 +206,7 @@ function readSequences(
     if (distance === 0 || distance > n - historyStart) {
       throw out.corrupt(at, "invalid match offset");
     }
-    if (n + length > bytes.length) bytes = out.reserve(length, at, n);
+    out.checkDeclaredSize(n + length - start, at);
     copyMatch(bytes, n, distance, length);
     n += length;
   }
@@ -178,15 +215,14 @@ function readSequences(
 
 /** Writes one frame of independent 64 KiB blocks without checksums, as the Java producer does. */
 export function compressLz4(bytes: Uint8Array): Uint8Array {
-  const block = new Uint8Array(maxCompressedSize(bytes.length));
+  const block = borrowScratch(maxCompressedSize(bytes.length) + COPY_SLACK);
   block.set([4, 0x22, 0x4d, 0x18, VERSION | INDEPENDENT, 0x40, 0x82]);
-  const table = createMatchTable();
   let at = HEADER_SIZE;
   for (let start = 0; start < bytes.length; start += BLOCK_SIZE) {
-    at = writeBlock(bytes, start, Math.min(start + BLOCK_SIZE, bytes.length), block, at, table);
+    at = writeBlock(bytes.subarray(start, start + BLOCK_SIZE), block, at);
   }
-  writeUint32LE(block, at, 0); // The end mark. A discarded compression attempt may have left data here.
-  return block.slice(0, at + 4);
+  writeUint32LE(block, at, 0); // The end mark.
+  return copyOut(block, at + 4);
 }
 
 /** Incompressible data grows by one byte per 255 literals before it is stored uncompressed. */
@@ -195,50 +231,39 @@ function maxCompressedSize(n: number): number {
 }
 
 /** Writes one block with its size prefix and returns the position after it. */
-function writeBlock(
-  bytes: Uint8Array,
-  start: number,
-  end: number,
-  block: Uint8Array,
-  at: number,
-  table: Int32Array,
-): number {
+function writeBlock(bytes: Uint8Array, block: Uint8Array, at: number): number {
   const first = at + 4;
-  let next = first;
-  const rest = findMatches(bytes, start, end, table, (from, to, distance, n) => {
-    next = writeSequence(bytes, from, to, distance, n, block, next);
-  });
-  next = writeSequence(bytes, rest, end, 0, 0, block, next);
-  const n = end - start;
-  if (next - first < n) {
+  const next = writeSequences(bytes, block, first);
+  if (next - first < bytes.length) {
     writeUint32LE(block, at, next - first);
     return next;
   }
-  writeUint32LE(block, at, UNCOMPRESSED + n);
-  block.set(bytes.subarray(start, end), first);
-  return first + n;
+  writeUint32LE(block, at, UNCOMPRESSED + bytes.length);
+  block.set(bytes, first);
+  return first + bytes.length;
 }
 
-/** Writes literals, followed by a match of `n` bytes unless `n` is 0. */
-function writeSequence(
-  bytes: Uint8Array,
-  from: number,
-  to: number,
-  distance: number,
-  n: number,
-  block: Uint8Array,
-  at: number,
-): number {
-  const literals = to - from;
-  const copied = Math.max(n - MIN_MATCH, 0);
-  block[at++] = Math.min(literals, 15) << 4 | Math.min(copied, 15);
-  at = writeLengthExtension(literals - 15, block, at);
-  copyBytes(bytes, from, block, at, literals);
-  at += literals;
-  if (n === 0) return at;
-  block[at++] = distance;
-  block[at++] = distance >> 8;
-  return writeLengthExtension(copied - 15, block, at);
+function writeSequences(bytes: Uint8Array, block: Uint8Array, at: number): number {
+  const input = toDataView(bytes);
+  const output = toDataView(block);
+  const matches = findMatches(input);
+  let from = 0;
+  for (let i = 0, count = matches.length | 0; i < count; i += 3) {
+    const literals = matches[i]!;
+    const length = matches[i + 2]! - MIN_MATCH;
+    block[at++] = Math.min(literals, 15) << 4 | Math.min(length, 15);
+    at = writeLengthExtension(literals - 15, block, at);
+    copyWords(input, from, output, at, literals);
+    at += literals;
+    output.setUint16(at, matches[i + 1]!, true);
+    at = writeLengthExtension(length - 15, block, at + 2);
+    from += literals + length + MIN_MATCH;
+  }
+  const rest = bytes.subarray(from);
+  block[at++] = Math.min(rest.length, 15) << 4;
+  at = writeLengthExtension(rest.length - 15, block, at);
+  block.set(rest, at);
+  return at + rest.length;
 }
 
 /** Writes the part of a length that does not fit in the four bits of the token. */

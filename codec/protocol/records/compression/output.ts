@@ -4,8 +4,28 @@ import { DecodeError } from "../../wire/errors.ts";
 
 const DEFAULT_MAX_BYTES = 67_108_864;
 const HARD_MAX_BYTES = 1_073_741_824;
+/** The largest LZ4 block. Memory that is never written to costs only address space. */
+const SCRATCH_SIZE = 4_194_304;
 /** Up to this length, a loop copies faster than `set` or `copyWithin`. */
-const SHORT_COPY = 64;
+export const SHORT_COPY = 64;
+/** How far {@linkcode copyWords} may read and write beyond the end of its range. */
+export const COPY_SLACK = 8;
+
+let scratch: Uint8Array | undefined;
+
+/**
+ * Returns at least `size` bytes of working memory with arbitrary contents. Reusing it saves
+ * allocating and zeroing an upper bound for each batch. The caller must copy its result out before
+ * it returns or yields.
+ */
+export function borrowScratch(size = SCRATCH_SIZE): Uint8Array {
+  return size > SCRATCH_SIZE ? new Uint8Array(size) : scratch ??= new Uint8Array(SCRATCH_SIZE);
+}
+
+/** Copies the first `n` bytes. Unlike `slice`, the constructor does not zero the copy first. */
+export function copyOut(bytes: Uint8Array, n: number): Uint8Array {
+  return new Uint8Array(bytes.subarray(0, n));
+}
 
 /** Returns the effective limit for decompressed data: 64 MiB by default and at most 1 GiB. */
 export function clampOutputLimit(maxBytes: number = DEFAULT_MAX_BYTES): number {
@@ -36,6 +56,13 @@ export class OutputBuffer {
     this.#subject = subject;
     this.maxBytes = clampOutputLimit(maxBytes);
     this.bytes = new Uint8Array(Math.min(capacity, this.maxBytes));
+  }
+
+  /** Creates a buffer that starts in the scratch memory, for synchronous use only. */
+  static inScratch(subject: string, maxBytes?: number): OutputBuffer {
+    const out = new OutputBuffer(subject, maxBytes);
+    out.bytes = borrowScratch().subarray(0, out.maxBytes);
+    return out;
   }
 
   /** Sets `length`, ensures capacity for `n` more bytes, and returns the backing array. */
@@ -84,7 +111,10 @@ export class OutputBuffer {
 
   /** Returns the output in a buffer of exactly its size. */
   finish(): Uint8Array {
-    return this.length === this.bytes.length ? this.bytes : this.bytes.slice(0, this.length);
+    const { bytes, length } = this;
+    return length === bytes.length && bytes.buffer !== scratch?.buffer
+      ? bytes
+      : copyOut(bytes, length);
   }
 
   limitExceeded(offset: number, problem: string): DecodeError {
@@ -100,6 +130,32 @@ export class OutputBuffer {
       problem,
     });
   }
+}
+
+export function toDataView(bytes: Uint8Array): DataView {
+  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+}
+
+/**
+ * Copies `n` bytes in steps of eight, and so up to {@linkcode COPY_SLACK} more. For the short
+ * literals and matches of snappy and LZ4, this is much faster than an exact copy. Ranges that
+ * overlap must start at least four bytes apart.
+ */
+export function copyWords(
+  from: DataView,
+  start: number,
+  to: DataView,
+  at: number,
+  n: number,
+): void {
+  // `| 0` spares the overflow checks.
+  const end = at + n | 0;
+  do {
+    to.setInt32(at, from.getInt32(start, true), true);
+    to.setInt32(at + 4 | 0, from.getInt32(start + 4 | 0, true), true);
+    start = start + 8 | 0;
+    at = at + 8 | 0;
+  } while (at < end);
 }
 
 /** Copies `n` bytes between arrays. The caller checks the bounds. */

@@ -1,13 +1,30 @@
 // Snappy, either raw or in the chunked "xerial" framing of the snappy-java library.
 
-import { createMatchTable, findMatches } from "./matches.ts";
-import { copyBytes, copyMatch, OutputBuffer, readInt32LE } from "./output.ts";
+import { findMatches } from "./matches.ts";
+import {
+  borrowScratch,
+  COPY_SLACK,
+  copyBytes,
+  copyMatch,
+  copyOut,
+  copyWords,
+  OutputBuffer,
+  readInt32LE,
+  SHORT_COPY,
+  toDataView,
+} from "./output.ts";
 
 const SUBJECT = "snappy block";
+const TOO_LONG = "the content is longer than the declared size";
 const XERIAL_MAGIC = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0];
 const XERIAL_HEADER_SIZE = 16; // The magic and two version fields, which Kafka ignores.
 const MAX_RATIO = 22; // A copy element of 3 bytes produces at most 64.
 const CHUNK_SIZE = 32_768;
+
+// The kinds of element, in the low two bits of a tag. Copies differ in the size of their distance.
+const LITERAL = 0;
+const COPY_1 = 1;
+const COPY_2 = 2;
 
 /**
  * Decompresses a snappy block. The framing is detected unless it is specified.
@@ -21,7 +38,7 @@ export function decompressSnappy(
     readonly framing?: string;
   } = {},
 ): Uint8Array {
-  const out = new OutputBuffer(SUBJECT, maxBytes);
+  const out = OutputBuffer.inScratch(SUBJECT, maxBytes);
   if (framing === "xerial") readXerial(block, out);
   else readRaw(block, 0, block.length, out);
   return out.finish();
@@ -86,38 +103,55 @@ function readElements(
 ): void {
   const { bytes, length: start } = out;
   const limit = start + size;
+  const input = toDataView(block);
+  const output = toDataView(bytes);
+  // A copy that ends before these positions is valid, and may run over.
+  const safeInput = Math.min(end, block.length - COPY_SLACK) | 0;
+  const safeOutput = Math.min(limit, bytes.length - COPY_SLACK) | 0;
   let n = start;
   while (at < end) {
-    const tag = block[at++]!;
-    const kind = tag & 3;
-    let length = (tag >> 2) + 1;
-    let distance = 0;
-    if (kind === 0 && length > 60) {
-      const extra = length - 60;
-      length = (readInt32LE(block, at) & -1 >>> 32 - 8 * extra) + 1;
-      at += extra;
-    } else if (kind === 1) {
-      length = (tag >> 2 & 7) + 4;
-      distance = tag >> 5 << 8 | block[at++]!;
-    } else if (kind === 2) {
-      distance = block[at]! | block[at + 1]! << 8;
-      at += 2;
-    } else if (kind === 3) {
-      distance = readInt32LE(block, at);
-      at += 4;
-    }
-    if (length < 1 || length > limit - n) {
-      throw out.corrupt(at, "the content is longer than the declared size");
-    }
-    if (kind === 0) {
-      if (length > end - at) throw out.corrupt(at, "a literal extends past the end of the block");
-      copyBytes(block, at, bytes, n, length);
+    // The tag and the three bytes after it.
+    const word = at < safeInput ? input.getInt32(at, true) : readInt32LE(block, at);
+    const kind = word & 3;
+    let length = (word >> 2 & 63) + 1;
+    at++;
+    if (kind === LITERAL) {
+      if (length > 60) {
+        const extra = length - 60;
+        length = (readInt32LE(block, at) & -1 >>> 32 - 8 * extra) + 1;
+        at += extra;
+        if (length < 1) throw out.corrupt(at, TOO_LONG);
+      }
+      if (length <= SHORT_COPY && at + length <= safeInput && n + length <= safeOutput) {
+        copyWords(input, at, output, n, length);
+      } else {
+        if (length > limit - n) throw out.corrupt(at, TOO_LONG);
+        if (length > end - at) throw out.corrupt(at, "a literal extends past the end of the block");
+        copyBytes(block, at, bytes, n, length);
+      }
       at += length;
     } else {
+      let distance: number;
+      if (kind === COPY_1) {
+        length = (word >> 2 & 7) + 4;
+        distance = (word & 0xe0) << 3 | word >> 8 & 0xff;
+        at += 1;
+      } else if (kind === COPY_2) {
+        distance = word >> 8 & 0xffff;
+        at += 2;
+      } else {
+        distance = readInt32LE(block, at);
+        at += 4;
+      }
       if (at > end || distance < 1 || distance > n - start) {
         throw out.corrupt(at, "invalid copy offset");
       }
-      copyMatch(bytes, n, distance, length);
+      if (distance >= 4 && n + length <= safeOutput) {
+        copyWords(output, n - distance, output, n, length);
+      } else {
+        if (length > limit - n) throw out.corrupt(at, TOO_LONG);
+        copyMatch(bytes, n, distance, length);
+      }
     }
     n += length;
   }
@@ -127,71 +161,70 @@ function readElements(
 
 /** Compresses with xerial framing and 32 KiB chunks, as the Java producer does. */
 export function compressSnappy(bytes: Uint8Array): Uint8Array {
-  const block = new Uint8Array(maxCompressedSize(bytes.length));
-  block.set([...XERIAL_MAGIC, 0, 0, 0, 1, 0, 0, 0, 1]);
-  const table = createMatchTable();
+  const block = borrowScratch(maxCompressedSize(bytes.length) + COPY_SLACK);
+  const output = toDataView(block);
+  block.set(XERIAL_MAGIC);
+  output.setInt32(8, 1); // The version.
+  output.setInt32(12, 1); // The oldest compatible version.
   let at = XERIAL_HEADER_SIZE;
   for (let start = 0; start < bytes.length; start += CHUNK_SIZE) {
-    const end = Math.min(start + CHUNK_SIZE, bytes.length);
-    const next = writeRaw(bytes, start, end, block, at + 4, table);
-    new DataView(block.buffer).setUint32(at, next - at - 4);
+    const next = writeRaw(bytes.subarray(start, start + CHUNK_SIZE), output, at + 4);
+    output.setUint32(at, next - at - 4);
     at = next;
   }
-  return block.slice(0, at);
+  return copyOut(block, at);
 }
 
-/** An upper bound for incompressible data, which grows by at most one byte in 64. */
+/** An upper bound for incompressible data, which grows by at most one byte in 32. */
 function maxCompressedSize(n: number): number {
   return XERIAL_HEADER_SIZE + n + (n >> 5) + 16 * Math.ceil(n / CHUNK_SIZE);
 }
 
 /** Writes one raw block and returns the position after it. */
-function writeRaw(
-  bytes: Uint8Array,
-  start: number,
-  end: number,
-  block: Uint8Array,
-  at: number,
-  table: Int32Array,
-): number {
-  at = writeSize(end - start, block, at);
-  const rest = findMatches(bytes, start, end, table, (from, to, distance, n) => {
-    at = writeLiteral(bytes, from, to, block, at);
-    at = writeCopy(distance, n, block, at);
-  });
-  return writeLiteral(bytes, rest, end, block, at);
-}
-
-function writeSize(size: number, block: Uint8Array, at: number): number {
-  for (; size > 127; size >>= 7) block[at++] = size & 127 | 128;
-  block[at++] = size;
-  return at;
-}
-
-function writeLiteral(
-  bytes: Uint8Array,
-  from: number,
-  to: number,
-  block: Uint8Array,
-  at: number,
-): number {
-  const n = to - from;
-  if (n === 0) return at;
-  if (n <= 60) block[at++] = n - 1 << 2;
-  else {
-    block[at++] = 61 << 2;
-    block[at++] = n - 1;
-    block[at++] = n - 1 >> 8;
+function writeRaw(bytes: Uint8Array, output: DataView, at: number): number {
+  const input = toDataView(bytes);
+  const matches = findMatches(input);
+  at = writeSize(bytes.length, output, at);
+  let from = 0;
+  for (let i = 0, count = matches.length | 0; i < count; i += 3) {
+    const literals = matches[i]!;
+    const length = matches[i + 2]!;
+    if (literals > 0) {
+      at = writeLiteralTag(literals, output, at);
+      copyWords(input, from, output, at, literals);
+    }
+    at = writeCopy(matches[i + 1]!, length, output, at + literals);
+    from += literals + length;
   }
-  copyBytes(bytes, from, block, at, n);
-  return at + n;
+  const rest = bytes.subarray(from);
+  at = writeLiteralTag(rest.length, output, at);
+  new Uint8Array(output.buffer).set(rest, at);
+  return at + rest.length;
 }
 
-function writeCopy(distance: number, n: number, block: Uint8Array, at: number): number {
-  for (; n > 0; n -= 64) {
-    block[at++] = Math.min(n, 64) - 1 << 2 | 2;
-    block[at++] = distance;
-    block[at++] = distance >> 8;
+function writeSize(size: number, output: DataView, at: number): number {
+  for (; size > 127; size >>= 7) output.setUint8(at++, size & 127 | 128);
+  output.setUint8(at, size);
+  return at + 1;
+}
+
+// Tags are written as whole words. The next element overwrites the bytes that are too many.
+
+function writeLiteralTag(n: number, output: DataView, at: number): number {
+  if (n <= 60) {
+    output.setUint8(at, n - 1 << 2 | LITERAL);
+    return at + 1;
   }
-  return at;
+  output.setInt32(at, n - 1 << 8 | 61 << 2 | LITERAL, true);
+  return at + 3;
+}
+
+function writeCopy(distance: number, n: number, output: DataView, at: number): number {
+  if (n < 12 && distance < 2_048) {
+    output.setUint16(at, distance << 8 | distance >> 8 << 5 | n - 4 << 2 | COPY_1, true);
+    return at + 2;
+  }
+  for (; n > 64; n -= 64, at += 3) output.setInt32(at, distance << 8 | 63 << 2 | COPY_2, true);
+  output.setInt32(at, distance << 8 | n - 1 << 2 | COPY_2, true);
+  return at + 3;
 }
