@@ -6,7 +6,7 @@
 
 import zlib from "node:zlib";
 import type { Codec, Compress, Decompress } from "../protocol/records/batch.ts";
-import { estimateGzipSize, inflateGzip } from "../protocol/records/compression/gzip.ts";
+import { decompressGzip, estimateGzipSize } from "../protocol/records/compression/gzip.ts";
 import { describeOutputLimit, OutputBuffer } from "../protocol/records/compression/output.ts";
 import { decompressZstd, type ZstdFrame } from "../protocol/records/compression/zstd.ts";
 import { DecodeError } from "../protocol/wire/errors.ts";
@@ -82,7 +82,7 @@ function gunzip(block: Uint8Array, maxBytes: number): Uint8Array {
     if (error instanceof DecodeError) throw error;
     // zlib rejects trailing bytes and reserved flags, which Kafka ignores. The built-in inflater
     // either reads the block or reports the error in the same way on every runtime.
-    return inflateGzip(block, maxBytes);
+    return decompressGzip(block, { maxBytes });
   }
 }
 

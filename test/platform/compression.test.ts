@@ -6,7 +6,9 @@ import { compressors, decompressors } from "../../codec/platform/compression.ts"
 import type { Codec } from "../../codec/protocol/records/batch.ts";
 import { describeCodec } from "../protocol/records/compression/conformance.ts";
 
-const codecs: Codec[] = "zstdCompress" in zlib ? ["gzip", "zstd"] : ["gzip"];
+const codecs: Codec[] = "Deno" in globalThis || "zstdCompress" in zlib
+  ? ["gzip", "zstd"]
+  : ["gzip"];
 
 describe("The platform's codecs", () => {
   it("include zstd only if the runtime has it", () => {

@@ -10,7 +10,7 @@ export const HEADER_SIZE = 10;
 export const TRAILER_SIZE = 8;
 
 // Header flags. Like Kafka, the parser ignores the others.
-export const FHCRC = 2;
+const FHCRC = 2;
 const FEXTRA = 4;
 const FNAME = 8;
 const FCOMMENT = 16;
@@ -24,7 +24,7 @@ export type GzipEnd = "no-header" | "truncated-header" | "truncated" | "corrupt"
 type Steps<Result> = Generator<GzipPause, Result, undefined>;
 
 /** Returns whether the gzip magic number and the DEFLATE method ID are at `at`. */
-export function hasGzipMagic(bytes: Uint8Array, at: number): boolean {
+function hasGzipMagic(bytes: Uint8Array, at: number): boolean {
   return bytes[at] === 0x1f && bytes[at + 1] === 0x8b && bytes[at + 2] === 8;
 }
 
@@ -141,6 +141,6 @@ export class GzipReader {
 }
 
 /** Returns whether a member's trailer has this CRC-32 and this size, modulo 2^32. */
-export function matchesTrailer(trailer: Uint8Array, crc: number, size: number): boolean {
+function matchesTrailer(trailer: Uint8Array, crc: number, size: number): boolean {
   return readUintLE(trailer, 0, 4) === crc && readUintLE(trailer, 4, 4) === size % 2 ** 32;
 }

@@ -13,9 +13,9 @@ export interface HuffmanCode {
   /** Selects the bits that index `table`. */
   readonly mask: number;
   /** The number of codes of each length. */
-  readonly counts: Uint16Array;
+  readonly counts: readonly number[];
   /** The symbols, sorted by code. */
-  readonly symbols: Uint16Array;
+  readonly symbols: readonly number[];
 }
 
 /**
@@ -26,8 +26,9 @@ export function buildCode(
   lengths: Uint8Array,
   maxIncompleteLength: number,
 ): HuffmanCode | undefined {
-  const counts = new Uint16Array(MAX_BITS + 1);
-  for (const n of lengths) counts[n]!++;
+  // Plain arrays are faster to allocate than typed arrays, which shows in small batches.
+  const counts = new Array<number>(MAX_BITS + 1).fill(0);
+  for (let i = 0; i < lengths.length; i++) counts[lengths[i]!]!++;
   counts[0] = 0;
   let unused = 1;
   let longest = 0;
@@ -42,10 +43,10 @@ export function buildCode(
   return { table, mask: table.length - 1, counts, symbols };
 }
 
-function sortSymbols(lengths: Uint8Array, counts: Uint16Array): Uint16Array {
-  const next = new Uint16Array(MAX_BITS + 1);
+function sortSymbols(lengths: Uint8Array, counts: readonly number[]): number[] {
+  const next = new Array<number>(MAX_BITS + 1).fill(0);
   for (let n = 1; n < MAX_BITS; n++) next[n + 1] = next[n]! + counts[n]!;
-  const symbols = new Uint16Array(lengths.length);
+  const symbols = new Array<number>(lengths.length);
   for (let i = 0; i < lengths.length; i++) {
     const n = lengths[i]!;
     if (n > 0) symbols[next[n]!++] = i;
@@ -53,7 +54,11 @@ function sortSymbols(lengths: Uint8Array, counts: Uint16Array): Uint16Array {
   return symbols;
 }
 
-function buildTable(counts: Uint16Array, symbols: Uint16Array, bits: number): Uint16Array {
+function buildTable(
+  counts: readonly number[],
+  symbols: readonly number[],
+  bits: number,
+): Uint16Array {
   const table = new Uint16Array(1 << bits);
   let code = 0;
   let index = 0;

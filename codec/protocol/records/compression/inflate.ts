@@ -96,7 +96,10 @@ export class Inflater {
 
   #readBlockHeader(): InflateStatus | undefined {
     const input = this.#input;
-    if (!input.has(MAX_HEADER_BYTES)) return "need-input";
+    if (!input.has(MAX_SYMBOL_BYTES)) return "need-input";
+    // Only a dynamic block has a long header. Waiting for that much would copy a small input.
+    const isDynamic = ((this.#bitBuffer | input.bytes[input.at]! << this.#bitCount) & 6) === 4;
+    if (isDynamic && !input.has(MAX_HEADER_BYTES)) return "need-input";
     this.#isFinalBlock = this.#readBits(1) === 1;
     const type = this.#readBits(2);
     this.#codes = type === 1 ? getFixedCodes() : type === 2 ? this.#readDynamicCodes() : undefined;

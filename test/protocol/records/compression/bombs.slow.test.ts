@@ -1,9 +1,6 @@
 import { Decompress as FzstdStream } from "fzstd";
 import { describe, expect, it } from "vitest";
-import {
-  decompressGzip,
-  inflateGzip,
-} from "../../../../codec/protocol/records/compression/gzip.ts";
+import { decompressGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
 import { compressLz4, decompressLz4 } from "../../../../codec/protocol/records/compression/lz4.ts";
 import { OutputBuffer } from "../../../../codec/protocol/records/compression/output.ts";
 import {
@@ -27,11 +24,10 @@ const snappy: Decompressor = (block) => decompressSnappy(block);
 const lz4: Decompressor = (block) => decompressLz4(block);
 
 describe("Decompressing a 1 GiB bomb stops at the 64 MiB limit", () => {
-  it("for gzip, with the native stream and with the built-in inflater", async () => {
+  it("for gzip", async () => {
     const { block } = gzipZeros(GIB);
     expect(block.length).toBeLessThan(1.1 * MIB);
     expect(await outcome(gzip, block)).toBe("<limit>");
-    expect(await outcome((b) => inflateGzip(b), block)).toBe("<limit>");
   });
   it("for gzip, when the data is spread over members of 1 MiB", async () => {
     const size = gzipZeros(MIB).size;
@@ -65,7 +61,7 @@ describe("Decompressing a 1 GiB bomb stops at the 64 MiB limit", () => {
 });
 
 describe("Highly compressed data within the limit is decompressed", () => {
-  it("for gzip at a ratio of 1,000, with the native stream and with the built-in inflater", async () => {
+  it("for gzip at a ratio of 1,000", async () => {
     for (const n of [20 * MIB, 70 * MIB]) {
       const size = gzipZeros(n).size;
       const { block } = gzipZeros(n, crc32(new Uint8Array(size)));

@@ -28,10 +28,10 @@ export function gzipZeros(
   return { block: concat(HEADER, head, zeros, end, trailer(crc, size)), size };
 }
 
-/** 1 GiB in chunks of 32 KiB. */
-export function snappyZeros(): Uint8Array {
+/** `size` zeros in chunks of 32 KiB. */
+export function snappyZeros(size = GIB): Uint8Array {
   const all = compressSnappy(new Uint8Array(32_768));
-  return concat(all.subarray(0, 16), repeated(all.subarray(16), GIB / 32_768));
+  return concat(all.subarray(0, 16), repeated(all.subarray(16), size / 32_768));
 }
 
 /** 1 GiB in blocks of 64 KiB. */

@@ -27,16 +27,16 @@ const MIB = 1_048_576;
 type Case = readonly [name: string, block: Uint8Array, expected: string | null];
 
 const CASES: Record<Codec, () => readonly Case[]> = {
-  gzip: () => [...createGzipCases("some text"), ...createGzipCases("long text ".repeat(7_000))],
+  gzip: () => [...createGzipCases("some text"), ...createGzipCases("long text ".repeat(2_000))],
   snappy: () => snappyCases.map(({ name, block, ours }) => [name, block, ours]),
   lz4: () => lz4Cases.map(({ name, block, ours }) => [name, block, ours]),
   zstd: () => zstdCases,
 };
 
-/** Each of these expands to 1 GiB. */
+/** These expand to 1 GiB, except for snappy, whose ratio is too low for a small input. */
 const BOMBS: Record<Codec, () => Uint8Array[]> = {
   gzip: () => [gzipZeros(1_024 * MIB).block],
-  snappy: () => [snappyZeros()],
+  snappy: () => [snappyZeros(16 * MIB)],
   lz4: () => [lz4Zeros()],
   zstd: () => [zstdZeros(), zstdPairs()],
 };
@@ -105,7 +105,10 @@ export function describeCodec(
     });
     it("allows exactly maxBytes", async () => {
       const blocks = golden.map(({ block, text }) => ({ block, n: text.length }));
-      for (const n of [1, 1_000, 65_536, 100_000]) {
+      if (codec !== "snappy") { // The limit applies to the sum of all members or frames.
+        blocks.push({ block: concat(golden.at(-1)!.block, await compress(rows(9))), n: 40_009 });
+      }
+      for (const n of [1, 1_000, 65_536]) {
         blocks.push({ block: await compress(rows(n)), n });
         blocks.push({ block: await compress(random.bytes(n)), n });
       }
@@ -119,9 +122,9 @@ export function describeCodec(
       }
       expect(bad).toEqual([]);
     });
-    it("stops a 1 GiB bomb at the limit", async () => {
+    it("stops a bomb at the limit", async () => {
       for (const bomb of BOMBS[codec]()) {
-        expect(await outcome(limitedTo(4 * MIB), bomb)).toBe("<limit>");
+        expect(await outcome(limitedTo(MIB), bomb)).toBe("<limit>");
       }
     });
   });

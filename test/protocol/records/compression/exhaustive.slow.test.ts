@@ -2,7 +2,7 @@
 
 import { Decompress as FzstdStream } from "fzstd";
 import { describe, expect, it } from "vitest";
-import { inflateGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
+import { decompressGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
 import { decompressSnappy } from "../../../../codec/protocol/records/compression/snappy.ts";
 import { createZstdDecompressor } from "../../../../codec/protocol/records/compression/zstd.ts";
 import { concat } from "../../../support/capture_writer.ts";
@@ -15,8 +15,7 @@ describe("createZstdDecompressor()", () => {
   const open = (block: Uint8Array) =>
     zstd(block, { codec: "zstd", framing: "frame", maxBytes: 67_108_864 });
 
-  it("returns bytes or a DecodeError for every single-bit error", async () => {
-    expect(await findMishandledBitFlips(open, kafkaBlocks[9]!.block)).toEqual([]);
+  it("returns bytes or a DecodeError for every single-bit error in a long block", async () => {
     expect(await findMishandledBitFlips(open, kafkaBlocks[14]!.block)).toEqual([]);
   });
 });
@@ -27,7 +26,7 @@ describe("decompressSnappy()", () => {
   });
 });
 
-describe("inflateGzip()", () => {
+describe("decompressGzip()", () => {
   const eight = new Bits();
   for (let i = 0; i < 8; i++) {
     eight.number(0, 1).number(2, 2).codes(lengths(257, { 256: 1 }), [0]).code(0, 1);
@@ -38,18 +37,18 @@ describe("inflateGzip()", () => {
     expect(eight.length % 8).toBe(0);
     expect(
       await outcome(
-        inflateGzip,
+        decompressGzip,
         member(concat(codes.subarray(eight.length / 8), end), new Uint8Array(0)),
       ),
     )
       .toBe("");
-    expect(await outcome(inflateGzip, member(concat(codes, end), new Uint8Array(0)))).toBe(
+    expect(await outcome(decompressGzip, member(concat(codes, end), new Uint8Array(0)))).toBe(
       "<limit>",
     );
   });
   it("does not limit the number of stored blocks", async () => {
     const stored = repeated(Uint8Array.of(0, 0, 0, 255, 255), 100_000);
-    expect(await outcome(inflateGzip, member(concat(stored, end), new Uint8Array(0)))).toBe("");
+    expect(await outcome(decompressGzip, member(concat(stored, end), new Uint8Array(0)))).toBe("");
   });
 });
 

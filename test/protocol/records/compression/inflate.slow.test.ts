@@ -4,7 +4,6 @@ import { ChunkQueue } from "../../../../codec/protocol/records/chunk_queue.ts";
 import {
   compressGzip,
   decompressGzip,
-  inflateGzip,
   storeGzip,
 } from "../../../../codec/protocol/records/compression/gzip.ts";
 import { Inflater } from "../../../../codec/protocol/records/compression/inflate.ts";
@@ -24,13 +23,12 @@ const strategies = [
 ];
 
 describe("The gzip codec, compared with zlib,", () => {
-  it("reads zlib's output at every level and strategy", async () => {
+  it("reads zlib's output at every level and strategy", () => {
     const bad: string[] = [];
     for (const plain of samples((n) => random.bytes(n))) {
       for (const [level, strategy] of settings()) {
         const block = new Uint8Array(gzipSync(plain, { level, strategy }));
-        const same = sameBytes(inflateGzip(block), plain) &&
-          sameBytes(await decompressGzip(block), plain);
+        const same = sameBytes(decompressGzip(block), plain);
         if (!same) bad.push(`${plain.length} bytes, level ${level}, strategy ${strategy}`);
       }
     }

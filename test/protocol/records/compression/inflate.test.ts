@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { inflateGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
+import { decompressGzip } from "../../../../codec/protocol/records/compression/gzip.ts";
 import { DecodeError } from "../../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { Random } from "../../../support/random.ts";
@@ -12,7 +12,7 @@ const ascii = (text: string) => new TextEncoder().encode(text);
 const NOTHING = new Uint8Array(0);
 const EMPTY_DISTANCES = [0];
 
-describe("inflateGzip() reads", () => {
+describe("decompressGzip() reads", () => {
   it("stored blocks, including empty ones", () => {
     const bits = stored(new Bits(), 0, NOTHING);
     stored(bits, 0, ascii("abc"));
@@ -43,7 +43,7 @@ describe("inflateGzip() reads", () => {
     bits.fixed(256);
     const expected = Uint8Array.from(all);
     expect(all.length).toBeGreaterThan(40_000);
-    expect(sameBytes(inflateGzip(member(bits.bytes(), expected)), expected)).toBe(true);
+    expect(sameBytes(decompressGzip(member(bits.bytes(), expected)), expected)).toBe(true);
   });
   it("codes of 15 bits", () => {
     const literals = lengths(257, {});
@@ -65,7 +65,7 @@ describe("inflateGzip() reads", () => {
   });
 });
 
-describe("inflateGzip() rejects", () => {
+describe("decompressGzip() rejects", () => {
   it("invalid DEFLATE data before it checks the trailer", () => {
     const bad: string[] = [];
     for (const [name, bits] of Object.entries(malformed())) {
@@ -77,14 +77,14 @@ describe("inflateGzip() rejects", () => {
   it("a match that reaches into the previous member", async () => {
     const first = member(stored(new Bits(), 1, ascii("abc")).bytes(), ascii("abc"));
     const second = member(fixed().fixed(257).code(0, 5).fixed(256).bytes(), ascii("ccc"));
-    expect(await outcome(inflateGzip, concat(first, second))).toBe("<corrupt>");
+    expect(await outcome(decompressGzip, concat(first, second))).toBe("<corrupt>");
   });
 });
 
 /** Returns the problem of a `corrupt` error. */
 function getProblem(block: Uint8Array): string | undefined {
   try {
-    inflateGzip(block);
+    decompressGzip(block);
   } catch (error) {
     if (error instanceof DecodeError && error.reason === "corrupt") return error.problem;
   }
@@ -93,7 +93,7 @@ function getProblem(block: Uint8Array): string | undefined {
 
 function text(bits: Bits, plain: string): string {
   const bytes = Uint8Array.from(plain, (c) => c.charCodeAt(0));
-  return latin1(inflateGzip(member(bits.bytes(), bytes)));
+  return latin1(decompressGzip(member(bits.bytes(), bytes)));
 }
 
 type Two = { readonly length: number; readonly distance: number };

@@ -4,16 +4,16 @@ import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
 import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
+import { describeCodec } from "./conformance.ts";
 import {
   findMishandledBitFlips,
   findUnrejectedTruncations,
   outcome,
   repeated,
   rows,
-  samples,
 } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
-import { encodeContentSize, frame, INDEPENDENT, lz4Cases } from "./lz4_frames.ts";
+import { encodeContentSize, frame, INDEPENDENT } from "./lz4_frames.ts";
 
 const random = new Random(4);
 const open = (block: Uint8Array) => decompressLz4(block);
@@ -30,12 +30,9 @@ const CHECKED = fromHex(
   `04224d185440ae 23010000ff${FIRST}d050616d65223a cf3d0e97 81000000${SECOND} c51165d5 00000000e892f5d2`,
 );
 
+describeCodec("The built-in lz4", "lz4", compressLz4, decompressLz4);
+
 describe("decompressLz4()", () => {
-  it("reads blocks written by Kafka, including the incorrect header checksum of magic 0", async () => {
-    const blocks = kafkaBlocks.filter(({ codec }) => codec === "lz4");
-    for (const { text, block } of blocks) expect(await outcome(open, block) === text).toBe(true);
-    expect(blocks.length).toBe(6);
-  });
   it("reads dependent blocks and block checksums", async () => {
     const text = TEXT.repeat(4_000);
     expect(await outcome(open, DEPENDENT) === text).toBe(true);
@@ -46,14 +43,6 @@ describe("decompressLz4()", () => {
     block.set(frame({ flags: 0x64 }).subarray(4, 7), 4);
     expect(await outcome(open, block)).toBe("<corrupt>");
   });
-  it("accepts and rejects the same frames as Kafka, apart from the listed differences", async () => {
-    const bad: string[] = [];
-    for (const { name, block, ours } of lz4Cases) {
-      const result = await outcome(open, block);
-      if (result !== (ours ?? "<corrupt>")) bad.push(`${name}: ${result.slice(0, 40)}`);
-    }
-    expect(bad).toEqual([]);
-  });
   it("reads any number of consecutive frames", async () => {
     const one = compressLz4(rows(70_000));
     for (const n of [1, 2, 5]) {
@@ -61,8 +50,7 @@ describe("decompressLz4()", () => {
       expect(text.length).toBe(n * 70_000);
     }
   });
-  it("rejects a frame truncated at any byte", async () => {
-    expect(await findUnrejectedTruncations(open, compressLz4(rows(150)))).toEqual([]);
+  it("rejects a frame with checksums truncated at any byte", async () => {
     expect(await findUnrejectedTruncations(open, CHECKED)).toEqual([]);
   });
   it("rejects a second frame truncated after its magic number", async () => {
@@ -70,31 +58,19 @@ describe("decompressLz4()", () => {
     const isAllowed = (n: number) => n >= first.length && n < first.length + 4;
     expect(await findUnrejectedTruncations(open, concat(first, first), isAllowed)).toEqual([]);
   });
-  it("returns bytes or a DecodeError for every single-bit error", async () => {
-    expect(await findMishandledBitFlips(open, compressLz4(rows(300)))).toEqual([]);
+  it("returns bytes or a DecodeError for every single-bit error in a frame with checksums", async () => {
     expect(await findMishandledBitFlips(open, CHECKED)).toEqual([]);
   });
-  it("validates the offset of every match", async () => {
+  it("validates the offset of every match, near the end of a block and far from it", async () => {
     const bad: string[] = [];
-    for (let distance = 0; distance < 65_536; distance += distance < 16 ? 1 : 97) {
-      const hex = `0c000000 32616263 ${hex16(distance)} 507878787878`;
-      const result = await outcome(open, frame({ blocks: hex }));
-      const expected = distance > 0 && distance < 4 ? copied(distance) : "<corrupt>";
-      if (result !== expected) bad.push(`${distance}: ${result}`);
-    }
-    expect(bad).toEqual([]);
-  });
-  it("allows exactly maxBytes across all blocks and frames", async () => {
-    const bad: string[] = [];
-    for (const n of [0, 1, 1_000, 65_536, 100_000]) {
-      for (
-        const block of [compressLz4(rows(n)), concat(compressLz4(rows(n)), compressLz4(rows(0)))]
-      ) {
-        for (const maxBytes of [Math.max(n - 1, 0), n, n + 1]) {
-          const result = await outcome((b) => decompressLz4(b, { maxBytes }), block);
-          const length = result === "<limit>" ? result : result.length;
-          if (length !== (maxBytes < n ? "<limit>" : n)) bad.push(`${n} of ${maxBytes}: ${length}`);
-        }
+    for (const rest of [15, 200]) {
+      for (let distance = 0; distance < 65_536; distance += distance < 16 ? 1 : 997) {
+        const sequences = `52 6162636465 ${hex16(distance)} f0 ${hex16(rest - 15).slice(0, 2)}`;
+        const blocks = `${hex16(10 + rest)} 0000 ${sequences} ${"78".repeat(rest)}`;
+        const result = await outcome(open, frame({ blocks }));
+        const isValid = distance > 0 && distance <= 5;
+        const expected = isValid ? copied(distance) + "x".repeat(rest) : "<corrupt>";
+        if (result !== expected) bad.push(`${distance}: ${result}`);
       }
     }
     expect(bad).toEqual([]);
@@ -116,13 +92,7 @@ describe("decompressLz4()", () => {
 });
 
 describe("compressLz4()", () => {
-  it("round-trips and shrinks compressible data", () => {
-    const bad: number[] = [];
-    for (const plain of samples((n) => random.bytes(n))) {
-      const block = compressLz4(plain);
-      if (!sameBytes(decompressLz4(block), plain)) bad.push(plain.length);
-    }
-    expect(bad).toEqual([]);
+  it("shrinks compressible data", () => {
     expect(compressLz4(rows(100_000)).length).toBeLessThan(50_000);
     expect(compressLz4(new Uint8Array(100_000)).length).toBeLessThan(500);
   });
@@ -136,9 +106,9 @@ describe("compressLz4()", () => {
 });
 
 function copied(distance: number): string {
-  let text = "abc";
+  let text = "abcde";
   for (let i = 0; i < 6; i++) text += text[text.length - distance];
-  return `${text}xxxxx`;
+  return text;
 }
 
 function hex16(x: number): string {

@@ -5,36 +5,22 @@ import {
   detectSnappyFraming,
 } from "../../../../codec/protocol/records/compression/snappy.ts";
 import { concat } from "../../../support/capture_writer.ts";
-import { Random } from "../../../support/random.ts";
 import { sameBytes } from "../../../support/same.ts";
+import { describeCodec } from "./conformance.ts";
 import {
   findMishandledBitFlips,
   findUnrejectedTruncations,
   outcome,
   repeated,
   rows,
-  samples,
 } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
-import { snappyCases } from "./snappy_cases.ts";
 
-const random = new Random(82);
 const open = (block: Uint8Array) => decompressSnappy(block);
 
+describeCodec("The built-in snappy", "snappy", compressSnappy, decompressSnappy);
+
 describe("decompressSnappy()", () => {
-  it("reads blocks written by Kafka, with one and two chunks", async () => {
-    const blocks = kafkaBlocks.filter(({ codec }) => codec === "snappy");
-    for (const { text, block } of blocks) expect(await outcome(open, block) === text).toBe(true);
-    expect(blocks.length).toBe(3);
-  });
-  it("accepts and rejects the same blocks as Kafka, apart from the listed differences", async () => {
-    const bad: string[] = [];
-    for (const { name, block, ours } of snappyCases) {
-      const result = await outcome(open, block);
-      if (result !== (ours ?? "<corrupt>")) bad.push(`${name}: ${result}`);
-    }
-    expect(bad).toEqual([]);
-  });
   it("uses the framing that the caller specifies", async () => {
     const xerial = compressSnappy(rows(10));
     const raw = xerial.subarray(20);
@@ -49,24 +35,8 @@ describe("decompressSnappy()", () => {
     expect(await findUnrejectedTruncations(open, block, whole)).toEqual([]);
     expect(await findUnrejectedTruncations(open, chunk.subarray(4))).toEqual([]);
   });
-  it("returns bytes or a DecodeError for every single-bit error", async () => {
-    const xerial = compressSnappy(rows(300));
-    expect(await findMishandledBitFlips(open, xerial)).toEqual([]);
-    expect(await findMishandledBitFlips(open, xerial.subarray(20))).toEqual([]);
-  });
-  it("allows exactly maxBytes across all chunks", async () => {
-    const bad: string[] = [];
-    for (const n of [0, 1, 1_000, 32_768, 100_000]) {
-      for (const maxBytes of [Math.max(n - 1, 0), n, n + 1]) {
-        const result = await outcome(
-          (b) => decompressSnappy(b, { maxBytes }),
-          compressSnappy(rows(n)),
-        );
-        const length = result === "<limit>" ? result : result.length;
-        if (length !== (maxBytes < n ? "<limit>" : n)) bad.push(`${n} of ${maxBytes}: ${length}`);
-      }
-    }
-    expect(bad).toEqual([]);
+  it("returns bytes or a DecodeError for every single-bit error in a raw block", async () => {
+    expect(await findMishandledBitFlips(open, compressSnappy(rows(300)).subarray(20))).toEqual([]);
   });
   it("reads 65,536 chunks and rejects one more", async () => {
     const header = compressSnappy(new Uint8Array(0));
@@ -77,13 +47,7 @@ describe("decompressSnappy()", () => {
 });
 
 describe("compressSnappy()", () => {
-  it("round-trips and shrinks compressible data", () => {
-    const bad: number[] = [];
-    for (const plain of samples((n) => random.bytes(n))) {
-      const block = compressSnappy(plain);
-      if (!sameBytes(decompressSnappy(block), plain)) bad.push(plain.length);
-    }
-    expect(bad).toEqual([]);
+  it("shrinks compressible data", () => {
     expect(compressSnappy(rows(100_000)).length).toBeLessThan(50_000);
     expect(compressSnappy(new Uint8Array(100_000)).length).toBeLessThan(5_000);
   });

@@ -6,70 +6,24 @@ import {
   readZstdHeader,
   validateZstdBlock,
 } from "../../../../codec/protocol/records/compression/zstd.ts";
+import { storedZstd } from "../../../interop/stored_zstd.ts";
 import { concat } from "../../../support/capture_writer.ts";
 import { fromHex } from "../../../support/hex.ts";
-import { findUnrejectedTruncations, outcome, repeated } from "./hostile.ts";
+import { describeCodec } from "./conformance.ts";
+import { outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 import { block, CHECKSUM, frame, RAW, RLE, SINGLE, skippable } from "./zstd_frames.ts";
 
-const fzstd = createZstdDecompressor((ondata) => new FzstdStream(ondata));
-const open = (bytes: Uint8Array) => fzstd(bytes, request(67_108_864));
+const fzstd = createZstdDecompressor((ondata) => new FzstdStream(ondata), { maxWindow: 2 ** 27 });
 const guard = (bytes: Uint8Array) => {
   validateZstdBlock(bytes);
   return bytes;
 };
 const ABC = block(RAW, [97, 98, 99]);
 
+describeCodec("fzstd", "zstd", storedZstd, fzstd);
+
 describe("createZstdDecompressor()", () => {
-  it("reads blocks written by Kafka", async () => {
-    const blocks = kafkaBlocks.filter(({ codec }) => codec === "zstd");
-    for (const { text, block } of blocks) expect(await outcome(open, block) === text).toBe(true);
-    expect(blocks.length).toBe(3);
-  });
-  it("reads any number of frames and ignores skippable ones", async () => {
-    const one = kafkaBlocks[9]!.block;
-    expect(kafkaBlocks[9]!.name).toBe("zstd of 18 bytes");
-    const abc = "abc".repeat(6);
-    expect(await outcome(open, repeated(one, 2))).toBe(abc.repeat(2));
-    expect(await outcome(open, repeated(one, 50))).toBe(abc.repeat(50));
-    expect(await outcome(open, concat(skippable(5), one, skippable(0), one))).toBe(abc.repeat(2));
-  });
-  it("rejects trailing bytes, as Kafka does", async () => {
-    const behind = [[0], [1, 2, 3, 4], new Array<number>(20).fill(0)];
-    for (const bytes of behind) {
-      expect(await outcome(open, concat(frame({}), bytes))).toBe("<corrupt>");
-    }
-  });
-  it("rejects a frame truncated at any byte", async () => {
-    for (const { block } of kafkaBlocks.filter(({ codec }) => codec === "zstd")) {
-      expect(await findUnrejectedTruncations(open, block)).toEqual([]);
-    }
-    const two = concat(frame({}), skippable(3), frame({ flags: CHECKSUM }));
-    const whole = [frame({}).length, frame({}).length + 11];
-    expect(await findUnrejectedTruncations(open, two, (n) => whole.includes(n))).toEqual([]);
-  });
-  it("rejects a wrong declared size", async () => {
-    for (const size of [0, 2, 4]) {
-      expect(await outcome(open, frame({ flags: SINGLE, size: [size] }))).toBe("<corrupt>");
-    }
-    expect(await outcome(open, frame({ flags: SINGLE, size: [3] }))).toBe("abc");
-  });
-  it("allows exactly maxBytes across all frames", async () => {
-    const results: string[] = [];
-    for (const maxBytes of [0, 2, 3, 5, 6, 7]) {
-      results.push(await outcome((b) => fzstd(b, request(maxBytes)), frame({})));
-      results.push(await outcome((b) => fzstd(b, request(maxBytes)), repeated(frame({}), 2)));
-    }
-    const no = "<limit>";
-    const both = "abcabc";
-    const expected = [no, no, no, no, "abc", no, "abc", no, "abc", both, "abc", both];
-    expect(results).toEqual(expected);
-  });
-  it("enforces maxBytes for blocks that do not declare their size", async () => {
-    const long = kafkaBlocks[14]!; // 40,000 bytes in one compressed block
-    expect(await outcome((b) => fzstd(b, request(39_999)), long.block)).toBe("<limit>");
-    expect(await outcome((b) => fzstd(b, request(40_000)), long.block)).toBe(long.text);
-  });
   it("does not expose the message of the stream's error", async () => {
     const zstd = createZstdDecompressor(() => ({
       push(bytes: Uint8Array): void {
@@ -111,6 +65,8 @@ describe("validateZstdBlock()", () => {
       "a block above the window": frame({ window: 0, blocks: block(RLE, [97], 1_025) }),
       "a dictionary": frame({ flags: 1, dictionary: [7] }),
       "a declared size its blocks cannot have": frame({ flags: 0x80, size: [4, 0, 0, 0] }),
+      "a truncated last block": frame({}).subarray(0, -1),
+      "a truncated checksum": frame({ flags: CHECKSUM }).subarray(0, -1),
       "a skippable frame beyond the block": skippable(9).subarray(0, 16),
     };
     const bad: string[] = [];
