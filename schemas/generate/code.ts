@@ -111,7 +111,9 @@ export function formatDefault(
   if (given.kind === "value" && type.kind === "uuid" && given.value === ZERO_UUID) {
     return imports.value("ZERO_UUID");
   }
-  if (given.kind === "value") return literal(given.value);
+  if (given.kind === "value") {
+    return given.value === -1n ? imports.value("MINUS_ONE") : literal(given.value);
+  }
   if (type.kind === "array") return imports.value("EMPTY");
   if (type.kind === "struct") return `new${typeNames.get(type.name)}()`;
   if (type.kind === "bytes") return "new Uint8Array(0)";
@@ -131,14 +133,15 @@ export function mapTypeNames(structs: readonly StructModel[]): ReadonlyMap<strin
 }
 
 /**
- * Returns the name of a runtime function, such as `readInt32`. Records use the functions for bytes.
+ * Returns the name of a runtime function, such as `readInt32`. Records are read like bytes.
  */
 export function functionName(
   verb: "read" | "write" | "put",
   kind: string,
   nullable = false,
 ): string {
-  const what = kind === "records" ? "Bytes" : kind[0]!.toUpperCase() + kind.slice(1);
+  const isReadAsBytes = verb === "read" && kind === "records";
+  const what = isReadAsBytes ? "Bytes" : kind[0]!.toUpperCase() + kind.slice(1);
   return `${verb}${nullable ? "Nullable" : ""}${what}`;
 }
 

@@ -1,11 +1,11 @@
 import {
   emitFunction,
   formatCompactFlag,
+  formatDefault,
   formatKey,
   functionName,
   hasLength,
   type Imports,
-  literal,
   localName,
   mapTypeNames,
   type StructContext,
@@ -192,7 +192,7 @@ function formatDefaultTest(ctx: Context, field: FieldSpec): string {
   const local = localName(field);
   const given = field.default;
   if (given.kind === "null" || type.kind === "records") return `${local} === null`;
-  if (given.kind === "value") return `${local} === ${literal(given.value)}`;
+  if (given.kind === "value") return `${local} === ${formatDefault(field, names, imports)}`;
   if (type.kind === "struct") return `isDefault${names.get(type.name)}(${local})`;
   return `${imports.value(type.kind === "array" ? "isEmptyList" : "isEmptyBytes")}(${local})`;
 }

@@ -11,6 +11,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -135,7 +136,7 @@ function readAllocateProducerIdsRequest(r: Reader): AllocateProducerIdsRequest {
 }
 
 function writeAllocateProducerIdsRequest(w: Writer, m: AllocateProducerIdsRequestInit): void {
-  const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
+  const { brokerId, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
   const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);

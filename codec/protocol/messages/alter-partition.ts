@@ -16,6 +16,7 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -364,7 +365,7 @@ function writeAlterPartitionRequestBrokerStateList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
+    const { brokerId, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
     const atBrokerId = w.reserve(12);
     putInt32(w, atBrokerId, "brokerId", brokerId);
     putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
@@ -440,7 +441,7 @@ function writeAlterPartitionRequest(
   m: AlterPartitionRequestInit,
   version: number,
 ): void {
-  const { brokerId, brokerEpoch = -1n, topics, unknownTaggedFields } = m;
+  const { brokerId, brokerEpoch = MINUS_ONE, topics, unknownTaggedFields } = m;
   const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);

@@ -17,6 +17,7 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   readBool,
   readCount,
@@ -560,7 +561,7 @@ function readApiVersionsResponse(r: Reader, version: number): ApiVersionsRespons
     ),
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     supportedFeatures: EMPTY,
-    finalizedFeaturesEpoch: -1n,
+    finalizedFeaturesEpoch: MINUS_ONE,
     finalizedFeatures: EMPTY,
     zkMigrationReady: false,
   };
@@ -632,7 +633,7 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
     apiKeys,
     throttleTimeMs = 0,
     supportedFeatures = EMPTY,
-    finalizedFeaturesEpoch = -1n,
+    finalizedFeaturesEpoch = MINUS_ONE,
     finalizedFeatures = EMPTY,
     zkMigrationReady = false,
     unknownTaggedFields,
@@ -647,7 +648,7 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (flexible) {
     const hasSupportedFeatures = !isEmptyList(supportedFeatures);
-    const hasFinalizedFeaturesEpoch = finalizedFeaturesEpoch !== -1n;
+    const hasFinalizedFeaturesEpoch = finalizedFeaturesEpoch !== MINUS_ONE;
     const hasFinalizedFeatures = !isEmptyList(finalizedFeatures);
     const hasZkMigrationReady = zkMigrationReady !== false;
     let unknown = writeTagCount(

@@ -13,6 +13,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -348,7 +349,7 @@ function writeAssignReplicasToDirsRequestDirectoryDataList(
 }
 
 function writeAssignReplicasToDirsRequest(w: Writer, m: AssignReplicasToDirsRequestInit): void {
-  const { brokerId, brokerEpoch = -1n, directories, unknownTaggedFields } = m;
+  const { brokerId, brokerEpoch = MINUS_ONE, directories, unknownTaggedFields } = m;
   const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);

@@ -15,6 +15,7 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
+  MINUS_ONE,
   orNull,
   putBool,
   putInt16,
@@ -218,7 +219,7 @@ function writeBrokerHeartbeatRequest(
 ): void {
   const {
     brokerId,
-    brokerEpoch = -1n,
+    brokerEpoch = MINUS_ONE,
     currentMetadataOffset,
     wantFence,
     wantShutDown,

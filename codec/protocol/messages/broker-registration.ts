@@ -16,6 +16,7 @@ import {
   endTag,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -408,7 +409,7 @@ function readBrokerRegistrationRequest(r: Reader, version: number): BrokerRegist
     rack: readNullableString(r, "rack", COMPACT, decodeCachedText),
     isMigratingZkBroker: version >= 1 ? readBool(r, "isMigratingZkBroker") : false,
     logDirs: version >= 2 ? readList(r, readCount(r, "logDirs", COMPACT, 16), readUuid) : EMPTY,
-    previousBrokerEpoch: version >= 3 ? readInt64(r, "previousBrokerEpoch") : -1n,
+    previousBrokerEpoch: version >= 3 ? readInt64(r, "previousBrokerEpoch") : MINUS_ONE,
     pod: null,
   };
   readTags(r, m, readBrokerRegistrationRequestTag);
@@ -466,7 +467,7 @@ function writeBrokerRegistrationRequest(
     rack,
     isMigratingZkBroker = false,
     logDirs = EMPTY,
-    previousBrokerEpoch = -1n,
+    previousBrokerEpoch = MINUS_ONE,
     pod = null,
     unknownTaggedFields,
   } = m;
@@ -624,7 +625,7 @@ function readBrokerRegistrationResponse(r: Reader): BrokerRegistrationResponse {
 }
 
 function writeBrokerRegistrationResponse(w: Writer, m: BrokerRegistrationResponseInit): void {
-  const { throttleTimeMs, errorCode, brokerEpoch = -1n, unknownTaggedFields } = m;
+  const { throttleTimeMs, errorCode, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.reserve(14);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);

@@ -13,6 +13,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   readCount,
   type Reader,
   readInt16,
@@ -137,7 +138,7 @@ function readControlledShutdownRequest(r: Reader, version: number): ControlledSh
   const flexible = version >= 3;
   const m: ControlledShutdownRequest = {
     brokerId: readInt32(r, "brokerId"),
-    brokerEpoch: version >= 2 ? readInt64(r, "brokerEpoch") : -1n,
+    brokerEpoch: version >= 2 ? readInt64(r, "brokerEpoch") : MINUS_ONE,
   };
   if (flexible) readTags(r, m);
   return m;
@@ -149,7 +150,7 @@ function writeControlledShutdownRequest(
   version: number,
 ): void {
   const flexible = version >= 3;
-  const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
+  const { brokerId, brokerEpoch = MINUS_ONE, unknownTaggedFields } = m;
   writeInt32(w, "brokerId", brokerId);
   if (version >= 2) writeInt64(w, "brokerEpoch", brokerEpoch);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);

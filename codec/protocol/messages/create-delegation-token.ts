@@ -14,6 +14,7 @@ import {
   EMPTY,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt64,
   readBytes,
   readCount,
@@ -260,7 +261,7 @@ function writeCreateDelegationTokenRequest(
     ownerPrincipalType = "",
     ownerPrincipalName = "",
     renewers = EMPTY,
-    maxLifetimeMs = -1n,
+    maxLifetimeMs = MINUS_ONE,
     unknownTaggedFields,
   } = m;
   if (version >= 3) writeNullableString(w, "ownerPrincipalType", ownerPrincipalType, flexible);

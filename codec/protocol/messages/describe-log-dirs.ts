@@ -13,6 +13,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   orNull,
   putBool,
   putInt32,
@@ -521,8 +522,8 @@ function readDescribeLogDirsResponseResultList(
         readCount(r, "topics", flexible, version >= 2 ? 3 : 6),
         version,
       ),
-      totalBytes: version >= 4 ? readInt64(r, "totalBytes") : -1n,
-      usableBytes: version >= 4 ? readInt64(r, "usableBytes") : -1n,
+      totalBytes: version >= 4 ? readInt64(r, "totalBytes") : MINUS_ONE,
+      usableBytes: version >= 4 ? readInt64(r, "usableBytes") : MINUS_ONE,
       isCordoned: version >= 5 ? readBool(r, "isCordoned") : false,
     };
     if (flexible) readTags(r, m);
@@ -612,8 +613,8 @@ function writeDescribeLogDirsResponseResultList(
       errorCode,
       logDir,
       topics,
-      totalBytes = -1n,
-      usableBytes = -1n,
+      totalBytes = MINUS_ONE,
+      usableBytes = MINUS_ONE,
       isCordoned = false,
       unknownTaggedFields,
     } = m;

@@ -14,6 +14,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -534,9 +535,9 @@ function writeDescribeProducersResponseProducerStateList(
       producerId,
       producerEpoch,
       lastSequence = -1,
-      lastTimestamp = -1n,
+      lastTimestamp = MINUS_ONE,
       coordinatorEpoch,
-      currentTxnStartOffset = -1n,
+      currentTxnStartOffset = MINUS_ONE,
       unknownTaggedFields,
     } = m;
     const atProducerId = w.reserve(36);

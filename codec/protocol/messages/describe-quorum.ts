@@ -16,6 +16,7 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -614,8 +615,8 @@ function readDescribeQuorumResponseReplicaStateList(
       replicaId: readInt32(r, "replicaId"),
       replicaDirectoryId: version >= 2 ? readUuid(r, "replicaDirectoryId") : ZERO_UUID,
       logEndOffset: readInt64(r, "logEndOffset"),
-      lastFetchTimestamp: version >= 1 ? readInt64(r, "lastFetchTimestamp") : -1n,
-      lastCaughtUpTimestamp: version >= 1 ? readInt64(r, "lastCaughtUpTimestamp") : -1n,
+      lastFetchTimestamp: version >= 1 ? readInt64(r, "lastFetchTimestamp") : MINUS_ONE,
+      lastCaughtUpTimestamp: version >= 1 ? readInt64(r, "lastCaughtUpTimestamp") : MINUS_ONE,
     };
     readTags(r, m);
     r.up();
@@ -742,20 +743,13 @@ function writeDescribeQuorumResponseReplicaStateList(
       replicaId,
       replicaDirectoryId = ZERO_UUID,
       logEndOffset,
-      lastFetchTimestamp = -1n,
-      lastCaughtUpTimestamp = -1n,
+      lastFetchTimestamp = MINUS_ONE,
+      lastCaughtUpTimestamp = MINUS_ONE,
       unknownTaggedFields,
     } = m;
     writeInt32(w, "replicaId", replicaId);
     if (version >= 2) writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
-    else {
-      requireDefault(
-        w,
-        "replicaDirectoryId",
-        replicaDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA",
-        "2+",
-      );
-    }
+    else requireDefault(w, "replicaDirectoryId", replicaDirectoryId === ZERO_UUID, "2+");
     writeInt64(w, "logEndOffset", logEndOffset);
     if (version >= 1) writeInt64(w, "lastFetchTimestamp", lastFetchTimestamp);
     if (version >= 1) writeInt64(w, "lastCaughtUpTimestamp", lastCaughtUpTimestamp);

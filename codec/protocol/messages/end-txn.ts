@@ -11,6 +11,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putBool,
   putInt16,
   putInt32,
@@ -244,7 +245,7 @@ function readEndTxnResponse(r: Reader, version: number): EndTxnResponse {
   const m: EndTxnResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    producerId: version >= 5 ? readInt64(r, "producerId") : -1n,
+    producerId: version >= 5 ? readInt64(r, "producerId") : MINUS_ONE,
     producerEpoch: version >= 5 ? readInt16(r, "producerEpoch") : -1,
   };
   if (flexible) readTags(r, m);
@@ -256,7 +257,7 @@ function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number):
   const {
     throttleTimeMs,
     errorCode,
-    producerId = -1n,
+    producerId = MINUS_ONE,
     producerEpoch = -1,
     unknownTaggedFields,
   } = m;

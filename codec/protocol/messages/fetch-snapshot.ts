@@ -42,12 +42,12 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeBytes,
   writeCount,
   writeInt32,
   writeInt64,
   writeNullableString,
   type Writer,
+  writeRecords,
   writeString,
   writeTagCount,
   writeTagsBefore,
@@ -398,7 +398,7 @@ function writeFetchSnapshotRequestPartitionSnapshotList(
     putInt32(w, atPartition + 4, "currentLeaderEpoch", currentLeaderEpoch);
     writeFetchSnapshotRequestSnapshotId(w, "snapshotId", snapshotId);
     writeInt64(w, "position", position);
-    const hasReplicaDirectoryId = version >= 1 && replicaDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA";
+    const hasReplicaDirectoryId = version >= 1 && replicaDirectoryId !== ZERO_UUID;
     let unknown = writeTagCount(w, unknownTaggedFields, hasReplicaDirectoryId ? 1 : 0);
     if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);
     if (hasReplicaDirectoryId) {
@@ -954,7 +954,7 @@ function writeFetchSnapshotResponsePartitionSnapshotList(
     const atSize = w.reserve(16);
     putInt64(w, atSize, "size", size);
     putInt64(w, atSize + 8, "position", position);
-    writeBytes(w, "unalignedRecords", unalignedRecords, COMPACT);
+    writeRecords(w, "unalignedRecords", unalignedRecords, COMPACT);
     const hasCurrentLeader = !isDefaultFetchSnapshotResponseLeaderIdAndEpoch(currentLeader);
     let unknown = writeTagCount(w, unknownTaggedFields, hasCurrentLeader ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);

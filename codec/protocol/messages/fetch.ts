@@ -20,6 +20,7 @@ import {
   isStruct,
   type Key,
   type MessageCodec,
+  MINUS_ONE,
   orNull,
   putInt16,
   putInt32,
@@ -52,8 +53,8 @@ import {
   writeInt32s,
   writeInt64,
   writeInt8,
-  writeNullableBytes,
   writeNullableCount,
+  writeNullableRecords,
   writeNullableString,
   type Writer,
   writeString,
@@ -442,7 +443,7 @@ function readFetchRequestPartitionList(
       currentLeaderEpoch: version >= 9 ? readInt32(r, "currentLeaderEpoch") : -1,
       fetchOffset: readInt64(r, "fetchOffset"),
       lastFetchedEpoch: version >= 12 ? readInt32(r, "lastFetchedEpoch") : -1,
-      logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : -1n,
+      logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : MINUS_ONE,
       partitionMaxBytes: readInt32(r, "partitionMaxBytes"),
       replicaDirectoryId: ZERO_UUID,
       highWatermark: 9223372036854775807n,
@@ -549,13 +550,13 @@ function readFetchRequest(r: Reader, version: number): FetchRequest {
 
 function isDefaultFetchRequestReplicaState(m: FetchRequestReplicaStateInit | null): boolean {
   if (!isStruct(m)) return false;
-  const { replicaId = -1, replicaEpoch = -1n, unknownTaggedFields } = m;
-  return replicaId === -1 && replicaEpoch === -1n && hasNoTags(unknownTaggedFields);
+  const { replicaId = -1, replicaEpoch = MINUS_ONE, unknownTaggedFields } = m;
+  return replicaId === -1 && replicaEpoch === MINUS_ONE && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchRequestReplicaState(w: Writer, key: Key, m: FetchRequestReplicaStateInit): void {
   w.enterStruct(key, m);
-  const { replicaId = -1, replicaEpoch = -1n, unknownTaggedFields } = m;
+  const { replicaId = -1, replicaEpoch = MINUS_ONE, unknownTaggedFields } = m;
   const atReplicaId = w.reserve(12);
   putInt32(w, atReplicaId, "replicaId", replicaId);
   putInt64(w, atReplicaId + 4, "replicaEpoch", replicaEpoch);
@@ -578,7 +579,7 @@ function writeFetchRequestPartitionList(
       currentLeaderEpoch = -1,
       fetchOffset,
       lastFetchedEpoch = -1,
-      logStartOffset = -1n,
+      logStartOffset = MINUS_ONE,
       partitionMaxBytes,
       replicaDirectoryId = ZERO_UUID,
       highWatermark = 9223372036854775807n,
@@ -592,8 +593,7 @@ function writeFetchRequestPartitionList(
     if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
     writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
     if (flexible) {
-      const hasReplicaDirectoryId = version >= 17 &&
-        replicaDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA";
+      const hasReplicaDirectoryId = version >= 17 && replicaDirectoryId !== ZERO_UUID;
       const hasHighWatermark = version >= 18 && highWatermark !== 9223372036854775807n;
       let unknown = writeTagCount(
         w,
@@ -730,7 +730,7 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
 function newFetchRequestReplicaState(): FetchRequestReplicaState {
   return {
     replicaId: -1,
-    replicaEpoch: -1n,
+    replicaEpoch: MINUS_ONE,
   };
 }
 
@@ -1221,8 +1221,8 @@ function readFetchResponsePartitionDataList(
       partitionIndex: readInt32(r, "partitionIndex"),
       errorCode: readInt16(r, "errorCode"),
       highWatermark: readInt64(r, "highWatermark"),
-      lastStableOffset: version >= 4 ? readInt64(r, "lastStableOffset") : -1n,
-      logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : -1n,
+      lastStableOffset: version >= 4 ? readInt64(r, "lastStableOffset") : MINUS_ONE,
+      logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : MINUS_ONE,
       divergingEpoch: newFetchResponseEpochEndOffset(),
       currentLeader: newFetchResponseLeaderIdAndEpoch(),
       snapshotId: newFetchResponseSnapshotId(),
@@ -1323,8 +1323,8 @@ function readFetchResponse(r: Reader, version: number): FetchResponse {
 
 function isDefaultFetchResponseEpochEndOffset(m: FetchResponseEpochEndOffsetInit | null): boolean {
   if (!isStruct(m)) return false;
-  const { epoch = -1, endOffset = -1n, unknownTaggedFields } = m;
-  return epoch === -1 && endOffset === -1n && hasNoTags(unknownTaggedFields);
+  const { epoch = -1, endOffset = MINUS_ONE, unknownTaggedFields } = m;
+  return epoch === -1 && endOffset === MINUS_ONE && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchResponseEpochEndOffset(
@@ -1333,7 +1333,7 @@ function writeFetchResponseEpochEndOffset(
   m: FetchResponseEpochEndOffsetInit,
 ): void {
   w.enterStruct(key, m);
-  const { epoch = -1, endOffset = -1n, unknownTaggedFields } = m;
+  const { epoch = -1, endOffset = MINUS_ONE, unknownTaggedFields } = m;
   const atEpoch = w.reserve(12);
   putInt32(w, atEpoch, "epoch", epoch);
   putInt64(w, atEpoch + 4, "endOffset", endOffset);
@@ -1365,13 +1365,13 @@ function writeFetchResponseLeaderIdAndEpoch(
 
 function isDefaultFetchResponseSnapshotId(m: FetchResponseSnapshotIdInit | null): boolean {
   if (!isStruct(m)) return false;
-  const { endOffset = -1n, epoch = -1, unknownTaggedFields } = m;
-  return endOffset === -1n && epoch === -1 && hasNoTags(unknownTaggedFields);
+  const { endOffset = MINUS_ONE, epoch = -1, unknownTaggedFields } = m;
+  return endOffset === MINUS_ONE && epoch === -1 && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchResponseSnapshotId(w: Writer, key: Key, m: FetchResponseSnapshotIdInit): void {
   w.enterStruct(key, m);
-  const { endOffset = -1n, epoch = -1, unknownTaggedFields } = m;
+  const { endOffset = MINUS_ONE, epoch = -1, unknownTaggedFields } = m;
   const atEndOffset = w.reserve(12);
   putInt64(w, atEndOffset, "endOffset", endOffset);
   putInt32(w, atEndOffset + 8, "epoch", epoch);
@@ -1413,8 +1413,8 @@ function writeFetchResponsePartitionDataList(
       partitionIndex,
       errorCode,
       highWatermark,
-      lastStableOffset = -1n,
-      logStartOffset = -1n,
+      lastStableOffset = MINUS_ONE,
+      logStartOffset = MINUS_ONE,
       divergingEpoch = newFetchResponseEpochEndOffset(),
       currentLeader = newFetchResponseLeaderIdAndEpoch(),
       snapshotId = newFetchResponseSnapshotId(),
@@ -1458,7 +1458,7 @@ function writeFetchResponsePartitionDataList(
     }
     if (version >= 11) writeInt32(w, "preferredReadReplica", preferredReadReplica);
     else requireDefault(w, "preferredReadReplica", preferredReadReplica === -1, "11+");
-    writeNullableBytes(w, "records", records, flexible);
+    writeNullableRecords(w, "records", records, flexible);
     if (flexible) {
       const hasDivergingEpoch = !isDefaultFetchResponseEpochEndOffset(divergingEpoch);
       const hasCurrentLeader = !isDefaultFetchResponseLeaderIdAndEpoch(currentLeader);
@@ -1576,7 +1576,7 @@ function writeFetchResponse(w: Writer, m: FetchResponseInit, version: number): v
 function newFetchResponseEpochEndOffset(): FetchResponseEpochEndOffset {
   return {
     epoch: -1,
-    endOffset: -1n,
+    endOffset: MINUS_ONE,
   };
 }
 
@@ -1589,7 +1589,7 @@ function newFetchResponseLeaderIdAndEpoch(): FetchResponseLeaderIdAndEpoch {
 
 function newFetchResponseSnapshotId(): FetchResponseSnapshotId {
   return {
-    endOffset: -1n,
+    endOffset: MINUS_ONE,
     epoch: -1,
   };
 }

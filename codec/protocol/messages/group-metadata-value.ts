@@ -12,6 +12,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   readBytes,
   readCount,
   type Reader,
@@ -253,7 +254,7 @@ function readGroupMetadataValue(r: Reader, version: number): GroupMetadataValue 
     generation: readInt32(r, "generation"),
     protocol: readNullableString(r, "protocol", flexible, decodeCachedText),
     leader: readNullableString(r, "leader", flexible),
-    currentStateTimestamp: version >= 2 ? readInt64(r, "currentStateTimestamp") : -1n,
+    currentStateTimestamp: version >= 2 ? readInt64(r, "currentStateTimestamp") : MINUS_ONE,
     members: readGroupMetadataValueMemberMetadataList(
       r,
       readCount(
@@ -311,7 +312,7 @@ function writeGroupMetadataValue(w: Writer, m: GroupMetadataValueInit, version: 
     generation,
     protocol,
     leader,
-    currentStateTimestamp = -1n,
+    currentStateTimestamp = MINUS_ONE,
     members,
     unknownTaggedFields,
   } = m;

@@ -11,6 +11,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -162,7 +163,7 @@ function readInitProducerIdRequest(r: Reader, version: number): InitProducerIdRe
   const m: InitProducerIdRequest = {
     transactionalId: readNullableString(r, "transactionalId", flexible),
     transactionTimeoutMs: readInt32(r, "transactionTimeoutMs"),
-    producerId: version >= 3 ? readInt64(r, "producerId") : -1n,
+    producerId: version >= 3 ? readInt64(r, "producerId") : MINUS_ONE,
     producerEpoch: version >= 3 ? readInt16(r, "producerEpoch") : -1,
     enable2Pc: version >= 6 ? readBool(r, "enable2Pc") : false,
     keepPreparedTxn: version >= 6 ? readBool(r, "keepPreparedTxn") : false,
@@ -180,7 +181,7 @@ function writeInitProducerIdRequest(
   const {
     transactionalId = null,
     transactionTimeoutMs = 60000,
-    producerId = -1n,
+    producerId = MINUS_ONE,
     producerEpoch = -1,
     enable2Pc = false,
     keepPreparedTxn = false,
@@ -189,7 +190,7 @@ function writeInitProducerIdRequest(
   writeNullableString(w, "transactionalId", transactionalId, flexible);
   writeInt32(w, "transactionTimeoutMs", transactionTimeoutMs);
   if (version >= 3) writeInt64(w, "producerId", producerId);
-  else requireDefault(w, "producerId", producerId === -1n, "3+");
+  else requireDefault(w, "producerId", producerId === MINUS_ONE, "3+");
   if (version >= 3) writeInt16(w, "producerEpoch", producerEpoch);
   else requireDefault(w, "producerEpoch", producerEpoch === -1, "3+");
   if (version >= 6) writeBool(w, "enable2Pc", enable2Pc);
@@ -327,7 +328,7 @@ function readInitProducerIdResponse(r: Reader, version: number): InitProducerIdR
     errorCode: readInt16(r, "errorCode"),
     producerId: readInt64(r, "producerId"),
     producerEpoch: readInt16(r, "producerEpoch"),
-    ongoingTxnProducerId: version >= 6 ? readInt64(r, "ongoingTxnProducerId") : -1n,
+    ongoingTxnProducerId: version >= 6 ? readInt64(r, "ongoingTxnProducerId") : MINUS_ONE,
     ongoingTxnProducerEpoch: version >= 6 ? readInt16(r, "ongoingTxnProducerEpoch") : -1,
   };
   if (flexible) readTags(r, m);
@@ -343,9 +344,9 @@ function writeInitProducerIdResponse(
   const {
     throttleTimeMs,
     errorCode,
-    producerId = -1n,
+    producerId = MINUS_ONE,
     producerEpoch,
-    ongoingTxnProducerId = -1n,
+    ongoingTxnProducerId = MINUS_ONE,
     ongoingTxnProducerEpoch = -1,
     unknownTaggedFields,
   } = m;
@@ -355,7 +356,7 @@ function writeInitProducerIdResponse(
   putInt64(w, atThrottleTimeMs + 6, "producerId", producerId);
   putInt16(w, atThrottleTimeMs + 14, "producerEpoch", producerEpoch);
   if (version >= 6) writeInt64(w, "ongoingTxnProducerId", ongoingTxnProducerId);
-  else requireDefault(w, "ongoingTxnProducerId", ongoingTxnProducerId === -1n, "6+");
+  else requireDefault(w, "ongoingTxnProducerId", ongoingTxnProducerId === MINUS_ONE, "6+");
   if (version >= 6) writeInt16(w, "ongoingTxnProducerEpoch", ongoingTxnProducerEpoch);
   else requireDefault(w, "ongoingTxnProducerEpoch", ongoingTxnProducerEpoch === -1, "6+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);

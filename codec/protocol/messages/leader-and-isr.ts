@@ -16,6 +16,7 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   readBool,
@@ -452,7 +453,7 @@ function readLeaderAndIsrRequest(r: Reader, version: number): LeaderAndIsrReques
     controllerId: readInt32(r, "controllerId"),
     isKRaftController: version >= 7 ? readBool(r, "isKRaftController") : false,
     controllerEpoch: readInt32(r, "controllerEpoch"),
-    brokerEpoch: version >= 2 ? readInt64(r, "brokerEpoch") : -1n,
+    brokerEpoch: version >= 2 ? readInt64(r, "brokerEpoch") : MINUS_ONE,
     type: version >= 5 ? readInt8(r, "type") : 0,
     ungroupedPartitionStates: version >= 2 ? EMPTY
       : readLeaderAndIsrRequestPartitionStateList(
@@ -572,7 +573,7 @@ function writeLeaderAndIsrRequest(w: Writer, m: LeaderAndIsrRequestInit, version
     controllerId,
     isKRaftController = false,
     controllerEpoch,
-    brokerEpoch = -1n,
+    brokerEpoch = MINUS_ONE,
     type = 0,
     ungroupedPartitionStates = EMPTY,
     topicStates = EMPTY,

@@ -210,7 +210,7 @@ function writeLeaderChangeMessageVoterList(
     const { voterId, voterDirectoryId = ZERO_UUID, unknownTaggedFields } = m;
     writeInt32(w, "voterId", voterId);
     if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
-    else requireDefault(w, "voterDirectoryId", voterDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "1+");
+    else requireDefault(w, "voterDirectoryId", voterDirectoryId === ZERO_UUID, "1+");
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }

@@ -15,6 +15,7 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   readCount,
@@ -525,8 +526,8 @@ function readListOffsetsResponsePartitionResponseList(
       errorCode: readInt16(r, "errorCode"),
       oldStyleOffsets: version >= 1 ? EMPTY
         : readList(r, readCount(r, "oldStyleOffsets", flexible, 8), readInt64),
-      timestamp: version >= 1 ? readInt64(r, "timestamp") : -1n,
-      offset: version >= 1 ? readInt64(r, "offset") : -1n,
+      timestamp: version >= 1 ? readInt64(r, "timestamp") : MINUS_ONE,
+      offset: version >= 1 ? readInt64(r, "offset") : MINUS_ONE,
       leaderEpoch: version >= 4 ? readInt32(r, "leaderEpoch") : -1,
     };
     if (flexible) readTags(r, m);
@@ -593,8 +594,8 @@ function writeListOffsetsResponsePartitionResponseList(
       partitionIndex,
       errorCode,
       oldStyleOffsets = EMPTY,
-      timestamp = -1n,
-      offset = -1n,
+      timestamp = MINUS_ONE,
+      offset = MINUS_ONE,
       leaderEpoch = -1,
       unknownTaggedFields,
     } = m;
@@ -611,9 +612,9 @@ function writeListOffsetsResponsePartitionResponseList(
       );
     }
     if (version >= 1) writeInt64(w, "timestamp", timestamp);
-    else requireDefault(w, "timestamp", timestamp === -1n, "1+");
+    else requireDefault(w, "timestamp", timestamp === MINUS_ONE, "1+");
     if (version >= 1) writeInt64(w, "offset", offset);
-    else requireDefault(w, "offset", offset === -1n, "1+");
+    else requireDefault(w, "offset", offset === MINUS_ONE, "1+");
     if (version >= 4) writeInt32(w, "leaderEpoch", leaderEpoch);
     else requireDefault(w, "leaderEpoch", leaderEpoch === -1, "4+");
     if (flexible) writeUnknownTags(w, unknownTaggedFields);

@@ -15,6 +15,7 @@ import {
   EMPTY,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   readCount,
@@ -154,7 +155,7 @@ function readListTransactionsRequest(r: Reader, version: number): ListTransactio
       (r, i) => readString(r, i, COMPACT),
     ),
     producerIdFilters: readList(r, readCount(r, "producerIdFilters", COMPACT, 8), readInt64),
-    durationFilter: version >= 1 ? readInt64(r, "durationFilter") : -1n,
+    durationFilter: version >= 1 ? readInt64(r, "durationFilter") : MINUS_ONE,
     transactionalIdPattern: version >= 2 ? readNullableString(r, "transactionalIdPattern", COMPACT)
       : null,
   };
@@ -170,7 +171,7 @@ function writeListTransactionsRequest(
   const {
     stateFilters = EMPTY,
     producerIdFilters = EMPTY,
-    durationFilter = -1n,
+    durationFilter = MINUS_ONE,
     transactionalIdPattern = null,
     unknownTaggedFields,
   } = m;
@@ -187,7 +188,7 @@ function writeListTransactionsRequest(
     writeInt64,
   );
   if (version >= 1) writeInt64(w, "durationFilter", durationFilter);
-  else requireDefault(w, "durationFilter", durationFilter === -1n, "1+");
+  else requireDefault(w, "durationFilter", durationFilter === MINUS_ONE, "1+");
   if (version >= 2) {
     writeNullableString(w, "transactionalIdPattern", transactionalIdPattern, COMPACT);
   }

@@ -11,6 +11,7 @@ import {
   endTag,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   type Reader,
   readInt32,
   readInt64,
@@ -155,7 +156,7 @@ function readOffsetCommitValue(r: Reader, version: number): OffsetCommitValue {
     leaderEpoch: version >= 3 ? readInt32(r, "leaderEpoch") : -1,
     metadata: readString(r, "metadata", flexible),
     commitTimestamp: readInt64(r, "commitTimestamp"),
-    expireTimestamp: version === 1 ? readInt64(r, "expireTimestamp") : -1n,
+    expireTimestamp: version === 1 ? readInt64(r, "expireTimestamp") : MINUS_ONE,
     topicId: ZERO_UUID,
   };
   if (flexible) readTags(r, m, readOffsetCommitValueTag);
@@ -169,7 +170,7 @@ function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: nu
     leaderEpoch = -1,
     metadata,
     commitTimestamp,
-    expireTimestamp = -1n,
+    expireTimestamp = MINUS_ONE,
     topicId = ZERO_UUID,
     unknownTaggedFields,
   } = m;
@@ -179,7 +180,7 @@ function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: nu
   writeInt64(w, "commitTimestamp", commitTimestamp);
   if (version === 1) writeInt64(w, "expireTimestamp", expireTimestamp);
   if (flexible) {
-    const hastopicId = topicId !== "AAAAAAAAAAAAAAAAAAAAAA";
+    const hastopicId = topicId !== ZERO_UUID;
     let unknown = writeTagCount(w, unknownTaggedFields, hastopicId ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
     if (hastopicId) {

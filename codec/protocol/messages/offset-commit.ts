@@ -13,6 +13,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -261,7 +262,7 @@ function readOffsetCommitRequestPartitionList(
       partitionIndex: readInt32(r, "partitionIndex"),
       committedOffset: readInt64(r, "committedOffset"),
       committedLeaderEpoch: version >= 6 ? readInt32(r, "committedLeaderEpoch") : -1,
-      commitTimestamp: version === 1 ? readInt64(r, "commitTimestamp") : -1n,
+      commitTimestamp: version === 1 ? readInt64(r, "commitTimestamp") : MINUS_ONE,
       committedMetadata: readNullableString(r, "committedMetadata", flexible),
     };
     if (flexible) readTags(r, m);
@@ -308,7 +309,7 @@ function readOffsetCommitRequest(r: Reader, version: number): OffsetCommitReques
     generationIdOrMemberEpoch: version >= 1 ? readInt32(r, "generationIdOrMemberEpoch") : -1,
     memberId: version >= 1 ? readString(r, "memberId", flexible) : "",
     groupInstanceId: version >= 7 ? readNullableString(r, "groupInstanceId", flexible) : null,
-    retentionTimeMs: version >= 2 && version <= 4 ? readInt64(r, "retentionTimeMs") : -1n,
+    retentionTimeMs: version >= 2 && version <= 4 ? readInt64(r, "retentionTimeMs") : MINUS_ONE,
     topics: readOffsetCommitRequestTopicList(
       r,
       readCount(r, "topics", flexible, version >= 10 ? 18 : version >= 8 ? 3 : 6),
@@ -333,7 +334,7 @@ function writeOffsetCommitRequestPartitionList(
       partitionIndex,
       committedOffset,
       committedLeaderEpoch = -1,
-      commitTimestamp = -1n,
+      commitTimestamp = MINUS_ONE,
       committedMetadata = "",
       unknownTaggedFields,
     } = m;
@@ -342,7 +343,7 @@ function writeOffsetCommitRequestPartitionList(
     putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
     if (version >= 6) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
     if (version === 1) writeInt64(w, "commitTimestamp", commitTimestamp);
-    else requireDefault(w, "commitTimestamp", commitTimestamp === -1n, "1");
+    else requireDefault(w, "commitTimestamp", commitTimestamp === MINUS_ONE, "1");
     writeNullableString(w, "committedMetadata", committedMetadata, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
@@ -382,7 +383,7 @@ function writeOffsetCommitRequest(w: Writer, m: OffsetCommitRequestInit, version
     generationIdOrMemberEpoch = -1,
     memberId = "",
     groupInstanceId = null,
-    retentionTimeMs = -1n,
+    retentionTimeMs = MINUS_ONE,
     topics,
     unknownTaggedFields,
   } = m;

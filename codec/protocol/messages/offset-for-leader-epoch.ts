@@ -13,6 +13,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   readCount,
@@ -569,7 +570,13 @@ function writeOffsetForLeaderEpochResponseEpochEndOffsetList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { errorCode, partition, leaderEpoch = -1, endOffset = -1n, unknownTaggedFields } = m;
+    const {
+      errorCode,
+      partition,
+      leaderEpoch = -1,
+      endOffset = MINUS_ONE,
+      unknownTaggedFields,
+    } = m;
     const atErrorCode = w.reserve(6);
     putInt16(w, atErrorCode, "errorCode", errorCode);
     putInt32(w, atErrorCode + 2, "partition", partition);

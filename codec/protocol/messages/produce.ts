@@ -20,6 +20,7 @@ import {
   isStruct,
   type Key,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -45,7 +46,7 @@ import {
   writeCount,
   writeInt32,
   writeInt64,
-  writeNullableBytes,
+  writeNullableRecords,
   writeNullableString,
   type Writer,
   writeString,
@@ -287,7 +288,7 @@ function writeProduceRequestPartitionProduceDataList(
     w.enterElement(i, m);
     const { index, records, unknownTaggedFields } = m;
     writeInt32(w, "index", index);
-    writeNullableBytes(w, "records", records, flexible);
+    writeNullableRecords(w, "records", records, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
     else requireNoTags(w, unknownTaggedFields);
     w.up();
@@ -700,8 +701,8 @@ function readProduceResponsePartitionProduceResponseList(
       index: readInt32(r, "index"),
       errorCode: readInt16(r, "errorCode"),
       baseOffset: readInt64(r, "baseOffset"),
-      logAppendTimeMs: version >= 2 ? readInt64(r, "logAppendTimeMs") : -1n,
-      logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : -1n,
+      logAppendTimeMs: version >= 2 ? readInt64(r, "logAppendTimeMs") : MINUS_ONE,
+      logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : MINUS_ONE,
       recordErrors: version >= 8 ? readProduceResponseBatchIndexAndErrorMessageList(
         r,
         readCount(r, "recordErrors", flexible, 6),
@@ -856,8 +857,8 @@ function writeProduceResponsePartitionProduceResponseList(
       index,
       errorCode,
       baseOffset,
-      logAppendTimeMs = -1n,
-      logStartOffset = -1n,
+      logAppendTimeMs = MINUS_ONE,
+      logStartOffset = MINUS_ONE,
       recordErrors = EMPTY,
       errorMessage = null,
       currentLeader = newProduceResponseLeaderIdAndEpoch(),

@@ -10,6 +10,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt32,
   putInt64,
   type Reader,
@@ -117,7 +118,7 @@ function readProducerIdsRecord(r: Reader): ProducerIdsRecord {
 }
 
 function writeProducerIdsRecord(w: Writer, m: ProducerIdsRecordInit): void {
-  const { brokerId, brokerEpoch = -1n, nextProducerId, unknownTaggedFields } = m;
+  const { brokerId, brokerEpoch = MINUS_ONE, nextProducerId, unknownTaggedFields } = m;
   const atBrokerId = w.reserve(20);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);

@@ -239,7 +239,7 @@ function writeQuorumStateData(w: Writer, m: QuorumStateDataInit, version: number
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
   putInt32(w, atLeaderId + 8, "votedId", votedId);
   if (version >= 1) writeUuid(w, "votedDirectoryId", votedDirectoryId);
-  else requireDefault(w, "votedDirectoryId", votedDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "1+");
+  else requireDefault(w, "votedDirectoryId", votedDirectoryId === ZERO_UUID, "1+");
   if (version >= 1) requireDefault(w, "appliedOffset", appliedOffset === 0n, "0");
   else writeInt64(w, "appliedOffset", appliedOffset);
   if (version >= 1) requireDefault(w, "currentVoters", isEmptyList(currentVoters), "0");

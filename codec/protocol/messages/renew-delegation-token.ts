@@ -11,6 +11,7 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   putInt16,
   putInt32,
   putInt64,
@@ -145,7 +146,7 @@ function writeRenewDelegationTokenRequest(
   version: number,
 ): void {
   const flexible = version >= 2;
-  const { hmac, renewPeriodMs = -1n, unknownTaggedFields } = m;
+  const { hmac, renewPeriodMs = MINUS_ONE, unknownTaggedFields } = m;
   writeBytes(w, "hmac", hmac, flexible);
   writeInt64(w, "renewPeriodMs", renewPeriodMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);

@@ -42,16 +42,16 @@ import {
   type StructShape,
   type TaggedField,
   writeBool,
-  writeBytes,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
   writeInt8,
   writeList,
-  writeNullableBytes,
+  writeNullableRecords,
   writeNullableString,
   type Writer,
+  writeRecords,
   writeString,
   writeUnknownTags,
   writeUuid,
@@ -1097,8 +1097,8 @@ function writeShareFetchResponsePartitionDataList(
     writeInt16(w, "acknowledgeErrorCode", acknowledgeErrorCode);
     writeNullableString(w, "acknowledgeErrorMessage", acknowledgeErrorMessage, COMPACT);
     writeShareFetchResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
-    if (version >= 1) writeBytes(w, "records", records, COMPACT);
-    else writeNullableBytes(w, "records", records, COMPACT);
+    if (version >= 1) writeRecords(w, "records", records, COMPACT);
+    else writeNullableRecords(w, "records", records, COMPACT);
     writeShareFetchResponseAcquiredRecordsList(
       w,
       acquiredRecords,

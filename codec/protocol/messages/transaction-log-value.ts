@@ -13,6 +13,7 @@ import {
   endTag,
   type InvalidText,
   type MessageCodec,
+  MINUS_ONE,
   orNull,
   putInt32,
   putInt64,
@@ -269,8 +270,8 @@ function readTransactionLogValue(r: Reader, version: number): TransactionLogValu
   const flexible = version >= 1;
   const m: TransactionLogValue = {
     producerId: readInt64(r, "producerId"),
-    previousProducerId: -1n,
-    nextProducerId: -1n,
+    previousProducerId: MINUS_ONE,
+    nextProducerId: MINUS_ONE,
     producerEpoch: readInt16(r, "producerEpoch"),
     nextProducerEpoch: -1,
     transactionTimeoutMs: readInt32(r, "transactionTimeoutMs"),
@@ -310,8 +311,8 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
   const flexible = version >= 1;
   const {
     producerId,
-    previousProducerId = -1n,
-    nextProducerId = -1n,
+    previousProducerId = MINUS_ONE,
+    nextProducerId = MINUS_ONE,
     producerEpoch,
     nextProducerEpoch = -1,
     transactionTimeoutMs,
@@ -323,8 +324,8 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
     unknownTaggedFields,
   } = m;
   writeInt64(w, "producerId", producerId);
-  if (version <= 0) requireDefault(w, "previousProducerId", previousProducerId === -1n, "1+");
-  if (version <= 0) requireDefault(w, "nextProducerId", nextProducerId === -1n, "1+");
+  if (version <= 0) requireDefault(w, "previousProducerId", previousProducerId === MINUS_ONE, "1+");
+  if (version <= 0) requireDefault(w, "nextProducerId", nextProducerId === MINUS_ONE, "1+");
   writeInt16(w, "producerEpoch", producerEpoch);
   if (version <= 0) requireDefault(w, "nextProducerEpoch", nextProducerEpoch === -1, "1+");
   const atTransactionTimeoutMs = w.reserve(5);
@@ -353,8 +354,8 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
     requireDefault(w, "clientTransactionVersion", clientTransactionVersion === 0, "1+");
   }
   if (flexible) {
-    const hasPreviousProducerId = previousProducerId !== -1n;
-    const hasNextProducerId = nextProducerId !== -1n;
+    const hasPreviousProducerId = previousProducerId !== MINUS_ONE;
+    const hasNextProducerId = nextProducerId !== MINUS_ONE;
     const hasClientTransactionVersion = clientTransactionVersion !== 0;
     const hasNextProducerEpoch = nextProducerEpoch !== -1;
     let unknown = writeTagCount(

@@ -16,6 +16,7 @@ import {
   type InvalidText,
   isEmptyList,
   type MessageCodec,
+  MINUS_ONE,
   putInt32,
   readBool,
   readCount,
@@ -539,7 +540,7 @@ function readUpdateMetadataRequest(r: Reader, version: number): UpdateMetadataRe
     isKRaftController: version >= 8 ? readBool(r, "isKRaftController") : false,
     type: 0,
     controllerEpoch: readInt32(r, "controllerEpoch"),
-    brokerEpoch: version >= 5 ? readInt64(r, "brokerEpoch") : -1n,
+    brokerEpoch: version >= 5 ? readInt64(r, "brokerEpoch") : MINUS_ONE,
     ungroupedPartitionStates: version >= 5 ? EMPTY
       : readUpdateMetadataRequestPartitionStateList(
         r,
@@ -691,7 +692,7 @@ function writeUpdateMetadataRequest(
     isKRaftController = false,
     type = 0,
     controllerEpoch,
-    brokerEpoch = -1n,
+    brokerEpoch = MINUS_ONE,
     ungroupedPartitionStates = EMPTY,
     topicStates = EMPTY,
     liveBrokers,

@@ -34,7 +34,7 @@ export interface Api<Req, Res> {
     /** The lists of topics in a response. */
     readonly response: readonly TopicList[];
   };
-  /** Encodes a request body, without size prefix or header. */
+  /** Encodes a request body, without size prefix or header, into a new array. */
   encodeRequest(message: Req, version: number): Uint8Array;
   /** Decodes a response body, without size prefix or header. */
   decodeResponse(body: Uint8Array, version: number, options?: DecodeOptions): Res;

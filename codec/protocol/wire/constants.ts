@@ -6,6 +6,8 @@ export const COMPACT = true;
 export const CLASSIC = false;
 /** The maximum length of a string in bytes, in either form. */
 export const MAX_STRING = 32_767;
+/** The default of many int64 fields. V8 allocates a new bigint each time that it evaluates `-1n`. */
+export const MINUS_ONE = -1n;
 
 // The heap bytes charged to `limits.budget` for each decoded value. They approximate what V8
 // allocates without pointer compression. The generator computes the cost of each struct.

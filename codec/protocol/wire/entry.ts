@@ -82,7 +82,9 @@ export function runEncode<T>(
   version: number,
 ): Bytes {
   const w = writeMessage(name, min, max, write, message, version);
-  const body = w.written().slice();
+  // The result owns its buffer, although allocating one costs as much as encoding a small message.
+  // A view of a shared slab would expose other messages, including SASL tokens, through `buffer`.
+  const body = w.toBytes();
   releaseWriter(w);
   return body;
 }
@@ -156,7 +158,6 @@ function writeMessage<T>(
   pooledWriter = undefined;
   for (;;) {
     try {
-      w.reset();
       write(w, message, version);
       return w;
     } catch (error) {
@@ -195,6 +196,7 @@ function locateError<T>(
 }
 
 function releaseWriter(w: Writer): void {
+  w.reset();
   if (w.size <= MAX_POOLED_BUFFER_SIZE) pooledWriter = w;
 }
 

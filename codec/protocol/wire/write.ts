@@ -15,6 +15,8 @@ import { append, byteCount, isBytes, isWellFormed, type Writer } from "./writer.
 
 /** Above this length, `TextEncoder` is faster than a loop over the characters. */
 const MAX_SHORT_LENGTH = 48;
+/** Shorter records are cheaper to copy twice than to keep track of. */
+const MIN_DEFERRED_LENGTH = 4_096;
 
 let utf8: TextEncoder | undefined;
 
@@ -118,8 +120,11 @@ export function writeUuid(w: Writer, key: Key, x: string): void {
 
 /** Stores a UUID at `p`. */
 export function putUuid(w: Writer, p: number, key: Key, x: string): void {
-  if (x === ZERO_UUID) w.bytes.fill(0, p, p + 16);
-  else if (typeof x !== "string" || !parseUuidInto(x, w.bytes, p)) {
+  if (x === ZERO_UUID) {
+    // V8 inlines these stores, whereas `fill` is a call into its runtime.
+    w.view.setFloat64(p, 0);
+    w.view.setFloat64(p + 8, 0);
+  } else if (typeof x !== "string" || !parseUuidInto(x, w.bytes, p)) {
     const expected = "uuid (22 characters of base64url, as from toKafkaUuid or randomUuid)";
     throw w.typeErrorAt(key, expected, x);
   }
@@ -190,9 +195,10 @@ function tryWriteAscii(w: Writer, s: string): boolean {
 
 /** Encodes a string in the scratch space, then rewrites its length at `start` and copies it. */
 function rewriteAsUtf8(w: Writer, key: Key, s: string, start: number, compact: boolean): void {
-  if (!isWellFormed(s)) throw w.typeErrorAt(key, "well-formed string", s);
   utf8 ??= new TextEncoder();
   const { written } = utf8.encodeInto(s, w.scratch);
+  const isAscii = written === s.length;
+  if (!isAscii && !isWellFormed(s)) throw w.typeErrorAt(key, "well-formed string", s);
   if (written > MAX_STRING) throw createTooLongError(w, key);
   w.position = start;
   writeStringLength(w, written, compact);
@@ -220,6 +226,26 @@ export function writeNullableBytes(
 ): void {
   if (x === null) writeLength(w, -1, compact);
   else writeBytes(w, key, x, compact);
+}
+
+/** Appends record batches with their length. Throws for `null`. */
+export function writeRecords(w: Writer, key: Key, x: Uint8Array | null, compact: boolean): void {
+  if (!isBytes(x)) throw w.typeErrorAt(key, "Uint8Array", x);
+  const n = byteCount(x);
+  writeLength(w, n, compact);
+  if (n >= MIN_DEFERRED_LENGTH) w.defer(x);
+  else if (n > 0) append(w, x);
+}
+
+/** Appends nullable record batches with their length. */
+export function writeNullableRecords(
+  w: Writer,
+  key: Key,
+  x: Uint8Array | null,
+  compact: boolean,
+): void {
+  if (x === null) writeLength(w, -1, compact);
+  else writeRecords(w, key, x, compact);
 }
 
 /** Appends the marker before a nullable struct. Returns whether the struct must follow. */

@@ -49,8 +49,12 @@ export function writeTagCount(w: Writer, unknown: Tags, known: number): Tags {
 }
 
 /** Appends the unknown fields whose tag is below `next`, by default all, and returns the rest. */
-export function writeTagsBefore(w: Writer, sorted: Tags, next: number = MAX_TAG + 1): Tags {
-  if (sorted === undefined) return undefined;
+export function writeTagsBefore(w: Writer, sorted: Tags, next?: number): Tags {
+  return sorted && writeSortedTags(w, sorted, next);
+}
+
+// A separate function, so that `writeTagsBefore` stays small enough for V8 to inline.
+function writeSortedTags(w: Writer, sorted: readonly TaggedField[], next = MAX_TAG + 1): Tags {
   let i = 0;
   for (; i < sorted.length && sorted[i]!.tag < next; i++) writeUnknownTag(w, sorted[i]!);
   if (sorted[i]?.tag !== next) return sorted.slice(i);
@@ -76,6 +80,7 @@ export function endTag(w: Writer, start: number): void {
   }
   const extra = size < 16_384 ? 1 : size < 2_097_152 ? 2 : size < 268_435_456 ? 3 : 4;
   w.reserve(extra);
+  w.copyDeferred();
   const end = w.position;
   w.bytes.copyWithin(from + extra, from, from + size);
   w.position = start;

@@ -17,6 +17,13 @@ export class BufferFull {
   }
 }
 
+/** Bytes that have their space in the buffer, from `start` to `end`, but are not in it yet. */
+interface DeferredBytes {
+  readonly bytes: Uint8Array;
+  readonly start: number;
+  readonly end: number;
+}
+
 /**
  * A fixed-size buffer that the functions in `write.ts` write one message into. The result is copied
  * out only after the whole message has been validated.
@@ -32,6 +39,7 @@ export class Writer extends Cursor {
   readonly scratch: Uint8Array;
   /** The offset at which the usable buffer ends. */
   readonly capacity: number;
+  #deferred: DeferredBytes[] | undefined;
 
   /**
    * Creates a writer.
@@ -56,12 +64,44 @@ export class Writer extends Cursor {
 
   /** Returns a view of the bytes written so far. The next message overwrites it. */
   written(): Uint8Array {
+    this.copyDeferred();
     return this.bytes.subarray(SCRATCH_SIZE, this.position);
+  }
+
+  /** Returns the bytes written so far in a new array. */
+  toBytes(): ReturnType<Uint8Array["slice"]> {
+    if (!this.#deferred) return this.bytes.slice(SCRATCH_SIZE, this.position);
+    const result = new Uint8Array(this.position - SCRATCH_SIZE);
+    let from = SCRATCH_SIZE;
+    for (const part of this.#deferred) {
+      result.set(this.bytes.subarray(from, part.start), from - SCRATCH_SIZE);
+      result.set(getUnchangedBytes(this, part), part.start - SCRATCH_SIZE);
+      from = part.end;
+    }
+    result.set(this.bytes.subarray(from, this.position), from - SCRATCH_SIZE);
+    return result;
   }
 
   /** Discards the bytes written so far. */
   reset(): void {
     this.position = SCRATCH_SIZE;
+    this.#deferred = undefined;
+  }
+
+  /**
+   * Reserves the space for `bytes` and leaves it unfilled, so that `toBytes` can copy them straight
+   * to the result. Call `copyDeferred` before reading or moving that part of the buffer.
+   */
+  defer(bytes: Uint8Array): void {
+    const start = this.reserve(byteCount(bytes));
+    (this.#deferred ??= []).push({ bytes, start, end: this.position });
+  }
+
+  /** Fills the spaces that `defer` has reserved. */
+  copyDeferred(): void {
+    if (!this.#deferred) return;
+    for (const part of this.#deferred) this.bytes.set(getUnchangedBytes(this, part), part.start);
+    this.#deferred = undefined;
   }
 
   /** Checks that the value of the field or element `key` is a struct, and enters it. */
@@ -113,6 +153,12 @@ function createBufferFull(w: Writer, n: number): BufferFull {
   return new BufferFull(w.position + n - SCRATCH_SIZE);
 }
 
+/** A getter may have shrunk the array, which would leave bytes of an earlier message in its space. */
+function getUnchangedBytes(w: Writer, { bytes, start, end }: DeferredBytes): Uint8Array {
+  if (isBytes(bytes) && byteCount(bytes) === end - start) return bytes;
+  throw w.error("the buffer of a records field was detached or resized during encoding");
+}
+
 /** Appends bytes without a length. */
 export function append(w: Writer, bytes: Uint8Array): void {
   const n = byteCount(bytes);
@@ -152,9 +198,12 @@ let lengthGetter: ((this: Uint8Array) => number) | undefined;
 
 /** Returns the true length of an array, even if its `length` property has been overridden. */
 export function byteCount(bytes: Uint8Array): number {
+  return (lengthGetter ??= findLengthGetter()).call(bytes);
+}
+
+function findLengthGetter(): (this: Uint8Array) => number {
   const typedArray = Object.getPrototypeOf(Uint8Array.prototype);
-  lengthGetter ??= Object.getOwnPropertyDescriptor(typedArray, "length")!.get!;
-  return lengthGetter.call(bytes);
+  return Object.getOwnPropertyDescriptor(typedArray, "length")!.get!;
 }
 
 /** Describes a value that is not of the `expected` type, without revealing the value. */

@@ -1,7 +1,21 @@
 import { encodeInto } from "../../../mod.ts";
 import { describe, expect, it } from "vitest";
 import { ApiVersionsRequestCodec } from "../../../codec/protocol/messages/api-versions.ts";
-import { COMPACT, EncodeError, writeInt32s, Writer } from "../../../codec/protocol/wire/mod.ts";
+import {
+  decodeProduceRequest,
+  encodeProduceRequest,
+  ProduceRequestCodec,
+} from "../../../codec/protocol/messages/produce.ts";
+import {
+  COMPACT,
+  EncodeError,
+  endTag,
+  startTag,
+  writeBytes,
+  writeInt32s,
+  Writer,
+  writeRecords,
+} from "../../../codec/protocol/wire/mod.ts";
 import { runEncode } from "../../../codec/protocol/wire/entry.ts";
 import { BufferFull } from "../../../codec/protocol/wire/writer.ts";
 import {
@@ -223,6 +237,62 @@ describe("encoding a bytes field", () => {
       expect(errorMessage(() => encodeKitchen({ ...MINIMAL, b }, 1)))
         .toBe("Cannot encode Kitchen.b: expected Uint8Array, found detached Uint8Array");
     }
+  });
+});
+
+describe("encoding large records, which skip the pooled buffer", () => {
+  const createRecords = (length: number) => Uint8Array.from({ length }, (_, i) => i + length);
+  const createRequest = (...partitionData: { index: number; records: Uint8Array | null }[]) => ({
+    acks: 1,
+    timeoutMs: 5,
+    topicData: [{ name: "t", partitionData }],
+  });
+
+  it("round-trips them between smaller ones, also with encodeInto()", () => {
+    const all = [4_096, 0, 70_000, 4_095, 5_000].map(createRecords);
+    const request = createRequest(...all.map((records, index) => ({ index, records })));
+    for (const version of [8, 12]) {
+      const body = encodeProduceRequest(request, version);
+      const { partitionData } = decodeProduceRequest(body, version).topicData[0]!;
+      expect(partitionData.map(({ index, records }) => sameBytes(records!, all[index]!)))
+        .toEqual(all.map(() => true));
+      const target = new Uint8Array(body.length);
+      encodeInto(ProduceRequestCodec, request, version, target);
+      expect(sameBytes(target, body)).toBe(true);
+    }
+  });
+  it("can write into the buffer that holds them", () => {
+    const target = createRecords(6_000);
+    const request = createRequest({ index: 0, records: target.subarray(0, 5_000) });
+    const body = encodeProduceRequest(request, 12);
+    const length = encodeInto(ProduceRequestCodec, request, 12, target);
+    expect(sameBytes(target.subarray(0, length), body)).toBe(true);
+  });
+  it("moves them with the tagged field that contains them", () => {
+    const [deferred, copied] = [writeRecords, writeBytes].map((write) => {
+      const w = new Writer(6_000);
+      const start = startTag(w, 0);
+      write(w, "records", createRecords(5_000), COMPACT);
+      endTag(w, start);
+      return w.toBytes();
+    });
+    expect(sameBytes(deferred!, copied!)).toBe(true);
+  });
+  it("rejects records that a later getter shrinks", () => {
+    const buffer = new ArrayBuffer(5_000, { maxByteLength: 5_000 });
+    const write = (w: Writer) => {
+      writeRecords(w, "records", new Uint8Array(buffer), COMPACT);
+      buffer.resize(1);
+    };
+    expect(() => runEncode("Shrinking", 0, 0, write, {}, 0)).toThrow(/detached or resized/);
+  });
+  it("leaves nothing of a failed message in the next one", () => {
+    const small = createRequest({ index: 0, records: null });
+    const expected = encodeProduceRequest(small, 12);
+    const records = createRecords(5_000);
+    const invalid = createRequest({ index: 0, records }, { index: 0.5, records });
+    expect(() => encodeProduceRequest(invalid, 12)).toThrow(EncodeError);
+    expect(encodeProduceRequest(small, 12)).toEqual(expected);
   });
 });
 

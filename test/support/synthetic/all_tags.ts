@@ -418,7 +418,7 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
   const hasT7 = !isDefaultAllTagsIn7(t7);
   const hasT8 = t8 !== 0;
   const hasT9 = !isEmptyBytes(t9);
-  const hasT10 = t10 !== "AAAAAAAAAAAAAAAAAAAAAA";
+  const hasT10 = t10 !== ZERO_UUID;
   let unknown = writeTagCount(
     w,
     unknownTaggedFields,
