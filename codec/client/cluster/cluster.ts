@@ -191,8 +191,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #apply(input: ClusterInput): CommandResult {
     if ("connection" in input) {
-      const { connection, ...report } = input;
-      this.#pool.get(connection)?.handle(report);
+      this.#pool.get(input.connection)?.handle(input);
       return OK;
     }
     switch (input.type) {

@@ -50,8 +50,15 @@ export function getThrottleMs(
  */
 export function collectErrorCodes(value: unknown, codes: number[] = []): number[] {
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return codes;
+  if (Array.isArray(value)) {
+    // The elements of an array have one type, so the lists of replicas need no walk.
+    if (typeof value[0] !== "object") return codes;
+    for (const element of value) collectErrorCodes(element, codes);
+    return codes;
+  }
   const countBefore = codes.length;
-  for (const member of Object.values(value)) {
+  for (const name in value) {
+    const member = (value as Record<string, unknown>)[name];
     if (typeof member === "object") collectErrorCodes(member, codes);
   }
   const { errorCode } = value as { readonly errorCode?: unknown };

@@ -40,16 +40,17 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
     throw new EncodeError(`${api.name}Request`, [], problem);
   }
   const apiVersion = selectVersion(api, message, Math.max(api.minVersion, range!.min), highest);
-  return {
+  const command: { -readonly [Field in keyof SendCommand]: SendCommand[Field] } = {
     type: "send",
     id,
     apiKey: api.key,
     apiVersion,
     flexible: api.flexibleFrom !== null && apiVersion >= api.flexibleFrom,
     body: api.encodeRequest(message, apiVersion),
-    ...(!hasResponse(api, message) && { expectResponse: false }),
-    ...(timeoutMs !== undefined && { timeoutMs }),
   };
+  if (!hasResponse(api, message)) command.expectResponse = false;
+  if (timeoutMs !== undefined) command.timeoutMs = timeoutMs;
+  return command;
 }
 
 /** Describes two ranges without a common version, to follow "the broker supports". */

@@ -17,6 +17,8 @@ const MIN_RESERVED_CORRELATION_ID = 2_147_483_640;
 const MIN_INT32 = -2_147_483_648;
 /** The frame limit until the first valid response, in case the peer is not a Kafka broker. */
 const MAX_FIRST_FRAME_BYTES = 524_288;
+/** From this size, writing a body separately costs less than copying it behind its header. */
+const MIN_SEPARATE_BODY_BYTES = 65_536;
 
 /** A request that is waiting for its response, or for its write to be flushed if it has none. */
 export interface InFlightRequest {
@@ -27,6 +29,7 @@ export interface InFlightRequest {
   readonly flexible: boolean;
   readonly expectResponse: boolean;
   readonly correlationId: number;
+  /** The write that completes its frame. Without that one, a broker cannot process the request. */
   readonly writeSeq: number;
   readonly sentMs: number;
   readonly timeoutMs: number;
@@ -110,8 +113,10 @@ export class InFlightRequests {
     const timeoutMs = request.timeoutMs ?? options.requestTimeoutMs;
     // A response cannot overtake an earlier one, such as that of a JoinGroup that takes minutes.
     // Only a timeout that the application has shortened can expire before those ahead of it.
-    const ahead = timeoutMs < options.requestTimeoutMs ? [] : this.queue;
-    const deadlineMs = Math.max(nowMs + timeoutMs, ...ahead.map(({ deadlineMs }) => deadlineMs));
+    let deadlineMs = nowMs + timeoutMs;
+    if (timeoutMs >= options.requestTimeoutMs) {
+      for (const ahead of this.queue) deadlineMs = Math.max(deadlineMs, ahead.deadlineMs);
+    }
     this.queue.push({
       id,
       apiKey,
@@ -148,14 +153,22 @@ export class InFlightRequests {
     this.write(new Uint8Array(0), token, true);
   }
 
+  /** Writes a frame, and returns the number of the write that completes it. */
   private write(header: Uint8Array, body: Uint8Array, secret: boolean): number {
-    const bytes = new Uint8Array(SIZE_BYTES + header.length + body.length);
-    new DataView(bytes.buffer).setInt32(0, header.length + body.length);
+    const size = header.length + body.length;
+    const isSeparate = body.length >= MIN_SEPARATE_BODY_BYTES;
+    const bytes = new Uint8Array(SIZE_BYTES + (isSeparate ? header.length : size));
+    for (let i = 0; i < SIZE_BYTES; i++) bytes[i] = size >>> 24 - 8 * i;
     bytes.set(header, SIZE_BYTES);
-    bytes.set(body, SIZE_BYTES + header.length);
-    const { attempt } = this;
+    if (isSeparate) this.emitWrite(bytes, secret);
+    else bytes.set(body, SIZE_BYTES + header.length);
+    return this.emitWrite(isSeparate ? body : bytes, secret);
+  }
+
+  private emitWrite(bytes: Uint8Array, secret: boolean): number {
     const writeSeq = this.nextWriteSeq++;
-    this.engine.emit({ type: "write", writeSeq, bytes, attempt, ...(secret && { secret }) });
+    const action = { type: "write", writeSeq, bytes, attempt: this.attempt } as const;
+    this.engine.emit(secret ? { ...action, secret } : action);
     return writeSeq;
   }
 
@@ -209,7 +222,7 @@ export class InFlightRequests {
     // The header of an ApiVersions response never has tagged fields (KIP-511).
     if (request.flexible && apiKey !== ApiKey.ApiVersions) {
       try {
-        headerLength = decodePrefix((options) => decodeResponseHeader(frame, 1, options)).length;
+        headerLength = measureFlexibleHeader(frame);
       } catch (error) {
         if (!(error instanceof DecodeError)) throw error;
         return { ...protocolFailure("DECODE", error.message), undecodableId: correlationId };
@@ -308,6 +321,13 @@ export class InFlightRequests {
     for (const { deadlineMs } of this.queue) earliestMs = Math.min(earliestMs, deadlineMs);
     this.engine.timers.set("requestTimeout", earliestMs);
   }
+}
+
+/** Returns the length of a response header of version 1. */
+function measureFlexibleHeader(frame: Uint8Array): number {
+  // Kafka defines no tagged fields for the header, and decoding it costs as much as a small body.
+  if (frame[CORRELATION_ID_BYTES] === 0) return CORRELATION_ID_BYTES + 1;
+  return decodePrefix((options) => decodeResponseHeader(frame, 1, options)).length;
 }
 
 /** Decodes a message that other bytes may follow, and returns it with its length in bytes. */

@@ -57,7 +57,7 @@ export interface SendCommand {
   readonly apiVersion: number;
   /** Whether that is a flexible version (KIP-482). This selects the header versions. */
   readonly flexible: boolean;
-  /** The encoded request, without its header. */
+  /** The encoded request, without its header. A large one is not copied, so do not reuse its buffer. */
   readonly body: Uint8Array;
   /** Set to `false` for Produce with `acks=0`, to which the broker sends no response. */
   readonly expectResponse?: boolean;

@@ -20,7 +20,10 @@ export interface Duplex {
    * views of its chunks, so it must not reuse their buffers.
    */
   readonly readable: ReadableStream<Uint8Array>;
-  /** The bytes to the broker. A write completes when the runtime has accepted them. */
+  /**
+   * The bytes to the broker. A write completes when the runtime has accepted them. A retry may write
+   * the same chunk again, so the stream must not modify or transfer it.
+   */
   readonly writable: WritableStream<Uint8Array>;
   /** Releases the underlying socket immediately. Called once, after the last use of the streams. */
   close?(): void;

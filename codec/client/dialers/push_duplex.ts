@@ -17,12 +17,34 @@ export interface PushEvents {
 export interface PushSocket {
   /** Starts or resumes reading. */
   resume?(): unknown;
-  /** Writes bytes, and calls `done` when it is ready for more. */
+  /** Writes bytes in order, and calls `done` when it is ready for more, but not before it returns. */
   write(bytes: Uint8Array, done: (error?: unknown) => void): unknown;
   /** Closes gracefully, and calls `done` when everything has been flushed. */
   end(done: (error?: unknown) => void): unknown;
   /** Closes immediately. May be called more than once. */
   destroy(): unknown;
+}
+
+/** Writes bytes like the writer of a stream, but calls `done` instead of returning a promise. */
+export type DirectWrite = (bytes: Uint8Array, done: (error?: unknown) => void) => unknown;
+
+// On Node, passing through the web streams takes a large share of the CPU time of a small call, so
+// the clients bypass them. The keys are the streams rather than the duplex, because a dialer that
+// wraps another one may replace either stream, and must then see all of its bytes.
+const directWrites = /* @__PURE__ */ new WeakMap<WritableStream, DirectWrite>();
+const directReads = /* @__PURE__ */ new WeakMap<ReadableStream, (bytes: Uint8Array) => void>();
+
+/** Returns the function that writes to the socket behind a stream of `pushDuplex`, if it is one. */
+export function findDirectWrite(writable: WritableStream): DirectWrite | undefined {
+  return directWrites.get(writable);
+}
+
+/**
+ * Lets a stream of `pushDuplex` pass its chunks to `onChunk` while a read is pending. That read then
+ * settles only when the stream ends. It has no effect on other streams.
+ */
+export function readDirectly(readable: ReadableStream, onChunk: (bytes: Uint8Array) => void): void {
+  directReads.set(readable, onChunk);
 }
 
 /**
@@ -33,6 +55,7 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
   let source: ReadableStreamDefaultController<Uint8Array>;
   let sink: WritableStreamDefaultController;
   let isReading = true;
+  let onChunk: ((bytes: Uint8Array) => void) | undefined;
   const stopReading = (finish: () => void) => {
     if (isReading) finish();
     isReading = false;
@@ -40,7 +63,11 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
   const size = (chunk: Uint8Array) => chunk.length;
   const readable = new ReadableStream<Uint8Array>({
     start: (controller) => void (source = controller),
-    pull: () => void socket.resume?.(),
+    pull() {
+      // A read is pending, so all earlier chunks have been delivered and none can be overtaken.
+      onChunk = directReads.get(readable);
+      socket.resume?.();
+    },
     // Keep draining: closing a socket with unread bytes resets it and can lose pending writes.
     cancel: () => stopReading(() => socket.resume?.()),
   }, { highWaterMark: 0, size });
@@ -53,6 +80,10 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
   const socket = attach({
     receive(bytes) {
       if (!isReading) return true;
+      if (onChunk) {
+        onChunk(bytes);
+        return true;
+      }
       source.enqueue(bytes);
       return source.desiredSize! > -BUFFER_BYTES;
     },
@@ -62,6 +93,7 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
       sink.error(error);
     },
   });
+  directWrites.set(writable, (bytes, done) => socket.write(bytes, done));
   return { readable, writable, close: () => void socket.destroy() };
 }
 

@@ -149,7 +149,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   }
 
   protected override advance(): number {
-    for (const event of this.#failedRequests.splice(0)) this.#failRequest(event);
+    for (let event; (event = this.#failedRequests.shift());) this.#failRequest(event);
     if (this.isClosing) this.#failQueued(CLOSED);
     for (let call; (call = this.#queue.first) && this.#trySend(call);) this.#queue.remove(call);
     if (!this.#needsConnection) return Infinity;
@@ -169,12 +169,11 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
 
   #createCommand(call: Call, message: unknown): SendCommand {
     const { id, api } = call;
-    const command = createSendCommand(api, { id, message, versions: this.#versions });
     // A request timeout closes the connection, so a call can extend it but not shorten it.
     const timeoutMs = (call.options.timeoutMs ?? 0) > this.#requestTimeoutMs
       ? Math.max(Math.ceil(this.#getRemainingMs(call)), this.#requestTimeoutMs)
       : this.#requestTimeoutMs;
-    return { ...command, timeoutMs };
+    return createSendCommand(api, { id, message, versions: this.#versions, timeoutMs });
   }
 
   #getRemainingMs(call: Call): number {

@@ -91,7 +91,7 @@ export class Driver<Input, Event extends MachineEvent> {
       this.#isBusy = false;
     }
     for (let effect; (effect = this.#machine.poll()) !== undefined;) {
-      if (effect.type in ACTION_TYPES) this.#perform(effect as Action);
+      if (ACTION_TYPES[effect.type as Action["type"]]) this.#perform(effect as Action);
       else this.#handleEvent(effect as Event);
     }
     this.wakeBy(this.#wakeMs);
@@ -146,7 +146,11 @@ export class Driver<Input, Event extends MachineEvent> {
   }
 
   #report({ connection, attempt }: Action, report: Report): void {
-    this.handle({ ...report, attempt, ...(connection && { connection }) } as Input);
+    // Each report is a new object. Adding to it is several times faster than spreading it.
+    const input: Report & { attempt?: number; connection?: string } = report;
+    input.attempt = attempt;
+    if (connection) input.connection = connection;
+    this.handle(input as Input);
     this.#afterInput();
   }
 

@@ -2,6 +2,7 @@ import { isBytes } from "../../protocol/wire/mod.ts";
 import type { ConnectionAction, TlsNames } from "../connection/effects.ts";
 import type { ConnectionReport } from "../connection/inputs.ts";
 import type { Dialer, Duplex } from "../dialers/dialer.ts";
+import { type DirectWrite, findDirectWrite, readDirectly } from "../dialers/push_duplex.ts";
 import type { SaslExchange } from "../sasl/authenticator.ts";
 
 /** A report without its `attempt` field, which the driver adds. */
@@ -31,6 +32,7 @@ export class Transport {
   #duplex: Duplex | undefined;
   #reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
   #writer: WritableStreamDefaultWriter<Uint8Array> | undefined;
+  #write: DirectWrite | undefined;
   #usesTlsUpgrade = false;
   #hasEnded = false;
 
@@ -89,17 +91,23 @@ export class Transport {
 
   write({ writeSeq, bytes }: ActionOf<"write">): void {
     try {
-      if (!this.#writer) {
-        this.#writer = this.#duplex!.writable.getWriter();
-        this.#writer.closed.catch((error) => this.#reportClosed(error));
-      }
-      this.#writer.write(bytes).then(
-        () => this.#report({ type: "flushed", writeSeq }),
-        (error) => this.#reportClosed(error),
-      );
+      this.#write ??= this.#startWriting();
+      this.#write(bytes, (error) => {
+        if (error) this.#reportClosed(error);
+        else this.#report({ type: "flushed", writeSeq });
+      });
     } catch (error) {
-      this.#reportClosed(error); // Other code has locked the stream.
+      this.#reportClosed(error); // Other code has locked the stream, or the socket threw.
     }
+  }
+
+  #startWriting(): DirectWrite {
+    const { writable } = this.#duplex!;
+    const writer = this.#writer = writable.getWriter();
+    const onError = (error: unknown) => this.#reportClosed(error);
+    writer.closed.catch(onError);
+    return findDirectWrite(writable) ??
+      ((bytes, done) => writer.write(bytes).then(() => done(), onError));
   }
 
   /** Flushes pending writes and then closes. Never rejects. */
@@ -145,14 +153,24 @@ export class Transport {
   async #read(): Promise<void> {
     if (this.#hasEnded) return;
     try {
-      const reader = this.#reader = this.#duplex!.readable.getReader();
+      const { readable } = this.#duplex!;
+      const reader = this.#reader = readable.getReader();
+      readDirectly(readable, (bytes) => this.#receive(bytes));
       for (let next; !(next = await reader.read()).done;) {
         if (!isBytes(next.value)) return this.#report({ type: "peerClosed", code: "NOT_BYTES" });
-        this.#report({ type: "received", bytes: next.value });
+        this.#receive(next.value);
       }
       this.#reportClosed();
     } catch (error) {
       this.#reportClosed(error);
+    }
+  }
+
+  #receive(bytes: Uint8Array): void {
+    try {
+      this.#report({ type: "received", bytes });
+    } catch (error) {
+      this.#reportClosed(error); // An error in a socket's event listener would end the process.
     }
   }
 

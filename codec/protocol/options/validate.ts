@@ -54,9 +54,10 @@ export function findOptionIssues(
     if (!Object.hasOwn(checks, name)) issues.push(unknownOption(name, Object.keys(checks), prefix));
   }
   for (const name in checks) {
-    const { expected, test, required, secret, fields } = checks[name]!;
     const value = options[name];
-    if (value === undefined ? required : !test(value)) {
+    if (value === undefined && !checks[name]!.required) continue;
+    const { expected, test, secret, fields } = checks[name]!;
+    if (value === undefined || !test(value)) {
       issues.push(invalidOption(prefix + name, expected, value, secret));
     } else if (fields && isRecord(value)) {
       issues.push(...findOptionIssues(value, fields, prefix + name));

@@ -21,6 +21,41 @@ function withCorrelationId(next: number): Harness {
   return conn;
 }
 
+describe("Connection with a large request", () => {
+  const body = new Uint8Array(65_536);
+  const pollWrites = (conn: Harness) => conn.pollAll().filter((effect) => effect.type === "write");
+
+  it("writes the size and header, and then the body without copying it", () => {
+    const conn = readyConnection();
+    conn.send(1, { body });
+    const [first, second, ...rest] = pollWrites(conn);
+    expect(int32At(first!.bytes, 0)).toBe(first!.bytes.length - 4 + body.length);
+    expect(second!.bytes).toBe(body);
+    expect(rest).toEqual([]);
+  });
+  it("completes a request without a response only when its body is flushed", () => {
+    const conn = readyConnection();
+    conn.send(1, { body, expectResponse: false });
+    const results = pollWrites(conn).map(({ attempt, writeSeq }) => {
+      conn.handle({ type: "flushed", attempt, writeSeq });
+      return effectTypes(conn.pollAll());
+    });
+    expect(results).toEqual([[], ["completed"]]);
+  });
+  it("reports the request as possibly sent only if its body was polled", () => {
+    const results = [0, 1, 2].map((polls) => {
+      const conn = readyConnection();
+      conn.send(1, { body });
+      for (let i = 0; i < polls; i++) conn.machine.poll();
+      conn.handle({ type: "close" });
+      const effects = conn.pollAll();
+      expect(effectTypes(effects)).not.toContain("write");
+      return effects.find((effect) => effect.type === "requestFailed")?.sent;
+    });
+    expect(results).toEqual(["no", "no", "maybe"]);
+  });
+});
+
 describe("Connection send checks", () => {
   it("report the state before any other reason", () => {
     for (

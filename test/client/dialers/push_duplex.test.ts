@@ -2,8 +2,10 @@ import { describe, expect, it } from "vitest";
 import type { Duplex } from "../../../codec/client/dialers/dialer.ts";
 import {
   BUFFER_BYTES,
+  findDirectWrite,
   pushDuplex,
   type PushEvents,
+  readDirectly,
 } from "../../../codec/client/dialers/push_duplex.ts";
 import { getMessage, readText, sleep } from "./probe.ts";
 
@@ -36,6 +38,36 @@ class TestSocket {
 }
 
 const bytes = (text: string) => new TextEncoder().encode(text);
+
+describe("bypassing the streams of pushDuplex", () => {
+  it("delivers the queued chunks first, and still ends the stream", async () => {
+    const { duplex: { readable }, events } = new TestSocket();
+    await sleep(0);
+    const direct: Uint8Array[] = [];
+    events.receive(bytes("a"));
+    readDirectly(readable, (chunk) => direct.push(chunk));
+    events.receive(bytes("b"));
+    const reader = readable.getReader();
+    expect((await reader.read()).value).toEqual(bytes("a"));
+    expect((await reader.read()).value).toEqual(bytes("b"));
+    const last = reader.read();
+    events.receive(bytes("c"));
+    expect(direct).toEqual([bytes("c")]);
+    events.end();
+    expect((await last).done).toBe(true);
+  });
+
+  it("does not bypass a stream that wraps them", async () => {
+    const { duplex, events } = new TestSocket();
+    const readable = duplex.readable.pipeThrough(new TransformStream());
+    readDirectly(readable, () => {});
+    const reading = readable.getReader().read();
+    await sleep(0);
+    events.receive(bytes("a"));
+    expect((await reading).value).toEqual(bytes("a"));
+    expect(findDirectWrite(new WritableStream())).toBeUndefined();
+  });
+});
 
 describe("pushDuplex readable", () => {
   it("does not resume the socket before the first read", async () => {
