@@ -1,8 +1,7 @@
 // gzip and zstd from `node:zlib`, which Node.js, Deno and Bun provide.
 //
-// Decompression is synchronous. It takes about as long as decoding the records afterwards, and
-// `maxBytes` bounds it. Compressing with gzip is ten times slower, so large inputs go to the thread
-// pool.
+// Decompression is synchronous: it takes a few milliseconds per megabyte, and `maxBytes` bounds it.
+// Compressing with gzip is several times slower, so large inputs go to the thread pool.
 
 import zlib from "node:zlib";
 import type { Codec, Compress, Decompress } from "../protocol/records/batch.ts";

@@ -105,9 +105,9 @@ function readElements(
   const limit = start + size;
   const input = toDataView(block);
   const output = toDataView(bytes);
-  // A copy that ends before these positions is valid, and may run over.
-  const safeInput = Math.min(end, block.length - COPY_SLACK) | 0;
-  const safeOutput = Math.min(limit, bytes.length - COPY_SLACK) | 0;
+  // A short element that starts before these positions fits, including the overrun of its copy.
+  const safeInput = end - SHORT_COPY - COPY_SLACK | 0;
+  const safeOutput = limit - SHORT_COPY - COPY_SLACK | 0;
   let n = start;
   while (at < end) {
     // The tag and the three bytes after it.
@@ -122,7 +122,7 @@ function readElements(
         at += extra;
         if (length < 1) throw out.corrupt(at, TOO_LONG);
       }
-      if (length <= SHORT_COPY && at + length <= safeInput && n + length <= safeOutput) {
+      if (length <= SHORT_COPY && at < safeInput && n < safeOutput) {
         copyWords(input, at, output, n, length);
       } else {
         if (length > limit - n) throw out.corrupt(at, TOO_LONG);
@@ -146,8 +146,8 @@ function readElements(
       if (at > end || distance < 1 || distance > n - start) {
         throw out.corrupt(at, "invalid copy offset");
       }
-      if (distance >= 4 && n + length <= safeOutput) {
-        copyWords(output, n - distance, output, n, length);
+      if (distance >= 4 && n < safeOutput) {
+        copyWords(output, n - distance | 0, output, n, length);
       } else {
         if (length > limit - n) throw out.corrupt(at, TOO_LONG);
         copyMatch(bytes, n, distance, length);
