@@ -1,59 +1,90 @@
-// Measures the CPU time of the whole process. This includes garbage collection and compilation, and
-// is less sensitive to other processes than wall-clock time.
+// Alternates contenders, and turns their samples into rows of results.
 
-import process from "node:process";
+/** The clients that kafka-wire is compared with. */
+export const PEERS = ["@platformatic/kafka", "kafkajs", "kafka-ts"] as const;
+export type Peer = typeof PEERS[number];
 
-/** CPU time of one operation in microseconds. */
-export interface Timing {
-  readonly min: number;
-  readonly median: number;
+/** A JavaScript runtime, and the command that runs a script with it. */
+export interface Runtime {
+  readonly name: string;
+  readonly version: string;
+  readonly command: readonly string[];
 }
 
-/** How long to measure. */
-export interface Effort {
-  /** The warm-up in milliseconds of CPU time. */
-  readonly warm: number;
-  readonly batches: number;
+/** What to measure, and for how long. */
+export interface Settings {
+  readonly runtimes: readonly Runtime[];
+  readonly isQuick: boolean;
+  /** Cases run only if their section's title and their name together contain this text. */
+  readonly only: string;
 }
 
-const BATCH_MICROS = 20_000;
-
-let results = 0; // Uses each result, so that V8 cannot optimize the operation away.
-
-/** Warms up an operation and then times it in batches. */
-export function measure(operation: () => unknown, { warm, batches }: Effort): Timing {
-  const size = warmUp(operation, warm * 1000);
-  const times = Array.from({ length: batches }, () => measureBatch(operation, size));
-  if (results === 0) throw new Error("The measured operation must return a truthy value");
-  return { min: Math.min(...times), median: median(times) };
+/** A part of the report. */
+export interface Section {
+  readonly title: string;
+  /** What is compared, in Markdown. */
+  readonly description: string;
 }
 
-/** Repeats the operation for `time` µs, and returns the repetitions that fill one batch. */
-function warmUp(operation: () => unknown, time: number): number {
-  const end = cpuTime() + time;
-  let size = 1;
-  let each = measureBatch(operation, size);
-  while (cpuTime() < end) {
-    each = measureBatch(operation, size);
-    if (each * size < BATCH_MICROS / 2) size *= 2;
+/** The cost of one unit of work, such as a message or a record. */
+export interface Sample {
+  readonly cpuMicros: number;
+  /** The elapsed time, if the case reports throughput. */
+  readonly wallMicros?: number;
+  /** The size of the output, if the case reports it. */
+  readonly bytes?: number;
+}
+
+/** A peer's median sample, and its CPU time as a multiple of kafka-wire's. */
+export interface Comparison extends Sample {
+  readonly ratio: number;
+}
+
+/** The result of one case on one runtime. */
+export interface Row {
+  readonly section: Section;
+  readonly name: string;
+  readonly runtime: string;
+  readonly own: Sample;
+  /** A string is the reason why the peer was not measured. */
+  readonly peers: Readonly<Record<string, Comparison | string>>;
+}
+
+/** Returns whether `--only` selects a case. */
+export function isSelected({ only }: Settings, { title }: Section, name: string): boolean {
+  return `${title} ${name}`.toLowerCase().includes(only.toLowerCase());
+}
+
+/** Samples the contenders in turns, so that a temporary slowdown affects all of them. */
+export async function alternate(
+  rounds: number,
+  contenders: ReadonlyMap<string, () => Promise<Sample>>,
+): Promise<Map<string, Sample[]>> {
+  const order = [...contenders];
+  const samples = new Map(order.map(([name]) => [name, [] as Sample[]]));
+  for (let round = 0; round < rounds; round++) {
+    for (const [name, sample] of order) samples.get(name)!.push(await sample());
+    order.push(order.shift()!);
   }
-  return Math.max(1, Math.round(BATCH_MICROS / each));
+  return samples;
 }
 
-/** Returns the mean CPU time of `n` repetitions in µs. */
-export function measureBatch(operation: () => unknown, n: number): number {
-  const start = cpuTime();
-  for (let i = 0; i < n; i++) if (operation()) results++; // Keeping results would add GC time.
-  return (cpuTime() - start) / n;
+/** Compares the samples of each round, and returns the median. */
+export function compare(peer: readonly Sample[], own: readonly Sample[]): Comparison {
+  const ratios = peer.map(({ cpuMicros }, round) => cpuMicros / own[round]!.cpuMicros);
+  return { ...summarize(peer), ratio: median(ratios) };
 }
 
-/** Returns the CPU time that this process has used, in µs. */
-export function cpuTime(): number {
-  const { user, system } = process.cpuUsage();
-  return user + system;
+/** Returns the median of each time. */
+export function summarize(samples: readonly Sample[]): Sample {
+  const [first] = samples;
+  return {
+    ...first,
+    cpuMicros: median(samples.map(({ cpuMicros }) => cpuMicros)),
+    ...first!.wallMicros && { wallMicros: median(samples.map(({ wallMicros }) => wallMicros!)) },
+  };
 }
 
-/** Returns the median. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = (sorted.length - 1) / 2;
