@@ -1,7 +1,13 @@
 // The server-side assignors of KIP-848 groups.
 
 import { assignRange } from "../../client/toolkit/assignors.ts";
-import type { FakeTopic } from "../cluster_state.ts";
+
+/** What a group needs to know about a topic of the cluster. */
+export interface Topic {
+  readonly name: string;
+  readonly topicId: string;
+  readonly partitions: readonly { readonly index: number }[];
+}
 
 /** A topic ID and a partition index in one string, so that sets can hold partitions. */
 export type PartitionKey = `${string}:${number}`;
@@ -14,7 +20,7 @@ export function toPartitionKey(topicId: string, partition: number): PartitionKey
 export interface Subscriber {
   readonly memberId: string;
   readonly instanceId: string | null;
-  readonly topics: ReadonlySet<FakeTopic>;
+  readonly topics: ReadonlySet<Topic>;
   readonly target: ReadonlySet<PartitionKey>;
 }
 
@@ -71,6 +77,6 @@ function assignRanges(subscribers: readonly Subscriber[]): Set<PartitionKey>[] {
   );
 }
 
-function listTopics(subscribers: readonly Subscriber[]): Set<FakeTopic> {
+function listTopics(subscribers: readonly Subscriber[]): Set<Topic> {
   return new Set(subscribers.flatMap(({ topics }) => [...topics]));
 }

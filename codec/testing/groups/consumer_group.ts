@@ -12,8 +12,13 @@ import type {
   ConsumerGroupHeartbeatResponseInit as HeartbeatResponse,
 } from "../../protocol/messages/consumer-group-heartbeat.ts";
 import { randomUuid } from "../../protocol/uuids.ts";
-import type { FakeTopic } from "../cluster_state.ts";
-import { ASSIGNORS, DEFAULT_ASSIGNOR, type PartitionKey, toPartitionKey } from "./assignors.ts";
+import {
+  ASSIGNORS,
+  DEFAULT_ASSIGNOR,
+  type PartitionKey,
+  toPartitionKey,
+  type Topic,
+} from "./assignors.ts";
 import {
   type Caller,
   type Committer,
@@ -94,7 +99,7 @@ export class ConsumerGroup {
   heartbeat(
     request: HeartbeatRequest,
     caller: Caller,
-    topics: readonly FakeTopic[],
+    topics: readonly Topic[],
   ): HeartbeatResponse {
     const { memberEpoch, subscribedTopicNames, subscribedTopicRegex, topicPartitions } = request;
     const owned = topicPartitions?.flatMap(({ topicId, partitions }) =>
@@ -165,7 +170,7 @@ export class ConsumerGroup {
   }
 
   describe(
-    topics: readonly FakeTopic[],
+    topics: readonly Topic[],
   ): Omit<ConsumerGroupDescribeResponseDescribedGroupInit, "groupId" | "errorCode"> {
     const describeAssignment = (keys: Iterable<PartitionKey>) => ({
       topicPartitions: groupByTopic(keys).flatMap((entry) => {
@@ -265,7 +270,7 @@ export class ConsumerGroup {
   }
 
   /** Raises the group epoch if the subscribed topics have changed, and assigns for a new epoch. */
-  #updateTargets(topics: readonly FakeTopic[]): void {
+  #updateTargets(topics: readonly Topic[]): void {
     const subscribed = topics.filter(({ name }) => this.isSubscribedTo(name));
     const summary = subscribed.map((topic) => [topic.topicId, topic.partitions.length]).join();
     if (this.#hasNewSubscription || summary !== this.#topicSummary) this.#epoch++;
