@@ -5,6 +5,8 @@ import { describe, expect, it } from "vitest";
 import { compressors, decompressors } from "../../codec/platform/compression.ts";
 import type { Codec } from "../../codec/protocol/records/batch.ts";
 import { describeCodec } from "../protocol/records/compression/conformance.ts";
+import { outcome } from "../protocol/records/compression/hostile.ts";
+import { CHECKSUM, frame } from "../protocol/records/compression/zstd_frames.ts";
 
 const codecs: Codec[] = "Deno" in globalThis || "zstdCompress" in zlib
   ? ["gzip", "zstd"]
@@ -16,6 +18,20 @@ describe("The platform's codecs", () => {
     expect(Object.keys(decompressors)).toEqual(codecs);
   });
 });
+
+if (codecs.includes("zstd")) {
+  const open = (block: Uint8Array) =>
+    decompressors.zstd!(block, { codec: "zstd", framing: "frame", maxBytes: 100 });
+
+  describe("The platform's zstd", () => {
+    it("accepts the 128 MiB window of level 22", async () => {
+      expect(await outcome(open, frame({ window: 17 << 3 }))).toBe("abc");
+    });
+    it("rejects a wrong checksum", async () => {
+      expect(await outcome(open, frame({ flags: CHECKSUM }))).toBe("<corrupt>");
+    });
+  });
+}
 
 for (const codec of codecs) {
   describeCodec(`The platform's ${codec}`, codec, compressors[codec]!, decompressors[codec]!);

@@ -14,7 +14,7 @@ import { outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 import { block, CHECKSUM, frame, RAW, RLE, SINGLE, skippable } from "./zstd_frames.ts";
 
-const fzstd = createZstdDecompressor((ondata) => new FzstdStream(ondata), { maxWindow: 2 ** 27 });
+const fzstd = createZstdDecompressor((ondata) => new FzstdStream(ondata));
 const guard = (bytes: Uint8Array) => {
   validateZstdBlock(bytes);
   return bytes;

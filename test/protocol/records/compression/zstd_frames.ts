@@ -68,7 +68,6 @@ export const zstdCases: readonly (readonly [string, Uint8Array, string | null])[
   ["other bytes at the end", concat(abc, [1, 2, 3, 4, 5, 6, 7, 8]), null],
   ["no last block", frame({ blocks: block(RAW, [97], 1, false) }), null],
   ["the 8 MiB window of level 19", frame({ window: 13 << 3 }), "abc"],
-  ["the 128 MiB window of level 22", frame({ window: 17 << 3 }), "abc"],
   ["a window above 128 MiB", frame({ window: 17 << 3 | 1 }), "<limit>"],
   ["a dictionary", frame({ flags: 1, dictionary: [7] }), null],
 ];
