@@ -33,17 +33,14 @@ export class Timers<Name extends string> {
 
   /** When the next timer fires, or `Infinity` if none is set. */
   get deadlineMs(): number {
-    // Every input reads this several times, and timers are held only after a pause of the process.
-    let earliestMs = Infinity;
-    for (const deadlineMs of this.deadlines) if (deadlineMs < earliestMs) earliestMs = deadlineMs;
-    return earliestMs < this.heldUntilMs ? this.firesAt(this.findNext()) : earliestMs;
+    const next = this.findNext();
+    return next < 0 ? Infinity : this.firesAt(next);
   }
 
   /** Clears and returns the next timer, if it is due at `nowMs`. */
   due(nowMs: number): Name | undefined {
-    if (this.deadlineMs > nowMs) return undefined;
     const next = this.findNext();
-    if (next < 0) return undefined;
+    if (next < 0 || this.firesAt(next) > nowMs) return undefined;
     this.deadlines[next] = Infinity;
     return this.names[next];
   }
