@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { findApi } from "../../codec/protocol/frame/headers.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
@@ -79,6 +80,34 @@ describe("A fake cluster that receives extreme values", () => {
       }
     });
   }
+});
+
+describe("A request with invalid or very long names", () => {
+  it("cannot create a topic", () => {
+    const names = ["", "..", "a b", "x".repeat(250), "x".repeat(32_767)];
+    const fields = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
+    const broker = new FakeBroker();
+    const created = call(broker, CreateTopics, {
+      topics: names.map((name) => ({ name, ...fields })),
+    });
+    const listed = call(broker, Metadata, { topics: names.map((name) => ({ name })) });
+    expect([...created.topics, ...listed.topics].map(({ errorCode }) => errorCode))
+      .toEqual(Array(10).fill(17));
+  });
+  it("cannot cause an error message or a config value that is too long to encode", () => {
+    const broker = new FakeBroker();
+    const append = (resourceName: string, value: string) => {
+      const resources = [{
+        resourceType: 4,
+        resourceName,
+        configs: [{ name: "n", configOperation: 2, value }],
+      }];
+      return call(broker, IncrementalAlterConfigs, { resources, validateOnly: false }).responses[0]!
+        .errorCode;
+    };
+    const [x, y] = ["x".repeat(32_767), "y"];
+    expect([append(x, y), append("1", x), append("1", y)]).toEqual([42, 0, 40]);
+  });
 });
 
 describe("A small request that asks for a lot", () => {

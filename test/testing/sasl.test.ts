@@ -247,6 +247,26 @@ describe("A custom SASL mechanism", () => {
   });
 });
 
+describe("FakeBroker with SCRAM", () => {
+  const FIRST = "n,,n=alice,r=abc";
+  const rows: [what: string, messages: string[]][] = [
+    ["an empty message", [""]],
+    ["channel binding", ["p=tls-unique,,n=alice,r=abc"]],
+    ["the authorization ID of another user", ["n,a=admin,n=alice,r=abc"]],
+    ["a final message with another nonce", [FIRST, "c=biws,r=abc,p=AAAA"]],
+    ["a repeated first message", [FIRST, FIRST]],
+  ];
+  for (const [what, messages] of rows) {
+    it(`rejects ${what}`, () => {
+      const session = new FakeBroker({ sasl }).accept();
+      call(session, SaslHandshake, { mechanism: "SCRAM-SHA-256" });
+      const errorCodes = messages
+        .map((text) => call(session, SaslAuthenticate, { authBytes: token(text) }).errorCode);
+      expect(errorCodes).toEqual([0, 58].slice(-messages.length));
+    });
+  }
+});
+
 for (const mechanism of MECHANISMS) {
   for (const max of [0, 1]) {
     describe(`A client that uses ${mechanism} after SaslHandshake v${max}`, () => {

@@ -7,7 +7,7 @@ import {
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
-import { MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS } from "./shared.ts";
+import { MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS, validateTopicName } from "./shared.ts";
 
 /** Requests the broker's default partition count or replication factor, which are both 1. */
 const USE_DEFAULT = -1;
@@ -74,6 +74,8 @@ function toNewTopic(requested: CreateTopicsRequestCreatableTopic): NewTopic {
 }
 
 function validateTopic(cluster: ClusterState, topic: NewTopic): ApiError | undefined {
+  const nameError = validateTopicName(topic.name);
+  if (nameError) return nameError;
   if (cluster.topic(topic.name)) {
     const errorMessage = `Topic '${topic.name}' already exists.`;
     return { errorCode: ErrorCode.TOPIC_ALREADY_EXISTS, errorMessage };

@@ -10,6 +10,9 @@ import { isResourceType } from "../config_store.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { validateConfigResource } from "./shared.ts";
 
+/** APPEND could otherwise build a value that DescribeConfigs cannot encode. */
+const MAX_VALUE_BYTES = 32_767;
+
 /** Accepts any config name and value, because the fake has no config definitions. */
 export const incrementalAlterConfigsHandler: ApiHandler = defineHandler(
   IncrementalAlterConfigsServer,
@@ -19,9 +22,19 @@ export const incrementalAlterConfigsHandler: ApiHandler = defineHandler(
       const { resourceType, resourceName } = resource;
       const error = validateTypes(resource) ?? validateConfigResource(context, resource);
       if (error) return { ...error, resourceType, resourceName };
-      for (const config of request.validateOnly ? [] : resource.configs) {
-        const current = store.describe(resourceType, resourceName).get(config.name)?.[0]?.value;
-        store.alter(resourceType, resourceName, config.name, applyOperation(config, current ?? ""));
+      const current = store.describe(resourceType, resourceName);
+      const changes = resource.configs.map((config) => ({
+        name: config.name,
+        value: applyOperation(config, current.get(config.name)?.[0]?.value ?? ""),
+      }));
+      if (
+        changes.some(({ value }) => new TextEncoder().encode(value ?? "").length > MAX_VALUE_BYTES)
+      ) {
+        const errorMessage = "The config value is too long.";
+        return { errorCode: ErrorCode.INVALID_CONFIG, errorMessage, resourceType, resourceName };
+      }
+      for (const { name, value } of request.validateOnly ? [] : changes) {
+        store.alter(resourceType, resourceName, name, value);
       }
       return { errorCode: ErrorCode.NONE, errorMessage: null, resourceType, resourceName };
     });

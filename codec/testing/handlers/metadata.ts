@@ -7,7 +7,7 @@ import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { FakeTopic } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { autoCreateTopic } from "./create_topics.ts";
-import { ALL_CLUSTER_OPERATIONS, ALL_TOPIC_OPERATIONS } from "./shared.ts";
+import { ALL_CLUSTER_OPERATIONS, ALL_TOPIC_OPERATIONS, validateTopicName } from "./shared.ts";
 
 const FIRST_TOPIC_ID_VERSION = 12;
 
@@ -43,9 +43,10 @@ export const metadataHandler: ApiHandler = defineHandler(
       if (topic) return describe(topic);
       const unknown = { name, isInternal: false, partitions: [] };
       if (name === null) return { ...unknown, errorCode: ErrorCode.UNKNOWN_TOPIC_ID, topicId };
-      const errorCode = request.allowAutoTopicCreation
-        ? autoCreateTopic(context, name)
-        : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+      const errorCode = validateTopicName(name)?.errorCode ??
+        (request.allowAutoTopicCreation
+          ? autoCreateTopic(context, name)
+          : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
       if (errorCode === ErrorCode.NONE) return describe(cluster.topic(name)!);
       return { ...unknown, errorCode, topicId: ZERO_UUID };
     });

@@ -3,6 +3,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../protocol/enums.ts";
 import type { ApiError, FakeNode, FakePartition } from "../cluster_state.ts";
+import { truncate } from "../groups/group.ts";
 import type { RequestContext } from "../handler.ts";
 
 // The `authorizedOperations` bit fields of a broker without an authorizer (KIP-430).
@@ -11,6 +12,8 @@ export const ALL_TOPIC_OPERATIONS = 3576;
 
 /** The first version of Produce and Fetch that identifies topics by ID instead of name (KIP-516). */
 export const FIRST_TOPIC_ID_VERSION = 13;
+
+const MAX_TOPIC_NAME_LENGTH = 249;
 
 /** The number of partitions that one CreateTopics or CreatePartitions request can add. */
 export const MAX_PARTITIONS_PER_REQUEST = 10_000;
@@ -67,6 +70,25 @@ export function getLeaderEndpoints(
     .map(({ nodeId, host, port, rack }) => ({ nodeId, host, port, rack }));
 }
 
+/** Returns the error for a name that no topic can have. */
+export function validateTopicName(name: string): ApiError | undefined {
+  const fail = (problem: string) => ({
+    errorCode: ErrorCode.INVALID_TOPIC_EXCEPTION,
+    errorMessage: truncate(`Topic name is invalid: ${problem}`),
+  });
+  if (name === "") return fail("the empty string is not allowed");
+  if (name === "." || name === "..") return fail(`'${name}' is not allowed`);
+  if (name.length > MAX_TOPIC_NAME_LENGTH) {
+    return fail(
+      `the length of '${name}' is longer than the max allowed length ${MAX_TOPIC_NAME_LENGTH}`,
+    );
+  }
+  if (/^[\w.-]+$/.test(name)) return undefined;
+  return fail(
+    `'${name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'`,
+  );
+}
+
 /** Returns the error for a config resource that is an unknown topic or another broker. */
 export function validateConfigResource(
   { cluster, node }: RequestContext,
@@ -81,5 +103,5 @@ export function validateConfigResource(
   const errorMessage = /^[+-]?\d+$/.test(resourceName)
     ? `Unexpected broker id, expected ${node.nodeId} or empty string, but received ${resourceName}`
     : `Broker id must be an integer, but it is: ${resourceName}`;
-  return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
+  return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: truncate(errorMessage) };
 }
