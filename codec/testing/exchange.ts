@@ -1,9 +1,25 @@
 import { encodeResponseFrame } from "../protocol/frame/frames.ts";
 import { EncodeError } from "../protocol/wire/errors.ts";
 import { FakeBrokerError } from "./fake_broker_error.ts";
-import type { ReceivedRequest, SessionHost } from "./fake_session.ts";
 import type { FakeAction } from "./faults.ts";
 import type { ApiHandler, RequestContext } from "./handler.ts";
+
+export interface ReceivedRequest {
+  readonly apiName: string;
+  readonly apiKey: number;
+  readonly apiVersion: number;
+  readonly correlationId: number;
+  readonly clientId: string | null;
+  readonly body: unknown;
+}
+
+/** The parts of a broker that its handlers use. */
+export interface ExchangeHost {
+  readonly broker:
+    & Pick<RequestContext, "node" | "cluster" | "supportedApis">
+    & { readonly throttleTimeMs: number };
+  logClose(reason: string): void;
+}
 
 /** Thrown by `next()` to interrupt a handler when the one that it replaced waits. */
 const INTERRUPTION = new Error("The previous handler is waiting. Do not catch this error.");
@@ -20,7 +36,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
   nowMs = 0;
   /** Set if the last attempt ended with `wait()`. */
   deadlineMs: number | undefined;
-  readonly #host: SessionHost;
+  readonly #host: ExchangeHost;
   readonly #body: unknown;
   /** The functions that take the place of handlers that have called `wait()`. */
   readonly #retries = new Map<ApiHandler, () => unknown>();
@@ -28,7 +44,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
   #closeAfterMs: number | undefined;
 
   constructor(
-    host: SessionHost,
+    host: ExchangeHost,
     connection: Pick<RequestContext, "clientHost" | "sasl" | "cluster">,
     handler: ApiHandler,
     request: ReceivedRequest,

@@ -18,12 +18,8 @@ import {
   StaticClusterState,
 } from "./cluster_state.ts";
 import type { FakeConfigs } from "./config_store.ts";
-import {
-  BrokerSession,
-  type FakeSession,
-  type ReceivedRequest,
-  type SessionHost,
-} from "./fake_session.ts";
+import type { ReceivedRequest } from "./exchange.ts";
+import { BrokerSession, type FakeSession, type SessionHost } from "./fake_session.ts";
 import { type Fault, FaultQueue } from "./faults.ts";
 import { FEATURES } from "./features.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";

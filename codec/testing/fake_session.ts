@@ -7,7 +7,7 @@ import {
 } from "../protocol/frame/frames.ts";
 import { findApi } from "../protocol/frame/headers.ts";
 import { DecodeError } from "../protocol/wire/errors.ts";
-import { Exchange } from "./exchange.ts";
+import { Exchange, type ExchangeHost, type ReceivedRequest } from "./exchange.ts";
 import { applyFault, type FakeAction, type Fault, type FaultQueue } from "./faults.ts";
 import type { ApiHandler, RequestContext } from "./handler.ts";
 import { replaceErrorCodes, selectClusterForError } from "./injected_error.ts";
@@ -68,22 +68,10 @@ export interface FakeSession {
   end(): void;
 }
 
-export interface ReceivedRequest {
-  readonly apiName: string;
-  readonly apiKey: number;
-  readonly apiVersion: number;
-  readonly correlationId: number;
-  readonly clientId: string | null;
-  readonly body: unknown;
-}
-
 type SupportedApi = RequestContext["supportedApis"][number];
 
 /** The parts of a broker that its sessions use. */
-export interface SessionHost {
-  readonly broker:
-    & Pick<RequestContext, "node" | "cluster" | "supportedApis">
-    & { readonly throttleTimeMs: number };
+export interface SessionHost extends ExchangeHost {
   readonly faults: FaultQueue;
   readonly sasl: FakeNodeOptions["sasl"];
   readonly maxRequestBytes: number;
@@ -91,7 +79,6 @@ export interface SessionHost {
   readonly connections: Map<FakeSession, (action: FakeAction) => void>;
   findHandler(apiKey: number): { handler: ApiHandler; versions: SupportedApi } | undefined;
   logRequest(request: ReceivedRequest, frameLength: number): void;
-  logClose(reason: string): void;
 }
 
 /** Kafka's `sasl.server.max.receive.size`, which applies until the client has authenticated. */

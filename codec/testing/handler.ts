@@ -67,6 +67,14 @@ export interface RequestContext<Req = never, Res = unknown> {
   close(reason: string, delayMs?: number): void;
 }
 
+export type SaslResult = Exclude<
+  ReturnType<RequestContext["sasl"]["evaluate"]>,
+  "pending" | undefined
+>;
+
+/** The broker's side of one SASL exchange, which is called with each of the client's tokens. */
+export type SaslServer = (token: Uint8Array) => SaslResult | Promise<SaslResult>;
+
 /** Returns the response to a request, or `null` to send none. */
 export type Handler<Req, Res> = (request: Req, context: RequestContext<Req, Res>) => Res | null;
 

@@ -1,11 +1,9 @@
 import { ApiKey } from "../protocol/catalog/constants.ts";
-import type { RequestContext } from "./handler.ts";
+import type { RequestContext, SaslResult, SaslServer } from "./handler.ts";
 import type { FakeNodeOptions } from "./node_options.ts";
 import { startScramServer } from "./scram_server.ts";
 
 type SaslState = RequestContext["sasl"];
-type SaslResult = Exclude<ReturnType<SaslState["evaluate"]>, "pending" | undefined>;
-export type SaslServer = (token: Uint8Array) => SaslResult | Promise<SaslResult>;
 
 /** How long a Kafka 4.4 broker was observed to wait before it reports a failed authentication. */
 export const FAILED_AUTHENTICATION_DELAY_MS = 300;

@@ -1,6 +1,6 @@
 import { computeScramProofs, encodeUtf8 } from "../client/sasl/scram_proofs.ts";
 import { formatBase64 } from "../protocol/wire/base64.ts";
-import type { SaslServer } from "./sasl.ts";
+import type { SaslServer } from "./handler.ts";
 
 const ITERATIONS = 4096;
 /** Captures the authorization ID, the message without its GS2 header, the user name and the nonce. */

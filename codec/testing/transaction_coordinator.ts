@@ -1,8 +1,8 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { ABORT_TYPE } from "../protocol/records/control_record.ts";
 import { encodePlainBatch } from "../protocol/records/encode_batch.ts";
-import type { FakePartition } from "./cluster_state.ts";
 import type { OffsetStore } from "./groups/offset_store.ts";
+import type { PartitionLog } from "./partition_log.ts";
 
 const COMMIT_TYPE = 1;
 /** This epoch is used only in markers. The producer then gets a new ID. */
@@ -24,8 +24,13 @@ export interface ProducerResult extends Producer {
   readonly errorCode: number;
 }
 
+interface Partition {
+  readonly log: PartitionLog;
+  readonly leaderEpoch: number;
+}
+
 /** A partition that a transaction writes to, or the ID of a group that it commits offsets for. */
-export type Participant = FakePartition | string;
+export type Participant = Partition | string;
 
 interface Transaction {
   producer: Producer;
@@ -203,7 +208,7 @@ function validateProducer(request: Producer, transaction: Transaction | undefine
 }
 
 function appendMarker(
-  { log, leaderEpoch }: FakePartition,
+  { log, leaderEpoch }: Partition,
   producer: Producer,
   isCommit: boolean,
 ): void {
