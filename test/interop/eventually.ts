@@ -1,12 +1,11 @@
-const TIMEOUT_MS = 30_000;
 const POLL_INTERVAL_MS = 20;
 
 /**
- * Retries `check` until it succeeds, and rethrows its last error after 30 seconds. This replaces
+ * Retries `check` until it succeeds, and rethrows its last error after `timeoutMs`. This replaces
  * `vi.waitFor`, which is not available on Deno.
  */
-export async function eventually<T>(check: () => T | Promise<T>): Promise<T> {
-  const deadlineMs = performance.now() + TIMEOUT_MS;
+export async function eventually<T>(check: () => T | Promise<T>, timeoutMs = 30_000): Promise<T> {
+  const deadlineMs = performance.now() + timeoutMs;
   for (;;) {
     try {
       return await check();

@@ -41,6 +41,9 @@ export function describe(name: string, body: () => unknown): void {
   }
 }
 
+/** Deno runs the tests of a file one after another. */
+describe.concurrent = describe;
+
 /** Registers a test with `Deno.test`. */
 export function it(name: string, body: () => unknown): void {
   globals.Deno.test([...suiteNames, name].join(" > "), async () => void (await body()));

@@ -21,9 +21,10 @@ export class Program {
     return new Program(DENO, [...DENO_RUN, `docs/examples/${file}`, ...args]);
   }
 
-  /** Kills the programs that a failed test left running. */
-  static async killAll(): Promise<void> {
-    await Promise.all([...Program.#running].map((program) => program.kill("SIGKILL")));
+  /** Kills the programs that a failed test left running, and returns their number. */
+  static async killAll(): Promise<number> {
+    const killed = [...Program.#running].map((program) => program.kill("SIGKILL"));
+    return (await Promise.all(killed)).length;
   }
 
   constructor(command: string, args: readonly string[], env = process.env) {
