@@ -97,7 +97,9 @@ export async function readTopic(
 ): Promise<FakeRecord[]> {
   const records: FakeRecord[] = [];
   for (const { index, log } of topic.partitions) {
-    const fetched = { records: log.read(log.startOffset) };
+    const bytes = log.read(log.startOffset, { endOffset: log.lastStableOffset });
+    const abortedTransactions = log.findAborted(log.startOffset, bytes.length);
+    const fetched = { records: bytes, abortedTransactions };
     for await (const raw of readFetchedRecords(fetched, log.startOffset, options)) {
       records.push({
         partition: index,
