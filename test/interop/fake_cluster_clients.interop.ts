@@ -10,6 +10,7 @@ import { call } from "../testing/requests.ts";
 import { eventually } from "./eventually.ts";
 import {
   type Client,
+  type Consumer,
   createKafkajs,
   downloadKafka,
   examples,
@@ -81,24 +82,38 @@ async function shareGroup(kafka: RunningCluster, client: Client): Promise<void> 
     return values;
   };
 
-  const first = client.startConsumer(target);
-  const alone = await produce("alone");
-  await waitUntilCommitted(kafka);
+  const consumers: Consumer[] = [];
+  const join = () => {
+    consumers.push(client.startConsumer(target));
+    return consumers.at(-1)!;
+  };
+  /** Members join and leave only after this, so that no record is delivered twice. */
+  const waitUntilConsumed = async () => {
+    await waitUntilCommitted(kafka);
+    await eventually(
+      () => expect(consumers.flatMap(({ lines }) => lines)).toHaveLength(producedCount),
+      TIMEOUT_MS,
+    );
+  };
 
-  const second = client.startConsumer(target);
+  const first = join();
+  const alone = await produce("alone");
+  await waitUntilConsumed();
+
+  const second = join();
   await waitForGroup("Stable", 2, 2);
   const shared = await produce("shared");
-  await waitUntilCommitted(kafka);
+  await waitUntilConsumed();
   await first.close();
   await waitForGroup("Stable", 4);
   const remaining = await produce("remaining");
-  await waitUntilCommitted(kafka);
+  await waitUntilConsumed();
   await second.close();
   await waitForGroup("Empty");
 
   const resumed = await produce("resumed");
-  const third = client.startConsumer(target);
-  await waitUntilCommitted(kafka);
+  const third = join();
+  await waitUntilConsumed();
   await Promise.all([third.close(), producer.close?.()]);
 
   expect([...first.lines, ...second.lines].sort())
@@ -111,7 +126,11 @@ async function shareGroup(kafka: RunningCluster, client: Client): Promise<void> 
 
 describe.concurrent("Against the fake cluster,", () => {
   const protocols = ["classic", "consumer"] as const;
-  const clients = [kafkajs, kcat, ...[java, platformatic, examples].flatMap((it) => protocols.map(it))];
+  const clients = [
+    kafkajs,
+    kcat,
+    ...[java, platformatic, examples].flatMap((it) => protocols.map(it)),
+  ];
   for (const client of clients) {
     it(
       `${client.name} can produce, share a ${client.protocol} group, commit and resume`,
@@ -160,7 +179,7 @@ describe.concurrent("Against the fake cluster,", () => {
       const rows = table.map((line) => line.split(/ +/)).filter((row) => row[1] === TOPIC)
         .map((row) => [...row.slice(0, 6), ...row.slice(7)].join(" ").trim());
       expect(rows.sort()).toEqual([
-        ...indexes.map((i) => `modern orders ${i} 2 2 0 /127.0.0.1 kafka-wire`),
+        ...indexes.map((i) => `modern orders ${i} 2 2 0 /127.0.0.1`),
         ...indexes.map((i) => `orders orders ${i} 2 2 0 /127.0.0.1 kafkajs`),
         ...indexes.map((i) => `stopped orders ${i} 1 2 1 - -`),
       ]);
@@ -183,7 +202,10 @@ describe.concurrent("Against the fake cluster,", () => {
       kafka.appendRecords(TOPIC, ["last"]);
 
       // The consumers of kafkajs and kcat are read_committed by default.
-      const consumer = kafkajs.startConsumer({ bootstrapServers: kafka.bootstrapServers, topic: TOPIC });
+      const consumer = kafkajs.startConsumer({
+        bootstrapServers: kafka.bootstrapServers,
+        topic: TOPIC,
+      });
       await eventually(() => expect(consumer.lines).toContain("last"), TIMEOUT_MS);
       await consumer.close();
       const read = (...args: readonly string[]) =>
@@ -198,7 +220,9 @@ describe.concurrent("Against the fake cluster,", () => {
   it("the Java producer commits one transaction and aborts another", () =>
     withCluster(async (kafka) => {
       const source = "test/interop/fake_cluster/Transactions.java";
-      expect(await startTool(source, kafka.bootstrapServers, TOPIC).finish()).toEqual(["committed"]);
+      expect(await startTool(source, kafka.bootstrapServers, TOPIC).finish()).toEqual([
+        "committed",
+      ]);
       expect(await kafka.readRecords(TOPIC)).toMatchObject([{ value: "committed" }]);
       expect(kafka.offsets.get(TOPIC, TOPIC, 0)?.offset).toBe(1n);
     }));
@@ -206,10 +230,16 @@ describe.concurrent("Against the fake cluster,", () => {
   it("transactional_loop.ts copies each record once although it is killed", () =>
     withCluster(async (kafka) => {
       kafka.createTopic({ name: "output", partitions: PARTITIONS });
-      const append = (prefix: string) =>
-        kafka.appendRecords(TOPIC, [0, 1, 2, 3].map((partition) => ({ partition, value: prefix })));
+      const append = (value: string) =>
+        kafka.appendRecords(TOPIC, [0, 1, 2, 3].map((partition) => ({ partition, value })));
       const start = () =>
-        Program.startExample("transactional_loop.ts", kafka.bootstrapServers, TOPIC, "output", "loop");
+        Program.startExample(
+          "transactional_loop.ts",
+          kafka.bootstrapServers,
+          TOPIC,
+          "output",
+          "loop",
+        );
       append("first");
       // The first instance writes its output, but never gets to commit it.
       kafka.injectFault({ kind: "silence", api: "TxnOffsetCommit" });

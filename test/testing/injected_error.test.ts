@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { Fetch } from "../../codec/protocol/messages/fetch.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { Produce } from "../../codec/protocol/messages/produce.ts";
+import { Fetch, ListGroups, Metadata, Produce } from "../../codec/protocol/catalog/mod.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import { type Api, ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { FakeCluster } from "../../codec/testing/mod.ts";
+import { GROUP_APIS } from "./groups/harness.ts";
 import { call } from "./requests.ts";
 
 const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
@@ -47,6 +47,55 @@ describe("An error fault", () => {
     expect(responses.map(({ topics }) => topics[0]?.errorCode)).toEqual([errorCode, errorCode, 0]);
     expect(responses[0]).toMatchObject({ errorCode: 0, brokers: [{ nodeId: 1 }, { nodeId: 2 }] });
   });
+
+  const groupId = "billing";
+  const member = { groupId, memberId: "m", generationId: 1 };
+  const topics = (partitions: object) => [{ name: "orders", topicId: ZERO_UUID, ...partitions }];
+  const fetched = { groupId, topics: topics({ partitionIndexes: [0] }) };
+  const protocols = [{ name: "range", metadata: new Uint8Array(0) }];
+  /** For each version of a group API: a request, and the path of its error code. */
+  const groupCases: Record<string, (version: number) => [request: object, path: string]> = {
+    ConsumerGroupDescribe: () => [{ groupIds: [groupId] }, "groups.0.errorCode"],
+    ConsumerGroupHeartbeat: () => [{ groupId, memberId: "m", memberEpoch: 1 }, "errorCode"],
+    DeleteGroups: () => [{ groupsNames: [groupId] }, "results.0.errorCode"],
+    DescribeGroups: () => [{ groups: [groupId] }, "groups.0.errorCode"],
+    Heartbeat: () => [member, "errorCode"],
+    JoinGroup: () => [
+      { groupId, memberId: "", sessionTimeoutMs: 6000, protocolType: "consumer", protocols },
+      "errorCode",
+    ],
+    LeaveGroup: (version) => [version < 3 ? member : { groupId, members: [member] }, "errorCode"],
+    ListGroups: () => [{}, "errorCode"],
+    OffsetCommit: () => [
+      { groupId, topics: topics({ partitions: [{ partitionIndex: 0, committedOffset: 1n }] }) },
+      "topics.0.partitions.0.errorCode",
+    ],
+    OffsetDelete: () => [{ groupId, topics: [] }, "errorCode"],
+    OffsetFetch: (version) =>
+      version >= 8
+        ? [{ groups: [fetched] }, "groups.0.errorCode"]
+        : [fetched, version < 2 ? "topics.0.partitions.0.errorCode" : "errorCode"],
+    SyncGroup: () => [{ ...member, assignments: [] }, "errorCode"],
+  };
+  for (const api of GROUP_APIS as readonly Api<object, object>[]) {
+    it(`puts the code where each version of ${api.name} has it, and creates no group`, () => {
+      const cluster = createCluster();
+      const broker = cluster.broker(cluster.findCoordinator(groupId)!.nodeId);
+      const removeFault = cluster.injectFault({
+        kind: "error",
+        api: api.name,
+        errorCode,
+        times: Infinity,
+      });
+      const { minVersion, maxVersion } = broker.supportedApis.find((it) => it.apiKey === api.key)!;
+      for (let version = minVersion; version <= maxVersion; version++) {
+        const [request, path] = groupCases[api.name]!(version);
+        expect(call(broker, api, request, version), `v${version}`).toHaveProperty(path, errorCode);
+      }
+      removeFault();
+      expect(call(broker, ListGroups, {}).groups).toEqual([]);
+    });
+  }
 
   it("requires an API and an error code", () => {
     const inject = (fields: object) => () =>

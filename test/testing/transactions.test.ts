@@ -110,6 +110,19 @@ function consume(broker: FakeBroker, isolationLevel = 1) {
   return { batches, lastStableOffset, abortedTransactions };
 }
 
+describe("FakeCluster.readRecords", () => {
+  it("omits the records of aborted and open transactions", async () => {
+    const cluster = new FakeCluster({ brokers: 1, topics: [{ name: "orders" }] });
+    const producer = new Producer(cluster.broker(1));
+    for (const isCommitted of [false, true]) {
+      producer.produce(0);
+      producer.end(isCommitted);
+    }
+    producer.produce(0);
+    expect(await cluster.readRecords("orders")).toMatchObject([{ offset: 2n }]);
+  });
+});
+
 describe("FakeBroker InitProducerId", () => {
   const request = { transactionalId: "tx", transactionTimeoutMs: 1000 };
   it("returns a new ID to each idempotent producer", () => {
