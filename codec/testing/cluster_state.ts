@@ -3,6 +3,7 @@ import { ConfigResourceType } from "../protocol/enums.ts";
 import { formatUuid } from "../protocol/wire/uuid.ts";
 import { ChangeNotifier } from "./change_notifier.ts";
 import { ConfigStore, type FakeConfigs } from "./config_store.ts";
+import { FaultQueue } from "./faults.ts";
 import { GroupCoordinator } from "./groups/group_coordinator.ts";
 import { OffsetStore } from "./groups/offset_store.ts";
 import { PartitionLog } from "./partition_log.ts";
@@ -103,6 +104,12 @@ export interface ClusterState {
    */
   readonly changes: ChangeNotifier;
   /**
+   * The faults that apply to whichever node receives the request.
+   *
+   * @internal
+   */
+  readonly faults: FaultQueue;
+  /**
    * The producer IDs and transactions.
    *
    * @internal
@@ -157,6 +164,7 @@ export class StaticClusterState implements ClusterState {
   readonly offsets: OffsetStore = new OffsetStore();
   readonly groups: GroupCoordinator = new GroupCoordinator();
   readonly changes: ChangeNotifier = new ChangeNotifier();
+  readonly faults: FaultQueue = new FaultQueue();
   readonly transactions: TransactionCoordinator = new TransactionCoordinator(this.offsets);
   retentionBytes: number = DEFAULT_RETENTION_BYTES;
   readonly #topics = new Map<string, FakeTopic>();

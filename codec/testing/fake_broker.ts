@@ -116,9 +116,7 @@ export class FakeBroker {
     for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
     this.#host = {
       broker: this,
-      faults: new FaultQueue(
-        "faults" in this.cluster ? this.cluster.faults as FaultQueue : undefined,
-      ),
+      faults: new FaultQueue(this.cluster.faults),
       sasl: options.sasl,
       maxRequestBytes: options.socketRequestMaxBytes ?? DEFAULT_SOCKET_REQUEST_MAX_BYTES,
       connections: new Map(),

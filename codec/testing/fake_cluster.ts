@@ -28,7 +28,7 @@ import {
   FakeController,
   type FakeControllerOptions,
 } from "./fake_controller.ts";
-import { type Fault, FaultQueue } from "./faults.ts";
+import type { Fault } from "./faults.ts";
 import { type FakeNodeOptions, pickOptions } from "./node_options.ts";
 import { appendRecords, type FakeRecord, type FakeRecordInit, readTopic } from "./topic_records.ts";
 
@@ -107,8 +107,6 @@ const MAX_DEFAULT_REPLICATION_FACTOR = 3;
  * ```
  */
 export class FakeCluster implements ClusterState {
-  /** @internal */
-  readonly faults: FaultQueue = new FaultQueue();
   readonly #state: ClusterState;
   readonly #nodeDefaults: FakeNodeOptions;
   readonly #brokers: FakeBroker[] = [];
@@ -249,8 +247,8 @@ export class FakeCluster implements ClusterState {
   }
 
   /**
-   * Makes upcoming connections or responses fail on whichever broker receives them. `times` counts
-   * across all brokers.
+   * Makes upcoming connections or responses fail on whichever node receives them. `times` counts
+   * across all nodes.
    *
    * @returns A function that removes the fault.
    * @throws {OptionsError} If the fault is invalid.
@@ -380,6 +378,11 @@ export class FakeCluster implements ClusterState {
 
   set retentionBytes(bytes: number) {
     this.#state.retentionBytes = bytes;
+  }
+
+  /** @internal */
+  get faults(): ClusterState["faults"] {
+    return this.#state.faults;
   }
 
   /** The node ID that brokers report as the controller. */

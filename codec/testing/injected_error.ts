@@ -1,6 +1,7 @@
 // Builds the response for an `error` fault. Each API reports errors at its own level: for the whole
 // request, or for each group, topic or partition in it. To get that structure without applying the
 // request, its handler runs against an empty cluster, and the error codes are then replaced.
+// A handler must therefore leave out an `errorCode` that the response's version does not have.
 
 import { type ClusterState, StaticClusterState } from "./cluster_state.ts";
 

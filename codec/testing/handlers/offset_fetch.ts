@@ -26,7 +26,7 @@ export const offsetFetchHandler: ApiHandler = defineHandler(
     const group = { groupId, memberId: null, memberEpoch: -1, topics };
     const result = fetchOffsets(context, group, requireStable);
     return {
-      errorCode: result.errorCode,
+      ...context.apiVersion >= FIRST_GROUP_ERROR_VERSION && { errorCode: result.errorCode },
       topics: result.topics.map(({ name, partitions }) => ({ name, partitions })),
     };
   },

@@ -188,6 +188,19 @@ for (
       expect(JSON.parse(await run(command, [...args, ...call])).clusterId).toBe(cluster.clusterId);
     });
 
+    it("serve responds to call, and exits on SIGTERM", async () => {
+      const serve = spawn(command, [...args, "serve", "--port", "0"]);
+      try {
+        const address = `${(await once(serve.stdout, "data"))[0]}`.trim();
+        const call = ["call", "--bootstrap-server", address, "DescribeCluster"];
+        expect(JSON.parse(await run(command, [...args, ...call])).brokers).toHaveLength(1);
+        serve.kill("SIGTERM");
+        expect(await once(serve, "close")).toEqual([0, null]);
+      } finally {
+        serve.kill("SIGKILL");
+      }
+    });
+
     it("tunnel serves the WebSocket example, and closes its connections on SIGTERM", async () => {
       const { cluster, address } = await startCluster(1);
       const origins = ["--allow-origin", "none", "--allow-origin", "HTTPS://App.example:443/"];
