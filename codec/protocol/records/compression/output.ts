@@ -18,7 +18,7 @@ let scratch: Uint8Array | undefined;
  * allocating and zeroing an upper bound for each batch. The caller must copy its result out before
  * it returns or yields.
  */
-export function borrowScratch(size = SCRATCH_SIZE): Uint8Array {
+export function borrowScratch(size: number = SCRATCH_SIZE): Uint8Array {
   return size > SCRATCH_SIZE ? new Uint8Array(size) : scratch ??= new Uint8Array(SCRATCH_SIZE);
 }
 
