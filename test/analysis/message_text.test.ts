@@ -48,6 +48,13 @@ describe("The line of a recorded frame", () => {
 });
 
 describe("The line of a frame", () => {
+  it('shows the string "null" in a field whose default is null', () => {
+    const options = { apiKey: 12, apiName: "Heartbeat", version: 4 };
+    expect(describeEvent(request({ groupInstanceId: "null" }, options))).toBe(
+      "groupInstanceId=null",
+    );
+  });
+
   it("starts with the errors of a huge response, and stays short", () => {
     const responses = Array.from({ length: 200 }, (_, topic) => ({
       name: `t${topic}`,

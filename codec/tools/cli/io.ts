@@ -7,8 +7,8 @@ import type { ByteSource } from "../../protocol/records/byte_source.ts";
 export interface CliIo {
   /** Opens a file for reading. The name `-` means standard input. */
   open(name: string): Promise<InputFile>;
-  /** Writes to standard output, and resolves once the text has been accepted. */
-  writeOutput(text: string): Promise<void>;
+  /** Writes whole lines of UTF-8 to standard output, and resolves once they have been accepted. */
+  writeOutput(bytes: Uint8Array): Promise<void>;
   /** Writes to standard error. */
   writeError(text: string): void;
   /** Whether standard output and standard error are terminals. */

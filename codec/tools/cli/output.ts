@@ -2,7 +2,11 @@ import { escapeControls, formatCount } from "../../analysis/text/strings.ts";
 import { BrokenPipeError, CliError } from "./errors.ts";
 import type { CliIo } from "./io.ts";
 
-const BUFFER_CHARACTERS = 65_536;
+const FLUSH_BYTES = 65_536;
+/** A UTF-16 code unit takes at most three bytes in UTF-8. */
+const MAX_BYTES_PER_CHARACTER = 3;
+const LINE_FEED = 0x0a;
+const UTF8 = new TextEncoder();
 const BROKEN_PIPE_CODES = ["EPIPE", "ERR_STREAM_DESTROYED", "ERR_STREAM_WRITE_AFTER_END"];
 
 const PROGRESS_DELAY_MS = 1_000;
@@ -26,7 +30,8 @@ export function getTextOptions(
  */
 export class Output {
   readonly #io: CliIo;
-  #buffer = "";
+  #buffer = new Uint8Array(0);
+  #length = 0;
   #nextProgressMs: number;
   #isProgressVisible = false;
 
@@ -37,8 +42,17 @@ export class Output {
 
   /** Buffers a line for standard output. Returns `true` if the caller should now flush. */
   append(line: string): boolean {
-    this.#buffer += `${line}\n`;
-    return this.#buffer.length >= BUFFER_CHARACTERS;
+    const capacity = this.#length + MAX_BYTES_PER_CHARACTER * line.length + 1;
+    if (capacity > this.#buffer.length) {
+      const buffered = this.#buffer.subarray(0, this.#length);
+      this.#buffer = new Uint8Array(capacity + Math.max(this.#length, 2 * FLUSH_BYTES));
+      this.#buffer.set(buffered);
+    }
+    // Encoding each line is up to five times as fast as joining them first, because one character
+    // outside Latin-1 would put the whole text on the encoder's slow path.
+    this.#length += UTF8.encodeInto(line, this.#buffer.subarray(this.#length)).written;
+    this.#buffer[this.#length++] = LINE_FEED;
+    return this.#length >= FLUSH_BYTES;
   }
 
   /** Writes lines to standard output, after any that are buffered. */
@@ -54,12 +68,14 @@ export class Output {
    * @throws {CliError} If the write fails for another reason.
    */
   async flush(): Promise<void> {
-    const text = this.#buffer;
-    if (text === "") return;
-    this.#buffer = "";
+    if (this.#length === 0) return;
+    const bytes = this.#buffer.subarray(0, this.#length);
+    // The stream may keep these bytes, so the buffer is not reused.
+    this.#buffer = new Uint8Array(0);
+    this.#length = 0;
     if (this.#io.isTerminal.output) this.clearProgress();
     try {
-      await this.#io.writeOutput(text);
+      await this.#io.writeOutput(bytes);
     } catch (error) {
       const { code = "", message } = error as Error & { code?: string };
       if (BROKEN_PIPE_CODES.includes(code)) throw new BrokenPipeError();

@@ -27,9 +27,9 @@ export function createProcessIo(): CliIo {
         ...(stats.isFile() && { readFrom }),
       };
     },
-    writeOutput: (text) =>
+    writeOutput: (bytes) =>
       new Promise((resolve, reject) => {
-        stdout.write(text, (error) => error ? reject(error) : resolve());
+        stdout.write(bytes, (error) => error ? reject(error) : resolve());
       }),
     writeError: (text) => void stderr.write(text),
     isTerminal: { output: stdout.isTTY === true, error: stderr.isTTY === true },

@@ -88,7 +88,7 @@ describe("kafka-wire decode with a live pipe", () => {
     }
     await runCli(["decode", "-", ...options], { "-": { source: source() } }, {
       onInterrupt: (listener) => interrupt = listener,
-      writeOutput: (text) => Promise.resolve(void (printed += text)),
+      writeOutput: (bytes) => Promise.resolve(void (printed += new TextDecoder().decode(bytes))),
     });
     return { beforeInterrupt, printed };
   }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { Output } from "../../../codec/tools/cli/output.ts";
 import { readExample, runCli, systemError } from "./run_cli.ts";
 
 const NDJSON = ["decode", "--ndjson", "a"];
@@ -8,7 +9,7 @@ describe("CLI standard output", () => {
   it("is written in whole lines, at least 64 KiB at a time", async () => {
     const { writes } = await runCli(NDJSON, { a: await readExample() });
     expect(writes.length).toBeGreaterThan(1);
-    expect(writes.slice(0, -1).filter((text) => text.length < 65_536)).toEqual([]);
+    expect(writes.slice(0, -1).filter((text) => new Blob([text]).size < 65_536)).toEqual([]);
     expect(writes.filter((text) => !text.endsWith("\n"))).toEqual([]);
   });
 
@@ -21,6 +22,21 @@ describe("CLI standard output", () => {
     };
     await runCli(NDJSON, { a: await readExample() }, { writeOutput });
     expect(steps.join(" ")).toMatch(/^start end( start end)+$/);
+  });
+
+  it("keeps lines of any length and script intact, also after they were written", async () => {
+    const writes: Uint8Array[] = [];
+    const output = new Output({
+      open: () => Promise.reject(systemError("ENOENT")),
+      writeOutput: (bytes) => Promise.resolve(void writes.push(bytes)),
+      writeError() {},
+      isTerminal: { output: false, error: false },
+      nowMs: () => 0,
+    });
+    const lines = ["", "größe", "→".repeat(200_000), "😀", "a".repeat(70_000), "last"];
+    await output.print(lines);
+    const text = writes.map((bytes) => new TextDecoder().decode(bytes)).join("");
+    expect(text === `${lines.join("\n")}\n`).toBe(true);
   });
 
   it("is flushed before the next read from a pipe, but not from a file", async () => {
@@ -104,7 +120,7 @@ describe("CLI progress line", () => {
       isTerminal: { output: true, error: true },
       nowMs: () => ms += 2_000,
       writeError: (text) => void screen.push(text),
-      writeOutput: (text) => Promise.resolve(void screen.push(text)),
+      writeOutput: (bytes) => Promise.resolve(void screen.push(new TextDecoder().decode(bytes))),
     });
     const successors = screen.flatMap((text, i) => text.includes(" MB, ") ? [screen[i + 1]] : []);
     expect(successors.length).toBeGreaterThan(0);

@@ -32,7 +32,7 @@ export async function runCli(
         file instanceof Uint8Array ? { source: file, size: file.length } : file,
       );
     },
-    writeOutput: (text) => Promise.resolve(void writes.push(text)),
+    writeOutput: (bytes) => Promise.resolve(void writes.push(new TextDecoder().decode(bytes))),
     writeError: (text) => void (err += text),
     isTerminal: { output: false, error: false },
     nowMs: () => 0,

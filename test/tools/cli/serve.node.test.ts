@@ -14,7 +14,7 @@ const host = "127.0.0.1";
 async function serve(...args: readonly string[]) {
   const printed = { out: "", err: "" };
   const result = runCli(["serve", "--port", "0", ...args], {}, {
-    writeOutput: (text) => Promise.resolve(void (printed.out += text)),
+    writeOutput: (bytes) => Promise.resolve(void (printed.out += new TextDecoder().decode(bytes))),
     writeError: (text) => void (printed.err += text),
   });
   const stop = async (signal: NodeJS.Signals = "SIGTERM") => {
