@@ -77,6 +77,7 @@ describe("startCluster", () => {
 
   it("rejects an unknown option", async () => {
     await expect(startCluster({ broker: 3 } as never)).rejects.toThrow('Did you mean "brokers"?');
+    await expect(startCluster({ brokers: [{ port: -1 }] })).rejects.toThrow("expected an integer");
   });
 });
 
@@ -135,6 +136,15 @@ describe("A running cluster", () => {
     const { brokers } = await (await connect(kafka.broker(1))).call(Metadata, { topics: [] });
     expect(brokers[1]?.port).toBe(added.port);
     expect(await probe(added)).toBe("open");
+  });
+
+  it("keeps an added broker down if it is stopped before it has a port", async () => {
+    const kafka = await start();
+    const added = kafka.addBroker();
+    kafka.stop(2);
+    await eventually(() => expect(added.port).not.toBe(0));
+    expect(kafka.isUp(2)).toBe(false);
+    expect(await probe(added)).toBe("ECONNREFUSED");
   });
 
   it("reports that the port of a restarted broker has been taken", async () => {

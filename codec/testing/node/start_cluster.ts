@@ -17,7 +17,7 @@ import {
   toNodeList,
 } from "../fake_cluster.ts";
 import type { FakeSession } from "../fake_session.ts";
-import type { FakeNodeOptions } from "../node_options.ts";
+import { type FakeNodeOptions, NODE_CHECKS } from "../node_options.ts";
 import type { FakeRecord } from "../topic_records.ts";
 import { serveSocket, type TrafficObserver } from "./serve_socket.ts";
 import { type Address, TcpListeners } from "./tcp_listeners.ts";
@@ -39,7 +39,8 @@ export interface StartClusterOptions extends FakeClusterOptions {
 
 /**
  * A `FakeCluster` whose nodes listen on TCP ports. A stopped node refuses connections, and a frozen
- * one accepts them but never responds.
+ * one accepts them but never responds. A broker from `addBroker()` gets its free port asynchronously,
+ * so its `port` is 0 at first.
  */
 export interface RunningCluster extends FakeCluster, AsyncDisposal {
   /** Ends all connections and releases the ports. The cluster's records can still be read. */
@@ -85,7 +86,11 @@ export async function startObservedCluster(
   const listen = async (nodes: FakeClusterOptions["brokers"] = 1, firstPort = 0) => {
     const listening: FakeNodeOptions[] = [];
     for (const [i, node] of toNodeList(nodes).entries()) {
-      const address = await listeners.open({ host, port: firstPort && firstPort + i, ...node });
+      validateOptions(node, NODE_CHECKS);
+      const address = await listeners.open({
+        host: node.host ?? host,
+        port: node.port ?? (firstPort === 0 ? 0 : firstPort + i),
+      });
       listening.push({ ...advertise(address, advertisedHost), ...node, ...address });
     }
     return listening;
@@ -187,7 +192,14 @@ class TcpCluster extends FakeCluster {
   async #listen(server: FakeBroker): Promise<void> {
     const { listeners, advertisedHost } = this.#network;
     const address = await listeners.open(server).finally(() => this.#openings.delete(server));
-    if (server.port === 0) super.start(server.node.nodeId, advertise(address, advertisedHost));
+    if (server.port === 0) {
+      // The node registers again with the port that it got, which must not bring it back up.
+      const { nodeId } = server.node;
+      const wasUp = this.isUp(nodeId);
+      super.start(nodeId, advertise(address, advertisedHost));
+      if (this.#stoppedIds.has(nodeId)) super.stop(nodeId);
+      else if (!wasUp) super.freeze(nodeId);
+    }
     this.#updateListeners(); // The node may have stopped or moved in the meantime.
   }
 }

@@ -47,7 +47,7 @@ When the cluster is ready, its bootstrap servers are printed as the first line o
       name: "user",
       value: "NAME:PASSWORD",
       isRepeatable: true,
-      description: "Require SASL authentication, and accept this user. Repeatable.",
+      description: "Require SASL (PLAIN or SCRAM), and accept this user. Repeatable.",
     },
     {
       name: "pod",
