@@ -56,13 +56,22 @@ async function emitJavaScript(entries: Entries, outdir: string): Promise<void> {
 /** Emits the declarations that the entry points refer to, directly or indirectly. */
 function emitDeclarations(entries: Entries, outdir: string): void {
   const sources = new Set(Object.values(entries).map((file) => posix.normalize(file)));
+  const program = ts.createProgram([...sources], {
+    target: ts.ScriptTarget.ES2022,
+    module: ts.ModuleKind.NodeNext,
+    declaration: true,
+    emitDeclarationOnly: true,
+    noCheck: true, // `npm run check` checks the types.
+  });
   for (const source of sources) {
-    const { outputText } = ts.transpileDeclaration(readFileSync(source, "utf8"), {});
-    for (const { fileName } of ts.preProcessFile(outputText).importedFiles) {
-      if (fileName.startsWith(".")) sources.add(posix.join(posix.dirname(source), fileName));
-    }
-    const text = outputText.replace(/((?:from |import ?\(?)"\.[^"]+)\.ts"/g, '$1.js"');
-    write(`${outdir}/types/${source.replace(/\.ts$/, ".d.ts")}`, text);
+    const { diagnostics } = program.emit(program.getSourceFile(source), (_, text) => {
+      for (const { fileName } of ts.preProcessFile(text).importedFiles) {
+        if (fileName.startsWith(".")) sources.add(posix.join(posix.dirname(source), fileName));
+      }
+      const path = `${outdir}/types/${source.replace(/\.ts$/, ".d.ts")}`;
+      write(path, text.replace(/((?:from |import ?\(?)"\.[^"]+)\.ts"/g, '$1.js"'));
+    });
+    if (diagnostics.length > 0) throw new Error(`Cannot emit the declarations of ${source}.`);
   }
   for (const [name, source] of Object.entries(entries)) {
     const target = posix.relative(posix.dirname(`esm/${name}`), `types/${source}`);

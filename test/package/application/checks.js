@@ -1,0 +1,44 @@
+// The checks that every runtime runs against the installed package. They use only web APIs.
+
+import { callWithRetries } from "kafka-wire/client";
+import { formatJson } from "kafka-wire/json";
+import { Fetch, findMessage, findShape, Produce } from "kafka-wire/messages";
+
+/** Returns the number of golden vectors that round-trip to Kafka's bytes and JSON. */
+export function checkVectors(vectors) {
+  return vectors.filter(({ message, version, hex, json }) => {
+    const codec = findMessage(message);
+    const body = Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16));
+    const decoded = codec.decode(body, version);
+    const encoded = codec.encode(decoded, version);
+    return encoded.length === body.length && encoded.every((byte, i) => byte === body[i]) &&
+      formatJson(findShape(message), decoded, version) === json;
+  }).length;
+}
+
+/**
+ * Produces a large record with each codec to the topic `orders`, and closes the client. Returns
+ * the codecs whose record it has fetched unchanged.
+ *
+ * @param records The entry point that has the record functions.
+ */
+export async function checkBroker(client, { encodeBatch, readFetchedRecords }) {
+  const options = { route: { leader: "orders", partition: 0 } };
+  const createValue = (codec) => `${codec} `.repeat(20_000);
+  for (const codec of ["none", "gzip", "snappy", "lz4"]) {
+    const [key, value] = [codec, createValue(codec)].map((text) => new TextEncoder().encode(text));
+    const records = await encodeBatch({ codec, records: [{ timestamp: 0n, key, value }] });
+    const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
+    await callWithRetries(client, Produce, { acks: -1, timeoutMs: 10_000, topicData }, options);
+  }
+  const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 << 20 }];
+  const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "orders", partitions }] };
+  const { responses } = await callWithRetries(client, Fetch, request, options);
+  await client.close();
+  const codecs = [];
+  for await (const { key, value } of readFetchedRecords(responses[0].partitions[0], 0n)) {
+    const [codec, text] = [key, value].map((bytes) => new TextDecoder().decode(bytes));
+    if (text === createValue(codec)) codecs.push(codec);
+  }
+  return codecs;
+}

@@ -1,0 +1,29 @@
+// Jest without configuration. It runs tests in a sandbox with its own globals, and has no ES modules.
+
+const { DecodeError } = require("kafka-wire");
+const { decodeMetadataResponse, Metadata } = require("kafka-wire/messages/metadata");
+const { connectCluster, encodeBatch, openBatch, readBatches } = require("kafka-wire/node");
+const { startCluster } = require("kafka-wire/testing/node");
+
+test("entry points share their error classes", () => {
+  expect(() => decodeMetadataResponse(Buffer.alloc(3), 12)).toThrow(DecodeError);
+});
+
+test("a gzip batch round-trips", async () => {
+  const records = [{ timestamp: 0n, value: Buffer.from("paid") }];
+  const [batch] = readBatches(await encodeBatch({ codec: "gzip", records }));
+  const [record] = await openBatch(batch);
+  expect(Buffer.from(record.value).toString()).toBe("paid");
+});
+
+test("a client calls the fake cluster", async () => {
+  const kafka = await startCluster({ topics: [{ name: "orders" }] });
+  try {
+    const client = await connectCluster({ bootstrapServers: kafka.bootstrapServers });
+    const { topics } = await client.call(Metadata, { topics: null });
+    await client.close();
+    expect(topics.map(({ name }) => name)).toContain("orders");
+  } finally {
+    await kafka.close();
+  }
+});

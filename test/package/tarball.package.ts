@@ -1,0 +1,108 @@
+// Checks what the package contains, and that Node, TypeScript and Jest resolve it.
+
+import { buildSync } from "esbuild";
+import { cpSync, existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
+import { afterAll, describe, expect, it } from "vitest";
+import { TARBALL } from "./pack.ts";
+import { Project, TOOLCHAINS } from "./project.ts";
+
+const project = await Project.create();
+afterAll(() => project.remove());
+
+const installed = `${project.folder}/node_modules/kafka-wire`;
+const read = (file: string) => readFileSync(join(installed, file), "utf8");
+const subpaths = Object.keys(JSON.parse(readFileSync("deno.json", "utf8")).exports);
+
+describe("the packed package", () => {
+  it("has the licence notices of the code that its tools bundle", () => {
+    expect(read("dist/kafka-wire.js")).toContain("MIT License");
+    expect(read("dist/inspector/index.html")).toContain("MIT License");
+  });
+
+  it("has the files that its README links to", () => {
+    const targets = [...read("README.md").matchAll(/\]\((?!https?:|#)([^)#]+)/g)];
+    expect(targets.length).toBeGreaterThan(10);
+    const paths = targets.map(([, path]) => path!);
+    expect(paths.filter((path) => !existsSync(join(installed, path)))).toEqual([]);
+  });
+
+  it("installs the CLI", async () => {
+    const capture = resolve("codec/tools/cli/example.pcap");
+    const output = await project.run("npx", "--no", "kafka-wire", "decode", capture);
+    expect(output).toContain("BrokerRegistration");
+  });
+
+  it("exports the same names as ES modules and as CommonJS, from every entry point", async () => {
+    const names = JSON.stringify(subpaths.map((subpath) => `kafka-wire${subpath.slice(1)}`));
+    const print = (load: string) =>
+      `(async () => { for (const name of ${names})
+        console.log(name, ...Object.keys(await ${load}(name)).sort()); })()`;
+    const esm = await project.run("node", "-e", print("import"));
+    expect(esm).toContain("kafka-wire/messages/metadata Metadata ");
+    const withoutEsm = "--no-experimental-require-module";
+    expect(await project.run("node", withoutEsm, "-e", print("require"))).toBe(esm);
+  });
+
+  it("has one copy of its classes when Node both requires and imports it", async () => {
+    const code = `import("kafka-wire").then(({ DecodeError }) =>
+      console.log(DecodeError === require("kafka-wire").DecodeError))`;
+    expect(await project.run("node", "-e", code)).toBe("true\n");
+  });
+
+  it("works in Jest without configuration", async () => {
+    const output = await project.run(`${TOOLCHAINS}/.bin/jest`, "--rootDir=jest");
+    expect(output).toMatch(/Tests: +3 passed, 3 total/);
+  });
+
+  it("stays small in a bundle with one decoder", () => {
+    const contents = 'export { decodeMetadataResponse } from "kafka-wire";';
+    const { outputFiles, warnings } = buildSync({
+      stdin: { contents, resolveDir: project.folder },
+      bundle: true,
+      minify: true,
+      format: "esm",
+      write: false,
+    });
+    expect(warnings).toEqual([]);
+    expect(gzipSync(outputFiles[0]!.contents).length).toBeLessThan(4_000);
+  });
+
+  it("satisfies publint", async () => {
+    const output = await project.run(`${TOOLCHAINS}/.bin/publint`, "--strict", resolve(TARBALL));
+    expect(output).toContain("All good!");
+  });
+
+  it("satisfies attw", async () => {
+    // It does not expand wildcards, and every entry point is built in the same way.
+    const entries = ["--entrypoints", ".", "node", "testing/node", "messages/metadata"];
+    const output = await project.run(`${TOOLCHAINS}/.bin/attw`, resolve(TARBALL), ...entries);
+    expect(output).toContain("No problems found");
+  });
+});
+
+describe("an application in TypeScript", () => {
+  const tsc6 = resolve("node_modules/.bin/tsc");
+  const tsc5 = `${TOOLCHAINS}/.bin/tsc`;
+  const DOM = "--target es2022 --lib es2022,dom";
+  const NODE = `--types node --typeRoots ${resolve("node_modules/@types")}`;
+  const SETTINGS: [name: string, tsc: string, extension: string, options: string][] = [
+    ["for a bundler", tsc6, "ts", `${DOM} --module esnext --moduleResolution bundler`],
+    ["as an ES module with Node's types", tsc6, "ts", `--lib esnext --module nodenext ${NODE}`],
+    ["as CommonJS with node16 resolution", tsc5, "cts", `${DOM} --module node16`],
+    ["as CommonJS with node10 resolution", tsc5, "cts", `${DOM} --module commonjs`],
+  ];
+  cpSync(`${project.folder}/typed.ts`, `${project.folder}/typed.cts`);
+
+  for (const [name, tsc, extension, options] of SETTINGS) {
+    it(`compiles and runs ${name}`, async () => {
+      await project.run(tsc, "--strict", ...options.split(" "), `typed.${extension}`);
+      expect(await project.run("node", `typed.${extension.replace("ts", "js")}`)).toBe("done\n");
+    });
+  }
+
+  it("type-checks on Deno", async () => {
+    expect(await project.run("deno", "check", "--quiet", "typed.ts")).toBe("");
+  });
+});
