@@ -65,10 +65,12 @@ export async function openPage(
   });
   const url = `http://127.0.0.1:${await listen(server)}/${page}`;
   const program = BROWSERS[browser](mkdtempSync(join(folder, "profile-")), url);
+  const timer = setTimeout(() => program.kill("SIGKILL"), 200_000);
   try {
     const exit = program.finish().then(() => '{ "error": "The browser has exited" }');
     return JSON.parse(await Promise.race([result, exit]));
   } finally {
+    clearTimeout(timer);
     await program.kill("SIGKILL");
     server.close();
   }

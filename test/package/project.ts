@@ -1,8 +1,7 @@
 import { execFile } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import process from "node:process";
 import { TARBALL } from "./pack.ts";
 
 /** The packages that `npm ci --prefix test/package/toolchains` installs. */
@@ -10,7 +9,7 @@ export const TOOLCHAINS: string = resolve("test/package/toolchains/node_modules"
 
 /** A new project outside the repository, with the packed package and the files in `application`. */
 export class Project {
-  readonly folder: string = mkdtempSync(join(tmpdir(), "kafka-wire-project-"));
+  readonly folder: string = mkdtempSync(join(tmpdir(), "project-"));
 
   static async create(): Promise<Project> {
     const project = new Project();
@@ -26,17 +25,12 @@ export class Project {
 
   /** Returns the output of a program. Rejects with that output if the program fails or hangs. */
   run(command: string, ...args: readonly string[]): Promise<string> {
-    const { NODE_OPTIONS: _, ...env } = process.env;
-    const options = { cwd: this.folder, env, timeout: 200_000, maxBuffer: 1 << 24 };
+    const options = { cwd: this.folder, timeout: 200_000, maxBuffer: 1 << 24 };
     return new Promise((resolve, reject) => {
       execFile(command, args, options, (error, stdout, stderr) => {
         if (error) reject(new Error(`${error.message}\n${stdout}`));
         else resolve(stdout + stderr);
       });
     });
-  }
-
-  remove(): void {
-    rmSync(this.folder, { recursive: true, force: true });
   }
 }

@@ -4,12 +4,11 @@ import { build as esbuild } from "esbuild";
 import { createRequire } from "node:module";
 import process from "node:process";
 import { build as vite } from "vite";
-import { afterAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { startCluster } from "../../codec/testing/node/mod.ts";
 import { goldenBodies } from "../support/golden.ts";
 import { toHex } from "../support/hex.ts";
 import { normalizeJson } from "../support/json_text.ts";
-import { Program } from "../support/program.ts";
 import { createPage, openPage } from "./browser.ts";
 import { Project, TOOLCHAINS } from "./project.ts";
 
@@ -18,10 +17,6 @@ const EXPECTED = { vectors: 9_724, codecs: ["none", "gzip", "snappy", "lz4"] };
 const require = createRequire(`${TOOLCHAINS}/`);
 const project = await Project.create();
 const { folder } = project;
-afterAll(async () => {
-  await Program.killAll();
-  project.remove();
-});
 
 const files = ["kafka-4.4", "kafka-3.9", "kafka-2024-10", "pod"];
 const vectors = (await Promise.all(files.map(goldenBodies))).flat()

@@ -4,12 +4,11 @@ import { buildSync } from "esbuild";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
-import { afterAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { TARBALL } from "./pack.ts";
 import { Project, TOOLCHAINS } from "./project.ts";
 
 const project = await Project.create();
-afterAll(() => project.remove());
 
 const installed = `${project.folder}/node_modules/kafka-wire`;
 const read = (file: string) => readFileSync(join(installed, file), "utf8");
