@@ -72,6 +72,6 @@ export async function openPage(
   } finally {
     clearTimeout(timer);
     await program.kill("SIGKILL");
-    server.close();
+    server.close().closeAllConnections();
   }
 }
