@@ -24,7 +24,7 @@ export class SegmentScanner {
     this.#window = window;
     this.#maxBytes = maxBytes;
     this.#crc32c = crc32c;
-    this.#finder = new BatchFinder(maxBytes);
+    this.#finder = new BatchFinder(maxBytes, crc32c);
   }
 
   /** Returns the next batch or invalid region, or `undefined` at the end of the log. */

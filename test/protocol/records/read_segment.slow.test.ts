@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
+import { crc32c } from "../../../codec/protocol/records/crc32.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
 import {
@@ -12,6 +13,20 @@ import {
   third,
   warningsIn,
 } from "./segment_helpers.ts";
+
+const SCAN_LIMIT = 2 ** 28;
+
+/** Reads a log and counts the bytes that it checksums. */
+async function readAndCount(log: Uint8Array) {
+  let checksummed = 0;
+  const events = await readEvents(log, {
+    crc32c(bytes) {
+      checksummed += bytes.length;
+      return crc32c(bytes);
+    },
+  });
+  return { events, checksummed };
+}
 
 describe("readSegment()", () => {
   it("scans many false headers in linear time", async () => {
@@ -31,9 +46,8 @@ describe("readSegment()", () => {
       log.set(empty(BigInt(2 * i)), i * 122);
       log.set(forged(size - i * 122 - 61 - 12 - 5, BigInt(2 * i + 1)), i * 122 + 61);
     }
-    const start = performance.now();
-    const events = await readEvents(log);
-    expect(performance.now() - start).toBeLessThan(10_000);
+    const { events, checksummed } = await readAndCount(log);
+    expect(checksummed).toBeLessThan(SCAN_LIMIT + 2 * size); // Without a limit, it is 4 GB.
     expect(warningsIn(events).map(({ code }) => code)).toContain("scan-limit");
   });
 
@@ -42,16 +56,18 @@ describe("readSegment()", () => {
     const log = new Uint8Array(size + 1_000);
     const view = new DataView(log.buffer);
     log[0] = 255; // Not a batch.
+    log[16] = 2; // The search then ignores legacy headers, whose checksum is not counted.
     for (let i = 1; i < 700; i++) {
       const at = i;
       if (i % 70 !== 1) continue;
       view.setInt32(at + 8, size);
       log[at + 16] = 2;
     }
-    const start = performance.now();
-    const [warning] = warningsIn(await readEvents(log));
+    const { events, checksummed } = await readAndCount(log);
+    const [warning] = warningsIn(events);
     expect(warning).toMatchObject({ code: "scan-limit", fileOffset: 0, bytes: log.length });
-    expect(performance.now() - start).toBeLessThan(20_000);
+    expect(checksummed).toBeGreaterThan(SCAN_LIMIT);
+    expect(checksummed).toBeLessThan(SCAN_LIMIT + size);
   });
 
   it("yields the same events in chunks of 0 to 200 bytes", async () => {

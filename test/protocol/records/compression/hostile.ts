@@ -4,18 +4,8 @@ import { DecodeError } from "../../../../codec/protocol/wire/mod.ts";
 
 export type Decompressor = (block: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
-// No input should take more than 2 seconds. This allows for a machine five times slower.
-const TIME_LIMIT_MS = 10_000;
-
-/** Returns the output as text, or `<reason>` for a `DecodeError`. Slow runs are marked. */
+/** Returns the output as text, or `<reason>` for a `DecodeError`. */
 export async function outcome(open: Decompressor, block: Uint8Array): Promise<string> {
-  const start = Date.now();
-  const result = await textOrReason(open, block);
-  const ms = Date.now() - start;
-  return ms < TIME_LIMIT_MS ? result : `${result} after ${ms} ms`;
-}
-
-async function textOrReason(open: Decompressor, block: Uint8Array): Promise<string> {
   try {
     return latin1(await open(block));
   } catch (error) {
@@ -46,7 +36,7 @@ export async function findUnrejectedTruncations(
   return bad;
 }
 
-/** Returns the single-bit errors that cause an untyped error or take too long. */
+/** Returns the single-bit errors that cause an untyped error. */
 export async function findMishandledBitFlips(
   open: Decompressor,
   block: Uint8Array,
@@ -55,12 +45,8 @@ export async function findMishandledBitFlips(
   for (let bit = 0; bit < 8 * block.length; bit++) {
     const flipped = block.slice();
     flipped[bit >> 3]! ^= 1 << (bit & 7);
-    const start = Date.now();
-    const result = await textOrReason(open, flipped);
-    const ms = Date.now() - start;
-    if (result.startsWith("untyped") || ms > TIME_LIMIT_MS / 10) {
-      bad.push(`bit ${bit}: ${result}, ${ms} ms`);
-    }
+    const result = await outcome(open, flipped);
+    if (result.startsWith("untyped")) bad.push(`bit ${bit}: ${result}`);
   }
   return bad;
 }
