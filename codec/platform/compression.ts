@@ -14,8 +14,8 @@ import { DecodeError } from "../protocol/wire/errors.ts";
 const MAX_SYNC_INPUT = 65_536;
 /** The default limit of libzstd, and therefore of Kafka. Level 22 needs all of it. */
 const MAX_ZSTD_WINDOW = 134_217_728;
-/** A chunk size that is only an estimate is at least this large, in case it is far too low. */
-const MIN_ESTIMATE = 16_384;
+/** The smallest output chunk when the decompressed size is unknown. It is zlib's default. */
+const MIN_CHUNK_SIZE = 16_384;
 
 type SyncCodec = (bytes: Uint8Array, options: zlib.ZlibOptions) => Uint8Array;
 type AsyncCodec = (
@@ -73,7 +73,7 @@ function gunzip(block: Uint8Array, maxBytes: number): Uint8Array {
   const out = new OutputBuffer("gzip block", maxBytes);
   // The trailer has the size of the last member only, which may be small.
   const size = estimateGzipSize(block);
-  const chunkSize = size >= block.length ? size : Math.max(block.length, MIN_ESTIMATE);
+  const chunkSize = size >= block.length ? size : Math.max(block.length, MIN_CHUNK_SIZE);
   try {
     decompressInto(out, zlib.gunzipSync, block, chunkSize, 0);
     return out.finish();
@@ -86,7 +86,7 @@ function gunzip(block: Uint8Array, maxBytes: number): Uint8Array {
 }
 
 function readZstdFrame({ bytes, offset, contentSize }: ZstdFrame, out: OutputBuffer): void {
-  const chunkSize = contentSize ?? Math.max(4 * bytes.length, MIN_ESTIMATE);
+  const chunkSize = contentSize ?? Math.max(4 * bytes.length, MIN_CHUNK_SIZE);
   decompressInto(out, zstdDecompressSync!, bytes, chunkSize, offset);
 }
 

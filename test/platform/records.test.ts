@@ -63,6 +63,13 @@ describe("the platform's record functions", () => {
 });
 
 describe("the crc32c option", () => {
+  it("must return a number, not a promise", () => {
+    const options = { crc32c: () => Promise.resolve(1) } as never;
+    const bytes = portable.encodePlainBatch({ records });
+    expect(() => portable.encodePlainBatch({ records }, options)).toThrow("must return a number");
+    expect(() => [...portable.readBatches(bytes, options)]).toThrow("must return a number");
+  });
+
   it("is called once for each batch, and may return a signed integer", async () => {
     let calls = 0;
     const options = { crc32c: (bytes: Uint8Array) => (calls++, crc32c(bytes) | 0) };

@@ -6,7 +6,8 @@ export type Codec = "gzip" | "snappy" | "lz4" | "zstd";
 
 /**
  * Decompresses the payload of a batch. It must not return more than `request.maxBytes` bytes, and
- * should stop as soon as it reaches that limit.
+ * should stop as soon as it reaches that limit. Records are views of the result, so it must not
+ * reuse that memory.
  *
  * `request.framing` is `"xerial"` or `"raw"` for snappy, and `"frame"` for the other codecs.
  * Errors other than a `DecodeError` are reported as `corrupt`, without their message.
@@ -20,10 +21,13 @@ export type Decompress = (
   },
 ) => Uint8Array | Promise<Uint8Array>;
 
-/** Compresses the serialized records of a batch. */
+/**
+ * Compresses the serialized records of a batch. Calls can overlap, so it must not reuse the memory
+ * of its result.
+ */
 export type Compress = (bytes: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
-/** Returns the CRC-32C (Castagnoli) of `bytes` as a 32-bit integer. */
+/** Returns the CRC-32C (Castagnoli) of `bytes` as a 32-bit integer. It must be synchronous. */
 export type Crc32c = (bytes: Uint8Array) => number;
 
 /**

@@ -7,7 +7,7 @@ import { compressSnappy } from "./compression/snappy.ts";
 import { V2_HEADER_SIZE } from "./layout.ts";
 import { checkEncodeOptions, type EncodeBatchOptions } from "./options.ts";
 import { fieldError, finishBatch, writeBatch } from "./write_batch.ts";
-import { writeMessageSet, writeWrapper } from "./write_legacy.ts";
+import { finishWrapper, writeEmptyWrapper, writeMessageSet } from "./write_legacy.ts";
 
 const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
   gzip: compressGzip,
@@ -20,7 +20,7 @@ const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
  *
  * @throws {EncodeError} If a value is invalid for the magic, or the codec has no compressor.
  * @throws {OptionsError} If an option is unknown or invalid.
- * @throws {TypeError} If a compressor does not return a `Uint8Array`.
+ * @throws {TypeError} If a compressor does not return a `Uint8Array`, or `crc32c` a number.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -49,16 +49,20 @@ export async function writeAndCompress(
     const problem = `no compressor for "${codec}". Pass one in the \`compressors\` option.`;
     throw new EncodeError("Batch", ["codec"], problem);
   }
+  // The header is taken first. While the compressor runs, the caller may change `init`, and the
+  // compressor may transfer the buffer of `plain` to a worker.
+  const header = magic === 2
+    ? plain.slice(0, V2_HEADER_SIZE)
+    : encode(init, (w) => writeEmptyWrapper(w, init, magic));
   const block = await compress(magic === 2 ? plain.subarray(V2_HEADER_SIZE) : plain);
   if (!isBytes(block) || block.length !== byteCount(block)) {
     throw new TypeError(`The ${codec} compressor must return a Uint8Array`);
   }
-  if (magic !== 2) return encode(init, (w) => writeWrapper(w, init, magic, block));
 
-  const batch = new Uint8Array(V2_HEADER_SIZE + block.length);
-  batch.set(plain.subarray(0, V2_HEADER_SIZE));
-  batch.set(block, V2_HEADER_SIZE);
-  return finishBatch(batch, options.crc32c);
+  const batch = new Uint8Array(header.length + block.length);
+  batch.set(header);
+  batch.set(block, header.length);
+  return magic === 2 ? finishBatch(batch, options.crc32c) : finishWrapper(batch, header.length);
 }
 
 /**

@@ -33,7 +33,10 @@ export function readChecksum(batch: DataView): number {
 
 /** Computes the checksum of a batch, which covers everything after the checksum field. */
 export function computeChecksum(batch: Uint8Array, crc32c: Crc32c = portableCrc32c): number {
-  return batch[MAGIC_OFFSET] === 2 ? crc32c(batch.subarray(21)) >>> 0 : crc32(batch, 16);
+  if (batch[MAGIC_OFFSET] !== 2) return crc32(batch, 16);
+  const checksum = crc32c(batch.subarray(21));
+  if (typeof checksum !== "number") throw new TypeError("The crc32c function must return a number");
+  return checksum >>> 0;
 }
 
 export function toDataView(bytes: Uint8Array): DataView {

@@ -20,7 +20,7 @@ export interface OpenBatchOptions {
   readonly crc?: "throw" | "report" | "skip";
   /** Replaces the built-in implementation of the checksum of magic 2, such as with a native one. */
   readonly crc32c?: Crc32c | undefined;
-  /** Adds to or replaces the built-in gzip, snappy and lz4 decompressors. zstd needs one. */
+  /** Adds to or replaces the default decompressors. `kafka-wire/records` has none for zstd. */
   readonly decompressors?: { readonly [codec in Codec]?: Decompress } | undefined;
   /** Limits for one batch. */
   readonly limits?: {
@@ -40,7 +40,7 @@ export interface OpenBatchOptions {
 
 /** Options for `encodeBatch`. `encodePlainBatch` uses `crc32c`. */
 export interface EncodeBatchOptions extends Pick<OpenBatchOptions, "crc32c"> {
-  /** Adds to or replaces the built-in gzip, snappy and lz4 compressors. zstd needs one. */
+  /** Adds to or replaces the default compressors. `kafka-wire/records` has none for zstd. */
   readonly compressors?: { readonly [codec in Codec]?: Compress } | undefined;
 }
 

@@ -15,7 +15,7 @@ export function readVarlong(r: Reader): bigint {
   return n < 0 ? readLongVarlong(r) : BigInt(n >>> 1 ^ -(n & 1));
 }
 
-/** Reads a varint of one or two bytes, as most in a record are. Otherwise it only returns -1. */
+/** Reads a varint of one or two bytes, the usual case. Otherwise it reads nothing and returns -1. */
 function readShortUvarint(r: Reader): number {
   const first = r.bytes[r.position]!; // `undefined` past the end, which fails the comparison.
   if (first < 128) {

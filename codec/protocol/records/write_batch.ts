@@ -48,7 +48,8 @@ export function writeBatch(w: Writer, init: BatchInit): void {
   writeInt16(w, "producerEpoch", producerEpoch);
   writeInt32(w, "baseSequence", baseSequence);
   writeInt32(w, "records", resolved.length);
-  const hasGaps = lastOffsetDelta >= resolved.length; // Converting a bigint to a number is slow.
+  // Without gaps, a record's offset delta is its index, which saves a slow conversion from bigint.
+  const hasGaps = lastOffsetDelta >= resolved.length;
   for (let i = 0; i < resolved.length; i++) {
     const entry = resolved[i]!;
     writeRecord(w, i, entry, hasGaps ? Number(entry.offset - baseOffset) : i, baseTimestamp);
@@ -154,7 +155,11 @@ function tryWriteAscii(w: Writer, text: string): boolean {
   writeVarint(w, text.length);
   const at = w.reserve(text.length);
   let bits = 0;
-  for (let i = 0; i < text.length; i++) bits |= w.bytes[at + i] = text.charCodeAt(i);
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    w.bytes[at + i] = code;
+    bits |= code;
+  }
   if (bits > 127) w.position = start;
   return bits <= 127;
 }
@@ -174,14 +179,14 @@ function sizeOfVarint(n: number): number {
 
 /**
  * Writes a record's length into the `width` bytes reserved for it, which were estimated from its
- * key and value. Moves the record if the length needs more.
+ * key and value. Moves the record if the estimate was wrong.
  */
 function putLength(w: Writer, start: number, width: number): void {
   const from = start + width;
   const length = w.position - from;
   const extra = sizeOfVarint(length) - width;
   w.reserve(extra);
-  if (extra > 0) w.bytes.copyWithin(from + extra, from, from + length);
+  if (extra !== 0) w.bytes.copyWithin(from + extra, from, from + length);
   const end = w.position;
   w.position = start;
   writeVarint(w, length);

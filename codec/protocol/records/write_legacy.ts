@@ -3,6 +3,7 @@
 import { CLASSIC, isBytes, writeInt64, writeNullableBytes, type Writer } from "../wire/mod.ts";
 import type { BatchInit } from "./batch.ts";
 import { crc32 } from "./crc32.ts";
+import { computeChecksum, LOG_OVERHEAD, toDataView } from "./layout.ts";
 import {
   checkLength,
   encodeCodec,
@@ -42,8 +43,8 @@ export function writeMessageSet(w: Writer, init: BatchInit, magic: 0 | 1): void 
   });
 }
 
-/** Writes the wrapper message whose value is the compressed message set `block`. */
-export function writeWrapper(w: Writer, init: BatchInit, magic: 0 | 1, block: Uint8Array): void {
+/** Writes a wrapper message with an empty value, for a compressed message set to follow. */
+export function writeEmptyWrapper(w: Writer, init: BatchInit, magic: 0 | 1): void {
   const resolved = resolveLegacyRecords(w, init, magic);
   const attributes = encodeCodec(w, init) | (magic === 1 ? encodeTimestampType(w, init) : 0);
   w.at("records");
@@ -52,8 +53,16 @@ export function writeWrapper(w: Writer, init: BatchInit, magic: 0 | 1, block: Ui
   }
   const { offset } = resolved.at(-1)!;
   const timestamp = getMaxTimestamp(init, resolved);
-  w.at("block");
-  writeMessage(w, magic, attributes, { offset, timestamp, key: null, value: block });
+  writeMessage(w, magic, attributes, { offset, timestamp, key: null, value: new Uint8Array(0) });
+}
+
+/** Updates the lengths and checksum of a wrapper message whose value was appended at `valueAt`. */
+export function finishWrapper<T extends Uint8Array>(wrapper: T, valueAt: number): T {
+  const view = toDataView(wrapper);
+  view.setInt32(8, wrapper.length - LOG_OVERHEAD);
+  view.setInt32(valueAt - 4, wrapper.length - valueAt);
+  view.setUint32(LOG_OVERHEAD, computeChecksum(wrapper));
+  return wrapper;
 }
 
 function writeMessage(

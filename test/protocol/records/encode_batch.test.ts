@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { compressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import {
   type BatchInit,
   encodeBatch,
@@ -347,6 +348,35 @@ describe("encodePlainBatch() rejects", () => {
 });
 
 describe("encodeBatch()", () => {
+  it("ignores changes to its input after it has returned a promise", async () => {
+    for (const magic of [0, 1, 2] as const) {
+      const timestamp = magic === 0 ? -1n : T;
+      const value = new Uint8Array(100);
+      const records = [{ timestamp, value }, { timestamp, value }];
+      const init = { magic, codec: "lz4", records } as const;
+      const expected = await encodeBatch(init);
+      const pending = encodeBatch(init);
+      records.pop();
+      value.fill(1);
+      expect(toHex(await pending), `magic ${magic}`).toBe(toHex(expected));
+    }
+  });
+
+  it("lets a compressor transfer its input", async () => {
+    const init = { codec: "lz4", records: one } as const;
+    const lz4 = (bytes: Uint8Array) =>
+      compressLz4(structuredClone(bytes, { transfer: [bytes.buffer as ArrayBuffer] }));
+    expect(await encodeBatch(init, { compressors: { lz4 } })).toEqual(await encodeBatch(init));
+  });
+
+  it("leaves no gap in a record whose value overstates its length only at first", async () => {
+    const value = Uint8Array.of(1);
+    let reads = 0;
+    Object.defineProperty(value, "length", { get: () => reads++ === 0 ? 2 ** 30 : 1 });
+    const expected = await encodeBatch({ records: one });
+    expect(await encodeBatch({ records: [{ timestamp: T, value }] })).toEqual(expected);
+  });
+
   it("rejects a codec that has no compressor", async () => {
     const error = await settled(
       encodeBatch({ codec: "zstd", records: one }),

@@ -161,6 +161,7 @@ function readSequences(
       let literals = token >> 4;
       if (literals === 15) literals += block[from++]!;
       if (literals <= SHORT_COPY) {
+        // The match offset, and the byte after it that may extend the match length.
         const word = input.getInt32(from + literals | 0, true);
         const distance = word & 0xffff;
         // 1 if the length continues in the next byte, or else 0. A branch would be hard to predict.
@@ -216,6 +217,7 @@ function readSequences(
 /** Writes one frame of independent 64 KiB blocks without checksums, as the Java producer does. */
 export function compressLz4(bytes: Uint8Array): Uint8Array {
   const block = borrowScratch(maxCompressedSize(bytes.length) + COPY_SLACK);
+  // The magic number, the flags, the code for 64 KiB blocks and the header checksum.
   block.set([4, 0x22, 0x4d, 0x18, VERSION | INDEPENDENT, 0x40, 0x82]);
   let at = HEADER_SIZE;
   for (let start = 0; start < bytes.length; start += BLOCK_SIZE) {

@@ -39,6 +39,7 @@ export function findMatches(input: DataView): Uint16Array {
     }
     const distance = at - earlier;
     const end = findMatchEnd(input, at + MIN_MATCH, distance, matchEnd);
+    // Extend the match backwards into the pending literals.
     while (
       at > from && at > distance && input.getUint8(at - 1) === input.getUint8(at - 1 - distance)
     ) at--;

@@ -4,7 +4,7 @@ import { DecodeError } from "../../wire/errors.ts";
 
 const DEFAULT_MAX_BYTES = 67_108_864;
 const HARD_MAX_BYTES = 1_073_741_824;
-/** The largest LZ4 block. Memory that is never written to costs only address space. */
+/** Fits the largest LZ4 block. The part that is never written to costs only address space. */
 const SCRATCH_SIZE = 4_194_304;
 /** Up to this length, a loop copies faster than `set` or `copyWithin`. */
 export const SHORT_COPY = 64;
@@ -148,7 +148,7 @@ export function copyWords(
   at: number,
   n: number,
 ): void {
-  // `| 0` spares the overflow checks.
+  // `| 0` lets V8 omit its overflow checks.
   const end = at + n | 0;
   do {
     to.setInt32(at, from.getInt32(start, true), true);

@@ -117,10 +117,10 @@ function readElements(
     at++;
     if (kind === LITERAL) {
       if (length > 60) {
-        const extra = length - 60;
+        const extra = length - 60; // The length follows the tag in 1 to 4 bytes.
         length = (readInt32LE(block, at) & -1 >>> 32 - 8 * extra) + 1;
         at += extra;
-        if (length < 1) throw out.corrupt(at, TOO_LONG);
+        if (length < 1) throw out.corrupt(at, TOO_LONG); // 2 GiB or more reads as negative.
       }
       if (length <= SHORT_COPY && at < safeInput && n < safeOutput) {
         copyWords(input, at, output, n, length);
@@ -208,7 +208,7 @@ function writeSize(size: number, output: DataView, at: number): number {
   return at + 1;
 }
 
-// Tags are written as whole words. The next element overwrites the bytes that are too many.
+// A tag of three bytes is written as a 32-bit word. Whatever follows overwrites the fourth byte.
 
 function writeLiteralTag(n: number, output: DataView, at: number): number {
   if (n <= 60) {

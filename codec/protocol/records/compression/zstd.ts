@@ -19,6 +19,9 @@ const MAX_WINDOW = 8_388_608;
 // fzstd copies its window once per block. Copying 64 GiB takes about a second, and is enough for 1
 // GiB of output in blocks of 128 KiB.
 const MAX_WINDOW_COPY_BYTES = 68_719_476_736;
+// Each frame needs a new decompressor, which takes up to 0.1 ms. This many cost about as much as
+// 64 MiB of output. The Java producer and librdkafka write one frame per batch.
+const MAX_FRAMES = 1_024;
 const MIN_HEADER_SIZE = 6;
 
 /** The header of a zstd frame. */
@@ -133,6 +136,9 @@ function scanFrames(block: Uint8Array, out: OutputBuffer, maxWindow = MAX_WINDOW
     const start = at;
     at += info.headerSize;
     if (info.skippable) continue;
+    if (frames.length === MAX_FRAMES) {
+      throw out.limitExceeded(start, `the data has more than ${MAX_FRAMES} frames`);
+    }
     checkFrame(info, start, out, maxWindow);
     const blocks = readBlocks(block, at, info, out);
     minSize += blocks.minSize;

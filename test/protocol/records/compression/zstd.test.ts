@@ -116,6 +116,10 @@ describe("validateZstdBlock()", () => {
     );
     expect(() => validateZstdBlock(frame({ window: 10 << 3, blocks: more }))).not.toThrow();
   });
+  it("accepts 1,024 frames with content and rejects one more", () => {
+    expect(() => validateZstdBlock(repeated(frame({}), 1_024))).not.toThrow();
+    expect(() => validateZstdBlock(repeated(frame({}), 1_025))).toThrow("more than 1024 frames");
+  });
   it("accepts 65,536 frames and blocks and rejects one more", async () => {
     const bytes = repeated(Uint8Array.from(skippable(0)), 65_537);
     expect(await outcome(guard, bytes.subarray(8))).not.toBe("<limit>");

@@ -1,6 +1,7 @@
 // Builds zstd frames by hand.
 
 import { concat } from "../../../support/capture_writer.ts";
+import { repeated } from "./hostile.ts";
 
 /** Frame header flags. */
 export const SINGLE = 0x20;
@@ -59,6 +60,7 @@ export const zstdCases: readonly (readonly [string, Uint8Array, string | null])[
   ["a checksum", concat(frame({ flags: CHECKSUM }).subarray(0, -4), ABC_CHECKSUM), "abc"],
   ["half a checksum", frame({ flags: CHECKSUM }).subarray(0, -2), null],
   ["three frames", concat(abc, abc, abc), "abcabcabc"],
+  ["32,000 frames", repeated(abc, 32_000), "<limit>"],
   ["an empty frame first", concat(frame({ blocks: block(RAW, []) }), abc), "abc"],
   ["skippable frames", concat(skippable(5), abc, skippable(0), abc, skippable(1)), "abcabc"],
   ["only a skippable frame", skippable(5), ""],
