@@ -36,7 +36,7 @@ describe("the Markdown pages", () => {
   });
 
   it("name only npm scripts that exist", () => {
-    expect(findInvalid(/npm run ([a-z:]+)/g, (name) => name in scripts)).toEqual([]);
+    expect(findInvalid(/npm run ([a-z:-]+)/g, (name) => name in scripts)).toEqual([]);
   });
 
   it("import only entry points that exist", () => {
