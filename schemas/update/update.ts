@@ -1,5 +1,5 @@
 import { checkMessages } from "../generate/check.ts";
-import { createMessageError, SchemaError } from "../generate/errors.ts";
+import { SchemaError } from "../generate/errors.ts";
 import type { Files } from "../generate/generate.ts";
 import { parseJson } from "../generate/json.ts";
 import { versionsIn } from "../generate/model.ts";
@@ -104,7 +104,7 @@ function readRelease(files: Files, current: readonly Schema[]): Schema[] {
     const message = readMessage(file, parseJson(file, text));
     const { name } = message;
     const other = byName.get(name);
-    if (other) throw createMessageError({ file, name }, `it is also defined in ${other.file}`);
+    if (other) throw message.source.error("name", `it is also defined in ${other.file}`);
     const schema = { file, text, message, module: findModule(file, message, current) };
     parseMessage(schema); // Reports errors with the lines of the release's file.
     byName.set(name, schema);
@@ -113,14 +113,18 @@ function readRelease(files: Files, current: readonly Schema[]): Schema[] {
 }
 
 /** Finds the module from a known name, a path such as `kafka-raft-4.4.0.jar/…`, or the type. */
-function findModule(file: string, { name, type }: RawMessage, current: readonly Schema[]): Module {
+function findModule(
+  file: string,
+  { source, name, type }: RawMessage,
+  current: readonly Schema[],
+): Module {
   const module = current.find(({ message }) => message.name === name)?.module ??
     MODULES.find((module) => new RegExp(`^(kafka-)?${module}[-/]`).test(file));
   if (module) return module;
   if (type === "request" || type === "response" || type === "header") return "clients";
   if (type === "metadata") return "metadata";
   const problem = `its module is unknown. Put it in a folder named one of ${MODULES.join(", ")}`;
-  throw createMessageError({ file, name }, problem);
+  throw source.error("name", problem);
 }
 
 /** Finds the current schema of a message. A renamed message keeps its API key. */
