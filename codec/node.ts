@@ -200,10 +200,14 @@ export function nodeDialer(tls: TlsOptions = {}): Dialer {
       return await waitUntilOpen(socket, "connect", signal);
     },
     async secure(duplex, { serverName, verifyName, alpn }, signal) {
-      // Importing this module takes Node 24 as long as importing the whole client.
+      // Loaded on first use, because on Node 24 it takes as long to import as the whole client.
       const { checkServerIdentity, connect: connectTls } = await import("node:tls");
       const { socket: tcpSocket } = duplex as SocketDuplex;
-      if (tcpSocket.destroyed) throw new Error("the connection closed before the TLS handshake");
+      if (tcpSocket.destroyed) {
+        // Node uses the same code for a disconnect during the handshake.
+        const error = new Error("The connection closed before the TLS handshake.");
+        throw Object.assign(error, { code: "ECONNRESET" });
+      }
       const socket = connectTls({
         ...settings,
         socket: tcpSocket,

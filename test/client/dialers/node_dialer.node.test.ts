@@ -72,6 +72,14 @@ describe("nodeDialer", () => {
     expect(await getFailure(probe.openTls("reset"))).toEqual(failed("ECONNRESET"));
   });
 
+  it("reports a disconnect if the socket closes while it loads the TLS module", async () => {
+    const dialer = nodeDialer();
+    const duplex = await dialer.open({ host: "127.0.0.1", address: null, port: ports.tls }, signal);
+    const securing = dialer.secure!(duplex, LOCALHOST, signal);
+    duplex.close!();
+    expect(await getFailure(securing)).toEqual(failed("ECONNRESET"));
+  });
+
   it("closes the socket if the signal aborts before it is open, but not afterwards", async () => {
     expect(await probe.abortOpen()).toEqual(["before", "while opening", "still open"]);
     expect(await probe.abortHandshake()).toBe("during the handshake");
