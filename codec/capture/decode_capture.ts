@@ -174,7 +174,7 @@ class SourceDecoder {
   }
 
   async *#decodeChunks(first: Uint8Array, chunks: AsyncIterable<Uint8Array>): EventBatches {
-    switch (detectSourceKind(first)) {
+    switch (detectSourceKind(first, this.#registry)) {
       case "packets":
         return yield* this.decodePackets([chunks]);
       case "log":

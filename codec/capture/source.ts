@@ -1,5 +1,6 @@
 // Identifies the kind of an input from its first bytes.
 
+import type { Registry } from "../protocol/wire/mod.ts";
 import { readInt32 } from "./bytes.ts";
 import { detectCaptureFormat, unknownFormatError } from "./files/capture_format.ts";
 import { classifyRequest, RESPONSE_HEADER_END, SIZE_BYTES } from "./kafka/header.ts";
@@ -19,10 +20,13 @@ const MAGIC_OFFSET = 16;
  *
  * @throws {DecodeError} If the format is not recognised.
  */
-export function detectSourceKind(first: Uint8Array): "packets" | "log" | "text" | "stream" {
+export function detectSourceKind(
+  first: Uint8Array,
+  registry?: Registry,
+): "packets" | "log" | "text" | "stream" {
   // Unsupported file formats also go to the packet reader, which reports them by name.
   if (detectCaptureFormat(first).format !== undefined) return "packets";
-  const request = classifyRequest(first, MAX_FRAME_BYTES);
+  const request = classifyRequest(first, MAX_FRAME_BYTES, registry);
   if (request !== "known" && startsWithBatch(first)) return "log";
   if (looksLikeText(first)) return "text";
   if (request === "known" || request === "plausible" || startsWithResponse(first)) return "stream";

@@ -10,6 +10,7 @@ import {
   mayBeNull,
   type StructModel,
 } from "./model.ts";
+import type { SecretPath } from "./overlay.ts";
 import type { ElementType, FieldSpec } from "./spec.ts";
 
 /** Collects the names that a generated file imports from the runtime. */
@@ -29,9 +30,9 @@ export class Imports {
     return name;
   }
 
-  /** Returns whether a function or constant with this name is imported. */
+  /** Returns whether anything with this name is imported. */
   has(name: string): boolean {
-    return this.#values.has(name);
+    return this.#values.has(name) || this.#types.has(name);
   }
 
   /** Returns the import statement, with its names sorted. */
@@ -53,7 +54,7 @@ export function compare(a: string, b: string): number {
 // Keywords, parameters and imports that a field's local variable must not shadow.
 const RESERVED_NAMES = new Set(
   ("r w m n i p x key list tag version unknown unknownTaggedFields undefined " +
-    "flexible endTag hasNoTags requireDefault requireNoTags isEmptyBytes isEmptyList isStruct orNull decodeCachedText runDecode runEncode allocateList startTag " +
+    "flexible emptyBytes endTag hasNoTags requireDefault requireNoTags isEmptyBytes isEmptyList isStruct orNull decodeCachedText runDecode runEncode allocateList startTag " +
     "arguments await break case catch class const continue debugger default delete do else enum " +
     "eval export extends false finally for function if implements import in instanceof interface " +
     "let new null package private protected public return static super switch this throw true try " +
@@ -62,7 +63,7 @@ const RESERVED_NAMES = new Set(
 
 // Matches runtime functions such as `readInt32`, but not ordinary field names such as `readOnly`.
 const RUNTIME_FUNCTION =
-  /^(read|write)(Nullable)?(Bool|Bytes|Count|Float64|Int|List|String|Tag|Presence|U)/;
+  /^(read|write)(Nullable)?(Bool|Bytes|Count|Float64|Int|List|String|Tag|Presence|U|Records)|^put(Bool|Float64|Int|U)/;
 
 /** Returns the name of the local variable that holds a field in a generated function. */
 export function localName(field: FieldSpec): string {
@@ -123,8 +124,23 @@ export function formatDefault(
 /** Formats a value as a TypeScript literal. */
 export function literal(value: boolean | number | bigint | string): string {
   if (typeof value === "bigint") return `${value}n`;
-  if (typeof value === "string") return JSON.stringify(value);
+  // The line wrapper would mistake quotes, brackets and operators for code.
+  if (typeof value === "string") return `"${value.replace(/[^\w ./-]/g, escapeCodeUnit)}"`;
   return Object.is(value, -0) ? "-0" : String(value);
+}
+
+function escapeCodeUnit(char: string): string {
+  return `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`;
+}
+
+/** Formats the names of nested fields as an array of property names. */
+export function formatPath(path: readonly string[]): string {
+  return `[${path.map((name) => literal(fieldName(name))).join(", ")}]`;
+}
+
+/** Formats a secret as a `SecretField`. */
+export function formatSecret({ message, path, when }: SecretPath): string {
+  return `{ message: "${message}", path: ${formatPath(path)}, when: ${when && formatPath(when)} }`;
 }
 
 /** Maps the struct names in a schema to their TypeScript names. */

@@ -1,13 +1,13 @@
 // Emits the files that cover all messages: codec/protocol/catalog and the table of APIs.
 
-import { compare, literal } from "./code.ts";
+import { compare, formatPath, formatSecret } from "./code.ts";
 import { type ApiKeyRow, flexibleFrom, type MessageFile } from "./emit_message.ts";
 import { shapeName } from "./emit_shape.ts";
 import { Lines } from "./lines.ts";
-import { apiName, fieldName } from "./names.ts";
+import { listFields } from "./model.ts";
+import { apiName } from "./names.ts";
 import type { SecretPath } from "./overlay.ts";
-import type { FieldSpec, MessageSpec, StructSpec } from "./spec.ts";
-import { structName } from "./types.ts";
+import type { FieldSpec, MessageSpec } from "./spec.ts";
 
 /** A row of `schemas/error_codes.json`. */
 export interface ErrorRow {
@@ -87,9 +87,6 @@ export const clientApis: readonly Api<object, object>[] = ${
 
 /** Emits `catalog/secrets.ts`. */
 export function emitSecrets(secrets: readonly SecretPath[]): string {
-  const rows = secrets.map(({ message, path, when }) =>
-    `{ message: "${message}", path: ${formatPath(path)}, when: ${when && formatPath(when)} }`
-  );
   return template(`
 /** A field that holds a secret, such as a password or token. */
 export interface SecretField {
@@ -102,12 +99,17 @@ export interface SecretField {
 }
 
 /** All fields that hold secrets. Decoders do not mask them, so check this list before logging. */
-export const secrets: readonly SecretField[] = ${formatArray(rows)};`);
+export const secrets: readonly SecretField[] = ${formatArray(secrets.map(formatSecret))};`);
 }
 
 /** Emits `catalog/field_locations.ts`. */
 export function emitFieldLocations(specs: readonly MessageSpec[]): string {
-  const fields = specs.flatMap((spec) => listFields(spec, spec, []));
+  const fields = specs.flatMap((spec) =>
+    listFields(spec).map(({ field, path }) => ({
+      field,
+      location: `message: "${spec.name}", path: ${formatPath(path)}`,
+    }))
+  );
   const select = (test: (field: FieldSpec) => boolean) =>
     formatArray(fields.filter(({ field }) => test(field)).map(({ location }) => `{ ${location} }`));
   const tagged = fields.filter(({ field }) => field.tag !== null).map(({ field, location }) => {
@@ -143,20 +145,6 @@ export const topicIdFields: readonly FieldLocation[] = ${
 
 /** The fields that are tagged in at least one version. */
 export const taggedFields: readonly TaggedFieldLocation[] = ${formatArray(tagged)};`);
-}
-
-/** Lists all fields of a struct recursively, each with the source of its `FieldLocation`. */
-function listFields(
-  message: MessageSpec,
-  struct: StructSpec,
-  parentPath: readonly string[],
-): { field: FieldSpec; location: string }[] {
-  return struct.fields.flatMap((field) => {
-    const path = [...parentPath, field.name];
-    const inner = message.structs.get(structName(field.type) ?? "");
-    const location = `message: "${message.name}", path: ${formatPath(path)}`;
-    return [{ field, location }, ...inner ? listFields(message, inner, path) : []];
-  });
 }
 
 /** Emits `frame/apis.ts`. An API without a row in `apiKeys` is assumed to keep all its versions. */
@@ -248,8 +236,4 @@ function listRequests(specs: readonly MessageSpec[]): MessageSpec[] {
 
 function formatArray(items: readonly string[]): string {
   return `[\n${items.map((item) => `  ${item},\n`).join("")}]`;
-}
-
-function formatPath(path: readonly string[]): string {
-  return `[${path.map((name) => literal(fieldName(name))).join(", ")}]`;
 }

@@ -1,6 +1,6 @@
 // Emits the files in codec/protocol/messages.
 
-import { compare, Imports } from "./code.ts";
+import { compare, formatSecret, Imports } from "./code.ts";
 import { emitReaders } from "./emit_read.ts";
 import { emitShapes } from "./emit_shape.ts";
 import { emitTopicIds } from "./emit_topic_ids.ts";
@@ -10,6 +10,7 @@ import { createMessageError } from "./errors.ts";
 import { Lines } from "./lines.ts";
 import { buildStructModels, type StructModel } from "./model.ts";
 import { apiName, isApiMessage, moduleName } from "./names.ts";
+import type { SecretPath } from "./overlay.ts";
 import type { MessageSpec, MessageType } from "./spec.ts";
 import { formatVersions, isEmpty } from "./versions.ts";
 
@@ -23,6 +24,8 @@ export interface MessageFile {
   readonly messages: readonly MessageSpec[];
   /** The first version in which the client waits for `throttleTimeMs` (KIP-219), if any. */
   readonly throttlesFrom: number | null;
+  /** The secrets that the codecs list themselves, because the catalog does not cover them. */
+  readonly secrets?: readonly SecretPath[];
 }
 
 /** A row of `apiKeys` in `schemas/codes.json`. */
@@ -72,37 +75,52 @@ export function flexibleFrom({ flexibleVersions }: MessageSpec): number | null {
   return isEmpty(flexibleVersions) ? null : flexibleVersions.lowest;
 }
 
-/** Returns the source code of one file. `runtime` is the import path of the wire runtime. */
-export function emitMessageFile(file: MessageFile, runtime = "../wire/mod.ts"): string {
-  const { name, messages } = file;
+/**
+ * Returns the source code of one file.
+ *
+ * @param runtime The import path of the wire runtime.
+ * @param banner The first line. By default, it is a comment with the path of the schema.
+ */
+export function emitMessageFile(
+  file: MessageFile,
+  runtime = "../wire/mod.ts",
+  banner?: string,
+): string {
+  const { name, messages, secrets = [] } = file;
   const first = messages[0]!;
   const isApi = messages.length === 2;
   const imports = new Imports();
   const body = new Lines();
-  for (const message of messages) emitMessage(body, message, imports);
+  for (const message of messages) emitMessage(body, message, imports, secrets);
   if (isApi) emitApiConstants(body, file, imports);
   for (const message of messages) emitShapes(body, message, imports);
 
   // For example, a message named "List" would declare its own `readList`.
-  for (const [, declared] of `${body}`.matchAll(/^(?:export )?function (\w+)/gm)) {
-    if (!imports.has(declared!)) continue;
-    throw createMessageError(first, `its function ${declared} would clash with the runtime's`);
+  const declarations = `${body}`.matchAll(/^(?:export )?(function|const|interface) (\w+)/gm);
+  for (const [, kind, declared] of declarations) {
+    if (!imports.has(declared!) && declared !== "Uint8Array") continue;
+    throw createMessageError(first, `its ${kind} ${declared} would clash with the runtime's`);
   }
 
   const source = isApi
     ? first.file.replace(/[^/]*$/, `${name}{Request,Response}.json`)
     : first.file;
   const title = isApi ? `The ${name} API (key ${first.apiKey})` : `The ${name} message`;
-  const head = new Lines().add(`// Generated from ${source}. Do not edit.`, "");
+  const head = new Lines().add(banner ?? `// Generated from ${source}. Do not edit.`, "");
   head.doc(`${title}, versions ${formatVersions(first.validVersions)}.`, "", "@module");
   head.add(imports.format(runtime), "");
   return `${head}${body}`.trimEnd() + "\n";
 }
 
-function emitMessage(out: Lines, message: MessageSpec, imports: Imports): void {
+function emitMessage(
+  out: Lines,
+  message: MessageSpec,
+  imports: Imports,
+  secrets: readonly SecretPath[],
+): void {
   const structs = buildStructModels(message);
   emitPublicFunctions(out, message, imports);
-  emitCodec(out, message, imports);
+  emitCodec(out, message, imports, secrets.filter((secret) => secret.message === message.name));
   emitTypes(out, structs, imports);
   const code = new Lines();
   emitReaders(code, structs, imports);
@@ -171,7 +189,12 @@ function emitPublicFunctions(out: Lines, message: MessageSpec, imports: Imports)
   out.add("");
 }
 
-function emitCodec(out: Lines, message: MessageSpec, imports: Imports): void {
+function emitCodec(
+  out: Lines,
+  message: MessageSpec,
+  imports: Imports,
+  secrets: readonly SecretPath[],
+): void {
   const { name, type, module, apiKey, validVersions } = message;
   const codecType = `${imports.type("MessageCodec")}<${name}, ${name}Init>`;
   emitConstant(
@@ -186,6 +209,7 @@ function emitCodec(out: Lines, message: MessageSpec, imports: Imports): void {
       `minVersion: ${validVersions.lowest},`,
       `maxVersion: ${validVersions.highest},`,
       `flexibleFrom: ${flexibleFrom(message)},`,
+      ...secrets.length > 0 ? [`secrets: [${secrets.map(formatSecret).join(", ")}],`] : [],
       `decode: decode${name},`,
       `encode: encode${name},`,
       `write: write${name},`,

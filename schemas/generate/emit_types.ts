@@ -142,11 +142,9 @@ const TITLES: { readonly [Type in MessageSpec["type"]]: string } = {
 function describeField({ spec, message }: StructModel, field: FieldSpec): string[] {
   const lines = field.about === "" ? [] : [...wrapText(field.about), ""];
   lines.push(`${formatFieldDetails(field)}.`);
-  if (field.overlay !== "") {
-    lines.push(
-      "",
-      `Proposed in ${field.overlay.toUpperCase()}. No Kafka release up to 4.4.0 has this field.`,
-    );
+  const kip = /^kip-\d+$/.exec(field.overlay)?.[0].toUpperCase();
+  if (kip) {
+    lines.push("", `Proposed in ${kip}. No Kafka release up to 4.4.0 has this field.`);
   }
   const origin = spec === message ? field.name : `${spec.name}.${field.name}`;
   lines.push("", `@generated from ${message.name}.json ${origin}`);
@@ -157,7 +155,7 @@ function describeField({ spec, message }: StructModel, field: FieldSpec): string
 function wrapText(text: string): string[] {
   const width = WIDTH - "   * ".length;
   const lines: string[] = [];
-  for (const word of text.split(" ")) {
+  for (const word of text.trim().split(/\s+/)) {
     const last = lines.at(-1);
     if (last === undefined || last.length + 1 + word.length > width) lines.push(word);
     else lines[lines.length - 1] = `${last} ${word}`;

@@ -1,4 +1,4 @@
-/** A line in a schema file. Errors about a file as a whole use line 1. */
+/** A line in a schema file. */
 export interface Location {
   readonly file: string;
   readonly line: number;
@@ -20,10 +20,10 @@ export class SchemaError extends Error {
 
 /** Creates an error about a message as a whole. */
 export function createMessageError(
-  { file, name }: { readonly file: string; readonly name: string },
+  message: Location & { readonly name: string },
   problem: string,
 ): SchemaError {
-  return new SchemaError({ file, line: 1 }, name, problem);
+  return new SchemaError(message, message.name, problem);
 }
 
 const MAX_QUOTE_LENGTH = 60;

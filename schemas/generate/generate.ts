@@ -59,7 +59,8 @@ export function parseMessages(sources: Files, overlays: readonly Overlay[]): Mes
   return specs;
 }
 
-function selectFolder(sources: Files, folder: string): { file: string; text: string }[] {
+/** Returns the files in a folder and its subfolders, sorted by path. */
+export function selectFolder(sources: Files, folder: string): { file: string; text: string }[] {
   return [...sources.keys()].filter((file) => file.startsWith(folder)).sort()
     .map((file) => ({ file, text: sources.get(file)! }));
 }

@@ -27,8 +27,9 @@ export class Lines {
     return this;
   }
 
-  /** Adds a documentation comment. */
-  doc(...lines: readonly string[]): this {
+  /** Adds a documentation comment. Text from a schema cannot end it. */
+  doc(...text: readonly string[]): this {
+    const lines = text.map((line) => line.replaceAll("*/", "*\\/"));
     if (lines.length === 1 && lines[0]!.length < 88) return this.add(`/** ${lines[0]} */`);
     return this.add("/**", ...lines.map((line) => line === "" ? " *" : ` * ${line}`), " */");
   }

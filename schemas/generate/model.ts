@@ -59,6 +59,19 @@ export function buildStructModels(message: MessageSpec): readonly StructModel[] 
   return [...ordered.values()];
 }
 
+/** Lists the fields of a message and its structs, each with its path as spelled in the schema. */
+export function listFields(
+  message: MessageSpec,
+  struct: StructSpec = message,
+  parentPath: readonly string[] = [],
+): { field: FieldSpec; path: readonly string[] }[] {
+  return struct.fields.flatMap((field) => {
+    const path = [...parentPath, field.name];
+    const inner = message.structs.get(structName(field.type) ?? "");
+    return [{ field, path }, ...inner ? listFields(message, inner, path) : []];
+  });
+}
+
 function findStructVersions(message: MessageSpec, whole: Versions): Map<string, Versions> {
   const contexts = new Map<string, Versions>();
   const visit = (spec: StructSpec, context: Versions): void => {

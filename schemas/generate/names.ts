@@ -46,9 +46,17 @@ function startsWithWord(name: string, prefix: string): boolean {
 }
 
 /**
+ * Returns whether a field cannot have this property name, because decoders use it or because every
+ * object inherits it.
+ */
+export function isReservedProperty(name: string): boolean {
+  return name === "unknownTaggedFields" || name === "invalidText" || name in Object.prototype;
+}
+
+/**
  * Checks that distinct names in the schemas remain distinct in the generated code.
  *
- * @throws {SchemaError} If two types, functions, modules or properties would have the same name.
+ * @throws {SchemaError} If two types, functions or modules would have the same name.
  */
 export function checkNames(specs: readonly MessageSpec[]): void {
   const owners = new Map<string, string>();
@@ -66,9 +74,6 @@ export function checkNames(specs: readonly MessageSpec[]): void {
       claim(`type ${type}`, owner);
       claim(`type ${type}Init`, owner);
       for (const field of struct.fields) {
-        if (fieldName(field.name) === "unknownTaggedFields") {
-          throw createMessageError(spec, `the field name ${field.name} is reserved`);
-        }
         // An array of `X` and a struct named `XList` would both be read by `readXList`.
         const inner = structName(field.type);
         if (inner === null) continue;

@@ -69,7 +69,8 @@ export interface OverlaySource {
   readonly text: string;
 }
 
-function parseOverlay(file: string, object: JsonObject): Overlay {
+/** Reads one overlay file. */
+export function parseOverlay(file: string, object: JsonObject): Overlay {
   const nothing = { file, additions: [], secrets: [], repeating: [], optional: [] };
   if (object.members.has("secrets")) return { ...nothing, secrets: readSecrets(file, object) };
   if (object.members.has("optional")) return { ...nothing, optional: readOptional(file, object) };
@@ -129,7 +130,8 @@ function readPath(location: Location, text: string): Mark {
   throw new SchemaError(location, "overlay", `expected Message.Field, found ${quote(text)}`);
 }
 
-function checkUnique<M extends Mark>(marks: M[]): M[] {
+/** Returns the marks, or throws if two of them have the same path. */
+export function checkUnique<M extends Mark>(marks: M[]): M[] {
   const seen = new Set<string>();
   for (const mark of marks) {
     const path = formatPath(mark);

@@ -60,6 +60,7 @@ function buildMessage(source: SchemaSource, message: RawMessage, structs: Struct
     type: message.type,
     module: source.module,
     file: source.file,
+    line: message.source.locate("name").line,
     apiKey: message.apiKey,
     versions: message.validVersions,
     validVersions: message.validVersions,

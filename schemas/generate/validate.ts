@@ -1,7 +1,7 @@
 // The rules that Kafka's generator applies to a single schema (MessageSpec, StructSpec and FieldSpec).
 // Structs are checked in structs.ts, defaults in defaults.ts, and rules across files in check.ts.
 
-import { fieldName } from "./names.ts";
+import { fieldName, isReservedProperty } from "./names.ts";
 import type { HeaderVersion, RawField, RawMessage } from "./raw.ts";
 import type { Structs } from "./structs.ts";
 import { canBeNull, formatType, getElementType } from "./types.ts";
@@ -156,6 +156,7 @@ function validateSiblings(fields: readonly RawField[], contiguousTags: boolean):
   const names = new Map<string, string>();
   const tags = new Map<number, string>();
   for (const { source, name, tag } of fields) {
+    if (isReservedProperty(fieldName(name))) throw source.error("name", "the name is reserved");
     // Stricter than Kafka, because `Name` and `name` would be the same property.
     const sameName = names.get(fieldName(name));
     if (sameName) throw source.error("name", `the name is already used by ${sameName}`);

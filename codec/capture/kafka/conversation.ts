@@ -2,7 +2,6 @@
 // its request.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import { findApi } from "../../protocol/frame/mod.ts";
 import { readInt32 } from "../bytes.ts";
 import type { ByteRange, Direction } from "../event.ts";
 import { formatEndpoint } from "../format.ts";
@@ -26,6 +25,7 @@ import {
 } from "./header.ts";
 import { type InFlightRequest, InFlightRequests } from "./in_flight.ts";
 import { inferResponseApi, VersionSet } from "./inference.ts";
+import { findKnownApi } from "./known_apis.ts";
 import { formatMask, redactName } from "./redaction.ts";
 import type { FrameMatcher, Match } from "./resync.ts";
 import { SaslTokenExchange } from "./sasl_tokens.ts";
@@ -155,7 +155,7 @@ export class Conversation {
     const [oldest] = pending;
     if (!oldest) return;
     const { apiKey, apiVersion, correlationId } = oldest.header;
-    const api = findApi(apiKey)?.name ?? `API ${apiKey}`;
+    const api = findKnownApi(apiKey, this.#context.registry)?.name ?? `API ${apiKey}`;
     const waitedMs = elapsedMsIfKnown(oldest.t, t);
     const waited = waitedMs === undefined ? "" : ` after ${formatSeconds(Math.max(0, waitedMs))}`;
     events.add({
@@ -415,11 +415,11 @@ export class Conversation {
 
   /** Returns whether a frame has a known request header with this connection's client ID. */
   readonly #isOwnRequest = (bytes: Uint8Array): boolean =>
-    classifyRequest(bytes, this.#context.limits.frameBytes) === "known" &&
+    classifyRequest(bytes, this.#context.limits.frameBytes, this.#context.registry) === "known" &&
     (this.#clientId === undefined || readClientId(bytes) === this.#clientId);
 
   #matchRequest(bytes: Uint8Array, previous?: Uint8Array): Match {
-    const kind = classifyRequest(bytes, this.#context.limits.frameBytes);
+    const kind = classifyRequest(bytes, this.#context.limits.frameBytes, this.#context.registry);
     if (kind === "invalid") return "no";
     if (kind === "incomplete") return "incomplete";
     if (kind === "plausible") return "possible";

@@ -1,7 +1,7 @@
 // Decides from its first bytes whether a connection carries Kafka, and which side is the client.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import { findApi, requestHeaderVersion } from "../../protocol/frame/mod.ts";
+import { chooseRequestHeader } from "../../protocol/frame/headers.ts";
 import type { Registry } from "../../protocol/wire/mod.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import { readInt32 } from "../bytes.ts";
@@ -24,6 +24,7 @@ import {
   SIZE_BYTES,
   tryDecode,
 } from "./header.ts";
+import { findKnownApi } from "./known_apis.ts";
 import { identifyOtherProtocol, readProxyHeader } from "./other_protocols.ts";
 import { GSSAPI_TOKEN_TAG } from "./sasl_tokens.ts";
 
@@ -144,7 +145,8 @@ export class ProtocolDetector {
       const { bytes, hasHole } = this.#prefixes[client];
       if (!hasHole) continue;
       const isHeader = bytes.length >= REQUEST_HEADER_END && this.#classify(bytes) !== "invalid" &&
-        readApiVersion(bytes) <= (findApi(readApiKey(bytes))?.maxVersion ?? -1);
+        readApiVersion(bytes) <=
+          (findKnownApi(readApiKey(bytes), this.#registry)?.maxVersion ?? -1);
       const isLikely = isHeader
         ? broker[opposite(client)] > broker[client] ||
           this.#prefixes[opposite(client)].hasResponseTo([bytes])
@@ -296,9 +298,10 @@ export class ProtocolDetector {
   #checkBody(frame: Uint8Array): "exact" | "trailing-bytes" | "malformed" | "no-codec" {
     const apiKey = readApiKey(frame);
     const version = readApiVersion(frame);
-    const codec = findApi(apiKey) && this.#registry.api(apiKey)?.request;
+    const api = findKnownApi(apiKey, this.#registry);
+    const codec = api && this.#registry.api(apiKey)?.request;
     if (!codec || version < codec.minVersion || version > codec.maxVersion) return "no-codec";
-    const bodyStart = findRequestBody(frame, requestHeaderVersion(apiKey, version));
+    const bodyStart = findRequestBody(frame, chooseRequestHeader(api, version));
     if (bodyStart === undefined) return "malformed";
     const body = frame.subarray(bodyStart);
     if (tryDecode(() => codec.decode(body, version))) return "exact";
@@ -324,7 +327,7 @@ export class ProtocolDetector {
   }
 
   #classify(bytes: Uint8Array): ReturnType<typeof classifyRequest> {
-    return classifyRequest(bytes, this.#maxFrameBytes);
+    return classifyRequest(bytes, this.#maxFrameBytes, this.#registry);
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { taggedFields } from "../../protocol/catalog/field_locations.ts";
-import { findApi, isRemoved } from "../../protocol/frame/mod.ts";
+import { type ApiInfo, isRemoved } from "../../protocol/frame/mod.ts";
 import { traceMessage } from "../../protocol/inspect/mod.ts";
 import type { FieldIssue } from "../../protocol/records/mod.ts";
 import {
@@ -28,6 +28,7 @@ import {
   RESPONSE_HEADER_END,
   SIZE_BYTES,
 } from "./header.ts";
+import { findKnownApi } from "./known_apis.ts";
 import { readRecordSets } from "./record_sets.ts";
 import { chooseMasking, redactEvent } from "./redaction.ts";
 import { RequestSubjects } from "./request_subjects.ts";
@@ -59,6 +60,7 @@ export interface DecodedFrame {
 interface FrameInfo {
   readonly direction: Direction;
   readonly header: ApiHeader;
+  readonly api: ApiInfo | undefined;
   /** The version to decode. It differs from the header's only in an ApiVersions fallback. */
   readonly version: number;
   readonly bodyStart: number;
@@ -92,17 +94,19 @@ export class FrameDecoder {
 
   /** Decodes a request. The result has no `header` if the frame does not start with one. */
   decodeRequest(frame: Frame): DecodedFrame & { readonly header?: ApiHeader } {
-    const parsed = readRequestHeader(frame.bytes);
+    const parsed = readRequestHeader(frame.bytes, this.#registry);
     if (!parsed) return { event: this.#describeUnknown(frame, "request", "short-header") };
     const { header, bodyStart } = parsed;
-    if (!isRequestHeader(header)) {
+    const api = findKnownApi(header.apiKey, this.#registry);
+    if (!isRequestHeader(header, api)) {
       return { event: this.#describeUnknown(frame, "request", "invalid-header") };
     }
     // The header of an incomplete frame may be incomplete too, which does not make it doubtful.
-    if (frame.holeCause && findApi(header.apiKey)) delete (header as Mutable<ApiHeader>).guessed;
+    if (frame.holeCause && api) delete (header as Mutable<ApiHeader>).guessed;
     const { event, body } = this.#decodeFrame(frame, {
       direction: "request",
       header,
+      api,
       version: header.apiVersion,
       bodyStart,
       flags: [],
@@ -125,7 +129,12 @@ export class FrameDecoder {
     pairing: "certain" | "uncertain" | "late-pair" | "inferred",
   ): DecodedFrame {
     const { apiKey, apiVersion, clientId } = requestHeader;
-    const { headerVersion, bodyStart } = readResponseHeader(frame.bytes, apiKey, apiVersion);
+    const { headerVersion, bodyStart } = readResponseHeader(
+      frame.bytes,
+      apiKey,
+      apiVersion,
+      this.#registry,
+    );
     const correlationId = readResponseCorrelationId(frame.bytes);
     const header: Mutable<ApiHeader> = { apiKey, apiVersion, correlationId, headerVersion };
     if (clientId !== undefined) header.clientId = clientId;
@@ -137,6 +146,7 @@ export class FrameDecoder {
     const info: FrameInfo = {
       direction: "response",
       header,
+      api: findKnownApi(apiKey, this.#registry),
       version,
       bodyStart,
       flags,
@@ -330,8 +340,11 @@ export class FrameDecoder {
  * plausible API key or version. Anything else could be text, such as a SASL token or the value of
  * a record.
  */
-function isRequestHeader({ apiKey, apiVersion, clientId }: ApiHeader): boolean {
-  if (apiVersion >= 0 && apiVersion <= (findApi(apiKey)?.maxVersion ?? -1)) return true;
+function isRequestHeader(
+  { apiKey, apiVersion, clientId }: ApiHeader,
+  api: ApiInfo | undefined,
+): boolean {
+  if (apiVersion >= 0 && apiVersion <= (api?.maxVersion ?? -1)) return true;
   const isPlausible = apiKey >= 0 && apiKey <= MAX_API_KEY ||
     apiVersion >= 0 && apiVersion <= MAX_API_VERSION;
   if (!isPlausible) return false;
@@ -370,12 +383,11 @@ function decodeBody(
 function createEvent<E extends MessageEvent | UndecodableEvent>(
   kind: E["kind"],
   frame: Frame,
-  { direction, header, version, bodyStart, flags, latencyMs }: FrameInfo,
+  { direction, header, api, version, bodyStart, flags, latencyMs }: FrameInfo,
   trailingBytes = 0,
 ): Mutable<Draft<E>> {
   const { connection, t, range, packets } = frame;
   const { apiKey, apiVersion } = header;
-  const api = findApi(apiKey);
   addTransportFlags(frame, flags);
   if (trailingBytes > 0) flags.push("trailing-bytes");
   if (api && isRemoved(api, version)) flags.push("deprecated-version");

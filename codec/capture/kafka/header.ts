@@ -2,10 +2,15 @@
 // be recognised and paired. Every function takes a frame that starts with its size prefix.
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import { findApi, requestHeaderVersion, responseHeaderVersion } from "../../protocol/frame/mod.ts";
-import { DecodeError, Reader, readTags } from "../../protocol/wire/mod.ts";
+import {
+  chooseRequestHeader,
+  chooseResponseHeader,
+  findApi,
+} from "../../protocol/frame/headers.ts";
+import { DecodeError, Reader, readTags, type Registry } from "../../protocol/wire/mod.ts";
 import { readInt32 } from "../bytes.ts";
 import type { FrameHeader } from "../event.ts";
+import { findKnownApi } from "./known_apis.ts";
 
 /** The length of the size prefix. */
 export const SIZE_BYTES = 4;
@@ -55,12 +60,14 @@ export function readFrameLength(frame: Uint8Array): number {
 /**
  * Checks whether bytes start with a request header.
  *
+ * @param registry Without it, only Kafka's own APIs are known.
  * @returns `"known"` for a known API and version, `"plausible"` for a header that a newer Kafka
  * might send, `"incomplete"` if more bytes are needed, and otherwise `"invalid"`.
  */
 export function classifyRequest(
   bytes: Uint8Array,
   maxFrameBytes: number,
+  registry?: Registry,
 ): "known" | "plausible" | "incomplete" | "invalid" {
   if (bytes.length < SIZE_BYTES) return "incomplete";
   const size = readInt32(bytes, 0);
@@ -68,9 +75,9 @@ export function classifyRequest(
   if (bytes.length < REQUEST_HEADER_END) return "incomplete";
   const apiKey = readApiKey(bytes);
   const version = readApiVersion(bytes);
-  if (apiKey < 0 || apiKey > MAX_API_KEY || version < 0 || version > MAX_API_VERSION) {
-    return "invalid";
-  }
+  if (apiKey < 0 || version < 0 || version > MAX_API_VERSION) return "invalid";
+  const api = registry ? findKnownApi(apiKey, registry) : findApi(apiKey);
+  if (!api && apiKey > MAX_API_KEY) return "invalid";
   if (readRequestCorrelationId(bytes) < 0) return "invalid";
   // ControlledShutdown v0 is the only request without a client ID.
   if (apiKey !== ApiKey.ControlledShutdown || version !== 0) {
@@ -84,7 +91,6 @@ export function classifyRequest(
     }
     if (bytes.length < end) return "incomplete";
   }
-  const api = findApi(apiKey);
   return api !== undefined && version <= api.maxVersion ? "known" : "plausible";
 }
 
@@ -96,13 +102,14 @@ export function classifyRequest(
  */
 export function readRequestHeader(
   frame: Uint8Array,
+  registry: Registry,
 ): { readonly header: ApiHeader; readonly bodyStart: number } | undefined {
   if (frame.length < REQUEST_HEADER_END) return undefined;
   const apiKey = readApiKey(frame);
   const apiVersion = readApiVersion(frame);
   const correlationId = readRequestCorrelationId(frame);
-  const api = findApi(apiKey);
-  const headerVersion = api ? requestHeaderVersion(apiKey, apiVersion) : FLEXIBLE_REQUEST_HEADER;
+  const api = findKnownApi(apiKey, registry);
+  const headerVersion = api ? chooseRequestHeader(api, apiVersion) : FLEXIBLE_REQUEST_HEADER;
   const header: Mutable<ApiHeader> = { apiKey, apiVersion, correlationId, headerVersion };
   const clientId = headerVersion === 0 ? undefined : readClientId(frame);
   if (clientId !== undefined) header.clientId = clientId;
@@ -117,8 +124,10 @@ export function readResponseHeader(
   frame: Uint8Array,
   apiKey: number,
   apiVersion: number,
+  registry: Registry,
 ): { readonly headerVersion: number; readonly bodyStart: number } {
-  const headerVersion = findApi(apiKey) ? responseHeaderVersion(apiKey, apiVersion) : 1;
+  const api = findKnownApi(apiKey, registry);
+  const headerVersion = api ? chooseResponseHeader(api, apiVersion) : 1;
   const tagsEnd = headerVersion === 0 ? undefined : skipTags(frame, RESPONSE_HEADER_END);
   return { headerVersion, bodyStart: tagsEnd ?? RESPONSE_HEADER_END };
 }

@@ -78,7 +78,7 @@ export function inferResponseApi(
     const matches = group.slice(0, MAX_CANDIDATES).filter(([apiKey, version]) => {
       const codec = registry.api(apiKey)?.response;
       if (!codec || version < codec.minVersion || version > codec.maxVersion) return false;
-      const body = frame.subarray(readResponseHeader(frame, apiKey, version).bodyStart);
+      const body = frame.subarray(readResponseHeader(frame, apiKey, version, registry).bodyStart);
       const message = tryDecode(() => codec.decode(body, version));
       return message !== undefined && isPlausible(message);
     });

@@ -129,7 +129,7 @@ export class KafkaTracker {
    * @throws {OptionsError} If `registry` or an option is invalid.
    */
   constructor(registry: Registry, options: CaptureOptions = {}) {
-    if (typeof registry?.api !== "function") {
+    if (!Array.isArray(registry?.codecs)) {
       throwOnErrors([invalidOption("registry", "the registry of kafka-wire/messages", registry)]);
     }
     validateCaptureOptions(options);

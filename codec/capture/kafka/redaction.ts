@@ -5,7 +5,7 @@
 // part of a secret, so the rule is reversed: everything is masked except what is known to be safe.
 
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
-import { type SecretField, secrets } from "../../protocol/catalog/secrets.ts";
+import { type SecretField, secrets as kafkaSecrets } from "../../protocol/catalog/secrets.ts";
 import { findFieldSpans, type Span, traceMessage } from "../../protocol/inspect/mod.ts";
 import { decodeMetadataRecord } from "../../protocol/records/metadata_record.ts";
 import type { LogRecord } from "../../protocol/records/mod.ts";
@@ -20,7 +20,7 @@ import type {
 } from "../event.ts";
 import { mapIfChanged } from "../map_if_changed.ts";
 import type { Draft } from "./event_queue.ts";
-import { groupByMessage, type Struct } from "./fields.ts";
+import type { Struct } from "./fields.ts";
 import {
   CLIENT_ID_START,
   findRequestBody,
@@ -35,15 +35,29 @@ type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
 type Masking = FrameEventBase["masked"];
 type RecordData = Pick<LogRecord, "key" | "value" | "headers">;
 
-/** The fields that may hold credentials, by message name. */
-const CREDENTIAL_FIELDS = /* @__PURE__ */ groupByMessage(secrets);
+/** The fields of a message that must be masked. */
+interface Secrets {
+  readonly fields: readonly SecretField[];
+  /** `false` if they are only Kafka's `records` fields, which need less caution. */
+  readonly hasCredentials: boolean;
+}
 
-/** The fields to mask, by message name: the credentials and the `records` fields. */
-export const SECRET_FIELDS: ReadonlyMap<string, readonly SecretField[]> =
-  /* @__PURE__ */ groupByMessage<SecretField>([
-    ...secrets,
-    ...recordFields.map((field) => ({ ...field, when: null })),
-  ]);
+const secretsByCodec = /* @__PURE__ */ new WeakMap<MessageCodec, Secrets | null>();
+
+/** Returns the fields to mask, or `null`. A codec can add to those of Kafka, but not remove any. */
+export function findSecrets(codec: MessageCodec): Secrets | null {
+  let found = secretsByCodec.get(codec);
+  if (found !== undefined) return found;
+  const records = recordFields.filter(({ message }) => message === codec.name)
+    .map((field) => ({ ...field, when: null }));
+  const fields = [...kafkaSecrets.filter(({ message }) => message === codec.name), ...records];
+  for (const field of codec.secrets ?? []) {
+    if (!fields.some(({ path }) => path.join() === field.path.join())) fields.push(field);
+  }
+  found = fields.length === 0 ? null : { fields, hasCredentials: fields.length > records.length };
+  secretsByCodec.set(codec, found);
+  return found;
+}
 
 /** The byte that replaces each byte of a secret. */
 export const ASTERISK = 0x2a;
@@ -101,19 +115,20 @@ export interface Decoding {
 
 /** Returns how much of a frame to mask in addition to its secret fields, if anything. */
 export function chooseMasking(decoding: Decoding): Masking {
-  const { codec: { name }, fields, fit } = decoding;
+  const { codec, fields, fit } = decoding;
+  const secrets = findSecrets(codec);
   // A corrupt frame can match the schema by chance, with a secret inside an ordinary string. That
   // string then also contains the secret's length prefix, which shows as control characters.
-  if (CREDENTIAL_FIELDS.has(name)) {
+  if (secrets?.hasCredentials) {
     if (fit === "mismatch") return "body";
     if (fit === "exact") {
       // The secrets themselves may be binary, but most messages have no such string at all.
       const isSuspect = hasString(fields, isBinary) &&
-        hasString(redactFields(name, fields), isBinary);
+        hasString(redactFields(codec, fields), isBinary);
       return isSuspect ? "body" : undefined;
     }
   }
-  const isTrusted = fit === "exact" || fit === "incomplete" && !SECRET_FIELDS.has(name);
+  const isTrusted = fit === "exact" || fit === "incomplete" && !secrets;
   if (isTrusted && !hasString(fields, hasNul)) return undefined;
   return hasTextInNumbers(decoding) ? "body" : "text";
 }
@@ -195,7 +210,7 @@ export function redactEvent(
   } else if (event.message) {
     event.message = masking
       ? maskText(event.message) as object
-      : redactFields(codec!.name, event.message);
+      : redactFields(codec!, event.message);
     if (masking && event.records) { // The topic is one of the masked strings.
       for (const set of event.records) delete (set as Mutable<typeof set>).topic;
     }
@@ -208,12 +223,12 @@ export function getUnmaskedFrame(rawBytes: Uint8Array): Uint8Array {
 }
 
 /** Returns a message with its secret fields replaced by placeholders. */
-function redactFields(name: string, message: object): object {
-  const fields = SECRET_FIELDS.get(name);
-  if (fields === undefined) return message;
+function redactFields(codec: MessageCodec, message: object): object {
+  const secrets = findSecrets(codec);
+  if (!secrets) return message;
   // In a message with credentials, a newer version may have added one in a tagged field.
-  let struct = (CREDENTIAL_FIELDS.has(name) ? maskUnknownTags(message) : message) as Struct;
-  for (const field of fields) struct = maskField(struct, field, 0);
+  let struct = (secrets.hasCredentials ? maskUnknownTags(message) : message) as Struct;
+  for (const field of secrets.fields) struct = maskField(struct, field, 0);
   return struct;
 }
 
@@ -307,7 +322,7 @@ function redactFrame(
   if (bodyStart === headerEnd + 1 && frame[headerEnd] === 0) show(headerEnd, bodyStart);
   if (codec === undefined) return copy;
 
-  const fields = SECRET_FIELDS.get(codec.name);
+  const { fields, hasCredentials } = findSecrets(codec) ?? {};
   if (event.kind === "message" && !event.masked && !fields) {
     show(bodyStart, frame.length);
     return copy;
@@ -317,7 +332,6 @@ function redactFrame(
   const { spans, omitted } = traceMessage(codec, body, version!, options);
   if (omitted > 0) return copy;
   const secretSpans = new Set(fields?.flatMap(({ path }) => findFieldSpans(spans, path)));
-  const hasCredentials = CREDENTIAL_FIELDS.has(codec.name);
   const failure = event.kind === "undecodable" ? event.failedAt : undefined;
   const isShown = (span: Span) => {
     if (!isText(span)) return true;
@@ -354,7 +368,7 @@ export function redactRecord(
   showRecords: boolean,
 ): Pick<LogRecordEvent, "key" | "value" | "headers"> & DecodedContent {
   const { key, value, headers } = record;
-  const redacted = redactRecordContent(content);
+  const redacted = redactRecordContent(content, registry);
   if (showRecords && !hasCredentials(record, content, registry)) {
     return { key, value, headers, ...redacted };
   }
@@ -375,21 +389,29 @@ function hasCredentials(
   { metadata }: DecodedContent,
   registry: Registry,
 ): boolean {
-  if (metadata) return !("name" in metadata) || CREDENTIAL_FIELDS.has(metadata.name);
+  const hasSecrets = (type: number) => {
+    const codec = registry.record(type);
+    return codec !== undefined && findSecrets(codec) !== null;
+  };
+  if (metadata) return !("name" in metadata) || hasSecrets(metadata.type);
   // The metadata log is not recognised if its topic is unknown or its first record is damaged.
   // Its values start with frame version 1 and the record type, which is a varint of one byte.
   if (value?.[0] !== 1 || value.length < 3) return false;
-  if (!CREDENTIAL_FIELDS.has(registry.record(value[1]!)?.name ?? "")) return false;
+  if (!hasSecrets(value[1]!)) return false;
   return key === null || tryDecode(() => decodeMetadataRecord(value, registry)) !== undefined;
 }
 
 /** Redacts the decoded content of one of Kafka's own records, such as a ConfigRecord. */
-function redactRecordContent({ metadata, control, coordinator }: DecodedContent): DecodedContent {
+function redactRecordContent(
+  { metadata, control, coordinator }: DecodedContent,
+  registry: Registry,
+): DecodedContent {
   if (control) return { control };
   if (coordinator) return { coordinator };
   if (metadata === undefined) return {};
   if ("data" in metadata) {
-    return { metadata: { ...metadata, data: redactFields(metadata.name, metadata.data) } };
+    const data = redactFields(registry.record(metadata.type)!, metadata.data);
+    return { metadata: { ...metadata, data } };
   }
   return { metadata: { ...metadata, body: new Uint8Array(metadata.body.length).fill(ASTERISK) } };
 }

@@ -1,18 +1,20 @@
 // Tests whether a response that may be paired with the wrong request could hold a secret.
 
-import { apis } from "../../protocol/frame/apis.ts";
 import { DecodeError, type MessageCodec, Reader, type Registry } from "../../protocol/wire/mod.ts";
 import { visitFieldsAt } from "./fields.ts";
 import { readResponseHeader } from "./header.ts";
-import { SECRET_FIELDS } from "./redaction.ts";
+import { findSecrets } from "./redaction.ts";
 
 /** The responses that have secret fields. */
 export class SecretResponses {
+  readonly #registry: Registry;
   readonly #codecs: readonly MessageCodec[];
 
   constructor(registry: Registry) {
-    this.#codecs = apis.filter(({ name }) => SECRET_FIELDS.has(`${name}Response`))
-      .flatMap(({ key }) => registry.api(key)?.response ?? []);
+    this.#registry = registry;
+    this.#codecs = registry.codecs.filter((codec) =>
+      codec.type === "response" && findSecrets(codec)
+    );
   }
 
   /** Returns whether a frame is valid as a response with a secret, of an API other than `apiKey`. */
@@ -20,17 +22,17 @@ export class SecretResponses {
     for (const codec of this.#codecs) {
       if (codec.apiKey === apiKey) continue;
       for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
-        const { bodyStart } = readResponseHeader(frame, codec.apiKey!, version);
+        const { bodyStart } = readResponseHeader(frame, codec.apiKey!, version, this.#registry);
         const message = probe(codec, frame.subarray(bodyStart), version);
-        if (message && hasSecret(codec.name, message)) return true;
+        if (message && hasSecret(codec, message)) return true;
       }
     }
     return false;
   }
 }
 
-function hasSecret(name: string, message: object): boolean {
-  return SECRET_FIELDS.get(name)!.some(({ path }) =>
+function hasSecret(codec: MessageCodec, message: object): boolean {
+  return findSecrets(codec)!.fields.some(({ path }) =>
     visitFieldsAt(message, path, (value) => Boolean((value as string | null)?.length))
   );
 }

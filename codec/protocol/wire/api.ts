@@ -1,3 +1,4 @@
+import type { SecretField } from "../catalog/secrets.ts";
 import type { DecodeOptions } from "./reader.ts";
 import type { Writer } from "./writer.ts";
 
@@ -98,6 +99,11 @@ export interface MessageCodec<T = object, Init = T> {
   readonly maxVersion: number;
   /** The first flexible version (KIP-482), or `null` if no version is flexible. */
   readonly flexibleFrom: number | null;
+  /**
+   * The fields that captures mask, if the codec was made by `kafka-wire generate`. Those of the
+   * built-in codecs are listed in `secrets` of `kafka-wire/messages`.
+   */
+  readonly secrets?: readonly SecretField[];
   /** Decodes the message from its bytes. */
   decode(body: Uint8Array, version: number, options?: DecodeOptions): T;
   /** Encodes the message into a new array. */

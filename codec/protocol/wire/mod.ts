@@ -1,6 +1,8 @@
 /**
- * The runtime that generated codecs import: readers, writers, errors and limits. It is not a public
- * entry.
+ * The runtime that generated codecs import: readers, writers, errors and limits.
+ *
+ * It is published as `kafka-wire/runtime` for the output of `kafka-wire generate`. Do not import it
+ * in other code: it may change in any release, so generate the code again after an upgrade.
  *
  * @module
  */

@@ -2,6 +2,8 @@ import type { MessageCodec } from "./api.ts";
 
 /** Finds codecs by the numbers on the wire. Each method returns `undefined` if there is no match. */
 export interface Registry {
+  /** All codecs in the registry. */
+  readonly codecs: readonly MessageCodec[];
   /** Returns the request and response codecs for an API key. */
   api(key: number): { request: MessageCodec; response: MessageCodec } | undefined;
   /** Returns the codec for a record type of the KRaft metadata log. */
@@ -17,7 +19,8 @@ export interface Registry {
 
 /**
  * Creates a registry of the given codecs. Use it instead of the complete `registry` of
- * `kafka-wire/messages` to keep a bundle small.
+ * `kafka-wire/messages` to keep a bundle small, or to add codecs from `kafka-wire generate`. A
+ * codec replaces an earlier one for the same message.
  *
  * @example
  * ```ts
@@ -35,6 +38,7 @@ export function createRegistry(codecs: readonly MessageCodec[]): Registry {
     return [apiKey === null ? `${type} ${name}` : `${type} ${module} ${apiKey}`, codec];
   }));
   return {
+    codecs: [...byId.values()],
     api(key) {
       const request = byId.get(`request clients ${key}`);
       const response = byId.get(`response clients ${key}`);

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, extname } from "node:path";
+import { packSchemas } from "../schemas.ts";
 import { bundle } from "./bundle.ts";
 
 /** The `ws` package is CommonJS, and an ES module has no `require` of its own. */
@@ -21,8 +22,12 @@ export async function buildCommand(outfile: string): Promise<void> {
     entryNames: basename(outfile, extension),
     chunkNames: "cli/[name]-[hash]",
     outExtension: { ".js": extension },
-    // Otherwise `ws` would look for its optional native add-ons in the user's node_modules.
-    define: { "process.env.WS_NO_BUFFER_UTIL": "true", "process.env.WS_NO_UTF_8_VALIDATE": "true" },
+    define: {
+      PACKED_SCHEMAS: JSON.stringify(packSchemas()),
+      // Otherwise `ws` would look for its optional native add-ons in the user's node_modules.
+      "process.env.WS_NO_BUFFER_UTIL": "true",
+      "process.env.WS_NO_UTF_8_VALIDATE": "true",
+    },
   });
   const licenses = ["kafka-wire, Apache License 2.0. This program also contains:", ...notices];
   for (const { path, text } of files) {

@@ -2,9 +2,10 @@
 
 import * as esbuild from "esbuild";
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { gzipSync } from "node:zlib";
+import { readSchemas } from "../schemas.ts";
 import { buildFieldDocs } from "../inspector/field_docs.ts";
 import { type Bundle, bundle } from "./bundle.ts";
 
@@ -67,13 +68,6 @@ async function bundleScript(entry: string): Promise<Omit<Bundle, "files">> {
     charset: "utf8",
   });
   return { code: code.trim().replace(/<(\/script|!--)/gi, "\\x3c$1"), notices };
-}
-
-function readSchemas(): Map<string, string> {
-  const files = readdirSync("schemas", { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".json"))
-    .map((file) => `schemas/${file}`);
-  return new Map(files.map((file) => [file, readFileSync(file, "utf8")]));
 }
 
 function toHashSource(text: string): string {

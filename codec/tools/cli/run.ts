@@ -4,6 +4,7 @@ import type { Command } from "./command.ts";
 import { callCommand } from "./commands/call.ts";
 import { decodeCommand } from "./commands/decode.ts";
 import { diagnoseCommand } from "./commands/diagnose.ts";
+import { generateCommand } from "./commands/generate.ts";
 import { podsCommand } from "./commands/pods.ts";
 import { registrationsCommand } from "./commands/registrations.ts";
 import { serveCommand } from "./commands/serve.ts";
@@ -24,6 +25,7 @@ export const COMMANDS: readonly Command[] = [
   callCommand,
   serveCommand,
   tunnelCommand,
+  generateCommand,
 ];
 
 /**

@@ -11,8 +11,6 @@ import {
 import { clientApis } from "../../../protocol/catalog/client_apis.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findShape } from "../../../protocol/catalog/shapes.ts";
-import { readChunks } from "../../../protocol/records/byte_source.ts";
-import { concatBytes } from "../../../protocol/records/concat_bytes.ts";
 import { findErrors } from "../../../protocol/response/find_errors.ts";
 import { formatPath } from "../../../protocol/wire/errors.ts";
 import { type Api, DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
@@ -20,6 +18,7 @@ import { type Arguments, describeUnknown } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
+import { readText } from "../read_text.ts";
 import { formatApiList, formatFields } from "./fields.ts";
 import { parseRequest } from "./request.ts";
 import { formatResponse } from "./response.ts";
@@ -28,7 +27,7 @@ import { listRoutedTopics, selectRoute } from "./route.ts";
 const DEFAULT_TIMEOUT_MS = 30_000;
 const MAX_INT32 = 2_147_483_647;
 /** Enough for the base64 of a request of Kafka's default maximum size, 100 MiB. */
-const MAX_INPUT_BYTES = 150 << 20;
+const MAX_INPUT_MIB = 150;
 const MAX_LISTED_ERRORS = 20;
 
 /** Runs `kafka-wire call` and returns its exit status. */
@@ -125,14 +124,8 @@ function readClientOptions(args: Arguments, timeoutMs: number | undefined): Clus
 }
 
 async function readStandardInput(io: CliIo): Promise<string> {
-  const chunks: Uint8Array[] = [];
-  let size = 0;
   try {
-    for await (const chunk of readChunks((await io.open("-")).source)) {
-      if ((size += chunk.length) > MAX_INPUT_BYTES) throw new Error("it is larger than 150 MiB");
-      chunks.push(chunk);
-    }
-    return new TextDecoder("utf-8", { fatal: true }).decode(concatBytes(chunks));
+    return await readText(io, "-", MAX_INPUT_MIB);
   } catch (error) {
     throw new CliError(`Cannot read standard input: ${(error as Error).message}`, ExitStatus.USAGE);
   }
