@@ -9,6 +9,7 @@ import { isFlexible, listFields, versionsIn } from "./model.ts";
 import { isApiMessage, moduleName } from "./names.ts";
 import {
   checkUnique,
+  type Mark,
   markFields,
   type Overlay,
   parseOverlay,
@@ -141,22 +142,22 @@ class Catalog {
   /** Applies all annotations. Built-in ones that no longer fit are dropped, except for secrets. */
   #annotate(spec: MessageSpec): MessageSpec {
     const fits = (marks: Partial<Overlay>) => canMark(spec, { ...NO_OVERLAY, ...marks });
+    const inherit = <M extends Mark>(select: (overlay: Overlay) => readonly M[]) =>
+      this.overlays.flatMap(select).filter(({ message }) => message === spec.name);
     const own = this.#customOverlays;
     markFields(spec, own); // Reports the application's mistakes first, so that they are not dropped.
-    const kept = this.overlays.flatMap(({ secrets }) => secrets)
-      .filter(({ message }) => message === spec.name);
+    const kept = inherit((overlay) => overlay.secrets);
     if (!fits({ secrets: kept })) {
       const fields = kept.flatMap(({ path, when }) => [path.join("."), when ?? []].flat());
       const problem = "it must keep the fields that captures use to mask its secrets";
       throw createMessageError(spec, `${problem}: ${fields.join(", ")}`);
     }
     const secrets = [...kept, ...own.flatMap(({ secrets }) => secrets)];
-    const inherited = this.overlays.map((overlay) => ({
-      ...overlay,
-      optional: overlay.optional.filter((mark) => fits({ optional: [mark] })),
-      repeating: overlay.repeating.filter((mark) => fits({ secrets, repeating: [mark] })),
-    }));
-    return markFields(spec, [...inherited, ...own]);
+    const optional = inherit((overlay) => overlay.optional)
+      .filter((mark) => fits({ optional: [mark] }));
+    const repeating = inherit((overlay) => overlay.repeating)
+      .filter((mark) => fits({ secrets, repeating: [mark] }));
+    return markFields(spec, [{ ...NO_OVERLAY, secrets: kept, optional, repeating }, ...own]);
   }
 }
 

@@ -21,6 +21,7 @@ describe("parseMessage()", () => {
       type: "request",
       module: "clients",
       file: "FooRequest.json",
+      line: 2,
       apiKey: 7,
       versions: { lowest: 0, highest: 3 },
       validVersions: { lowest: 0, highest: 3 },
@@ -228,12 +229,10 @@ describe("parseMessage()", () => {
   });
 
   it("handles names that exist on Object.prototype", () => {
-    const fields = ["constructor", "toString", "hasOwnProperty"].map((name) =>
-      `{ "name": "${name}", "type": "int8", "versions": "0+" }`
-    );
-    expect(parse(dataText(...fields)).fields.map((field) => field.name)).toEqual(
-      ["constructor", "toString", "hasOwnProperty"],
-    );
+    for (const name of ["constructor", "ToString", "hasOwnProperty"]) {
+      expect(parseError(dataText(`{ "name": "${name}", "type": "int8", "versions": "0+" }`)))
+        .toBe(`line 2: Invalid field "${name}": the name is reserved`);
+    }
     const prefix = 'line 1: Invalid message "M": unknown key';
     for (const key of ["__proto__", "constructor", "toString"]) {
       expect(parseError(`{ "name": "M", "${key}": {} }`)).toBe(`${prefix} "${key}"`);
