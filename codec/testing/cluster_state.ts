@@ -162,12 +162,13 @@ export class StaticClusterState implements ClusterState {
   readonly nodes: Map<number, FakeNode> = new Map();
   readonly configs: ConfigStore = new ConfigStore();
   readonly offsets: OffsetStore = new OffsetStore();
-  readonly groups: GroupCoordinator = new GroupCoordinator();
+  readonly groups: GroupCoordinator = new GroupCoordinator(this.offsets);
   readonly changes: ChangeNotifier = new ChangeNotifier();
   readonly faults: FaultQueue = new FaultQueue();
   readonly transactions: TransactionCoordinator = new TransactionCoordinator(this.offsets);
   retentionBytes: number = DEFAULT_RETENTION_BYTES;
   readonly #topics = new Map<string, FakeTopic>();
+  readonly #topicsById = new Map<string, FakeTopic>();
   #controllerId: number | undefined;
   #generatedTopicIds = 0;
   /** At least the size of all logs. Deletions are noticed only when it reaches `retentionBytes`. */
@@ -200,7 +201,7 @@ export class StaticClusterState implements ClusterState {
   }
 
   topicById(topicId: string): FakeTopic | undefined {
-    return this.topics.find((topic) => topic.topicId === topicId);
+    return this.#topicsById.get(topicId);
   }
 
   addNode(init: FakeNodeInit): FakeNode {
@@ -224,6 +225,7 @@ export class StaticClusterState implements ClusterState {
       },
     };
     this.#topics.set(name, topic);
+    this.#topicsById.set(topicId, topic);
     this.configs.set(ConfigResourceType.TOPIC, name, configs);
     return topic;
   }
@@ -243,6 +245,7 @@ export class StaticClusterState implements ClusterState {
     this.configs.delete(ConfigResourceType.TOPIC, name);
     this.offsets.delete((_, { topic }) => topic === name);
     this.changes.notify();
+    this.#topicsById.delete(this.topic(name)?.topicId ?? "");
     return this.#topics.delete(name);
   }
 
@@ -259,10 +262,10 @@ export class StaticClusterState implements ClusterState {
   }
 
   protected createPartition(replicas: readonly number[], index: number): FakePartition {
-    const log = new PartitionLog((addedBytes) => {
+    const log: PartitionLog = new PartitionLog((addedBytes) => {
       this.#maxStoredBytes += addedBytes;
       if (this.#maxStoredBytes > this.retentionBytes) this.#enforceRetention();
-      this.changes.notify();
+      this.changes.notify(log);
     });
     return { index, log, leaderId: replicas[0] ?? -1, leaderEpoch: 0, replicas, isr: replicas };
   }

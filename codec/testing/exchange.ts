@@ -21,6 +21,14 @@ export interface ExchangeHost {
   logClose(reason: string): void;
 }
 
+/** A handler's call of `wait()`. */
+interface Wait {
+  readonly handler: ApiHandler;
+  readonly retry: () => unknown;
+  readonly deadlineMs: number;
+  readonly logs: ReadonlySet<object> | undefined;
+}
+
 /** Thrown by `next()` to interrupt a handler when the one that it replaced waits. */
 const INTERRUPTION = new Error("The previous handler is waiting. Do not catch this error.");
 
@@ -35,11 +43,11 @@ export class Exchange implements RequestContext<unknown, unknown> {
   readonly sasl: RequestContext["sasl"];
   nowMs = 0;
   /** Set if the last attempt ended with `wait()`. */
-  deadlineMs: number | undefined;
+  waiting: Wait | undefined;
   readonly #host: ExchangeHost;
   readonly #body: unknown;
-  /** The functions that take the place of handlers that have called `wait()`. */
-  readonly #retries = new Map<ApiHandler, () => unknown>();
+  /** The responses of the handlers that have finished waiting, until `next()` returns them. */
+  readonly #responses = new Map<ApiHandler, unknown>();
   #current: ApiHandler;
   #closeAfterMs: number | undefined;
 
@@ -69,13 +77,12 @@ export class Exchange implements RequestContext<unknown, unknown> {
     const { previous } = this.#current;
     if (!previous) throw this.#error("called next(), but there is no previous handler");
     const response = this.#call(previous, request);
-    if (this.deadlineMs !== undefined) throw INTERRUPTION;
+    if (this.waiting) throw INTERRUPTION;
     return response;
   }
 
-  wait(retry: () => unknown, deadlineMs: number = Infinity): null {
-    this.#retries.set(this.#current, retry);
-    this.deadlineMs = deadlineMs;
+  wait(retry: () => unknown, deadlineMs: number = Infinity, logs?: ReadonlySet<object>): null {
+    this.waiting = { handler: this.#current, retry, deadlineMs, logs };
     return null;
   }
 
@@ -84,13 +91,20 @@ export class Exchange implements RequestContext<unknown, unknown> {
     this.#host.logClose(reason);
   }
 
-  /** Runs the handler once. Afterwards, `deadlineMs` shows whether it is waiting. */
+  /** Runs the handler once. Afterwards, `waiting` shows whether it must be retried. */
   attempt(nowMs: number): { readonly throttleTimeMs?: number } | null {
+    const retried = this.waiting;
+    this.waiting = undefined;
     this.nowMs = nowMs;
-    this.deadlineMs = undefined;
     this.cluster.transactions.expire(nowMs);
     let response: unknown;
     try {
+      if (retried) {
+        // The handlers that wrap this one may have side effects, so they run only once it is done.
+        const result = this.#runAs(retried.handler, retried.retry);
+        if (this.waiting) return null;
+        this.#responses.set(retried.handler, result);
+      }
       response = this.#call(this.#current, this.#body);
     } catch (error) {
       if (error === INTERRUPTION) return null;
@@ -118,11 +132,16 @@ export class Exchange implements RequestContext<unknown, unknown> {
   }
 
   #call(handler: ApiHandler, request: unknown): unknown {
+    const response = this.#responses.get(handler);
+    if (this.#responses.delete(handler)) return response;
+    return this.#runAs(handler, () => handler.handle(request, this));
+  }
+
+  #runAs(handler: ApiHandler, run: () => unknown): unknown {
     const caller = this.#current;
     this.#current = handler;
     try {
-      const retry = this.#retries.get(handler);
-      return retry ? retry() : handler.handle(request, this);
+      return run();
     } finally {
       this.#current = caller;
     }

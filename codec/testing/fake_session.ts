@@ -38,6 +38,8 @@ export interface FakeSession {
   readonly opening: "open" | "refuse" | "blackHole" | "hangUp";
   /** Why the broker has closed this connection, other than for an injected fault. */
   readonly closeReason: string | undefined;
+  /** Whether a request is waiting. The bytes that arrive meanwhile are buffered. */
+  readonly isWaiting: boolean;
   /** When to call `resume()` for a waiting request, in milliseconds, or `Infinity`. */
   readonly deadlineMs: number;
   /**
@@ -111,6 +113,10 @@ export class BrokerSession implements FakeSession {
     this.#isClosed = this.opening !== "open";
   }
 
+  get isWaiting(): boolean {
+    return this.#waiting !== undefined;
+  }
+
   get deadlineMs(): number {
     return this.#waiting?.deadlineMs ?? Infinity;
   }
@@ -136,7 +142,7 @@ export class BrokerSession implements FakeSession {
         if (result.some(({ type }) => type !== "send")) this.#stop();
         actions.push(...result);
         // If every retry counted as a change, two waiting requests would wake each other forever.
-        if (!waiting || !this.#waiting || nowMs >= waiting.deadlineMs) changes.notify();
+        if (!waiting || !this.#waiting || nowMs >= waiting.deadlineMs) changes.notify(this);
         if (this.#waiting) break;
       }
     } catch (error) {
@@ -164,8 +170,12 @@ export class BrokerSession implements FakeSession {
     this.#takeWaiting();
   }
 
-  #wait(retry: WaitingRequest["retry"], deadlineMs: number): FakeAction[] {
-    const cancelWake = this.#host.broker.cluster.changes.once(() => this.#wake?.());
+  #wait(
+    retry: WaitingRequest["retry"],
+    deadlineMs: number,
+    sources?: ReadonlySet<object>,
+  ): FakeAction[] {
+    const cancelWake = this.#host.broker.cluster.changes.once(() => this.#wake?.(), sources);
     this.#waiting = { retry, deadlineMs, cancelWake };
     return [];
   }
@@ -255,8 +265,9 @@ export class BrokerSession implements FakeSession {
     let response = exchange.attempt(nowMs);
     if (fault?.kind === "error") response = replaceErrorCodes(response, fault.errorCode);
     const dropsResponse = ["silence", "close", "reset"].includes(fault?.kind ?? "");
-    if (exchange.deadlineMs !== undefined && !dropsResponse) {
-      return this.#wait((nowMs) => this.#attempt(exchange, fault, nowMs), exchange.deadlineMs);
+    if (exchange.waiting && !dropsResponse) {
+      const { deadlineMs, logs } = exchange.waiting;
+      return this.#wait((nowMs) => this.#attempt(exchange, fault, nowMs), deadlineMs, logs);
     }
     const { throttleTimeMs } = fault?.kind === "throttle" ? fault : this.#host.broker;
     const isThrottled = response !== null && throttleTimeMs > (response.throttleTimeMs ?? 0);

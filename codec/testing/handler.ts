@@ -1,5 +1,6 @@
 import type { ServerApi } from "../protocol/wire/api.ts";
 import type { ClusterState, FakeNode } from "./cluster_state.ts";
+import type { PartitionLog } from "./partition_log.ts";
 
 /** The second argument of a request handler. */
 export interface RequestContext<Req = never, Res = unknown> {
@@ -45,7 +46,8 @@ export interface RequestContext<Req = never, Res = unknown> {
   };
   /**
    * Calls the handler that this one replaced, and returns its response. If that handler waits, as
-   * Fetch and JoinGroup can, this one is interrupted and runs again for each retry.
+   * Fetch and JoinGroup can, this one is interrupted. It runs a second time, from the start, when
+   * the response is ready, so put side effects after this call.
    *
    * @throws {FakeBrokerError} If the API had no handler before.
    */
@@ -57,8 +59,9 @@ export interface RequestContext<Req = never, Res = unknown> {
    * @param retry Called in place of the handler after any change to the cluster, and at the
    * deadline. It returns the response, or calls `wait()` again.
    * @param deadlineMs A time on the same clock as `nowMs`. Default: none.
+   * @param logs Retries early only if records are appended to these logs or the metadata changes.
    */
-  wait(retry: () => Res | null, deadlineMs?: number): null;
+  wait(retry: () => Res | null, deadlineMs?: number, logs?: ReadonlySet<PartitionLog>): null;
   /**
    * Closes the connection after the response, and adds `reason` to the broker's `closeReasons`.
    *

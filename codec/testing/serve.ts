@@ -13,6 +13,8 @@ export const SERVE_CHECKS: Checks<NonNullable<Parameters<typeof serve>[2]>> = {
  *
  * @param session The result of `broker.accept()`.
  * @param transport Callbacks that send bytes to the client, close the connection, and abort it.
+ * To limit memory as Kafka does, pass one request at a time, stop reading while `isBusy()`, and
+ * continue when the optional `ready` is called.
  * @param options `clock` is the broker's time and defaults to the system clock. Use one clock for
  * a whole cluster. `onError` receives the error of a failed handler. By default that error becomes
  * an unhandled rejection, which fails the test run.
@@ -37,19 +39,27 @@ export const SERVE_CHECKS: Checks<NonNullable<Parameters<typeof serve>[2]>> = {
  */
 export function serve(
   session: FakeSession,
-  transport: { send(bytes: Uint8Array): void; close(): void; fail(error: Error): void },
+  transport: {
+    send(bytes: Uint8Array): void;
+    close(): void;
+    fail(error: Error): void;
+    ready?(): void;
+  },
   options: { readonly clock?: Clock; readonly onError?: (error: unknown) => void } = {},
 ): {
   /** Passes bytes from the client to the broker. */
   receive(bytes: Uint8Array): void;
   /** Reports that the client has closed the connection. */
   closed(): void;
+  /** Returns whether a request is waiting or its response is delayed. */
+  isBusy(): boolean;
 } {
   validateOptions(options, SERVE_CHECKS);
   const { clock = systemClock, onError = (error) => void Promise.reject(error) } = options;
-  const resume = () => run((nowMs) => session.resume(nowMs));
   const timer = new DeadlineTimer(clock, resume);
-  const queue = new ActionQueue(clock, (action) => {
+  const queue = new ActionQueue(clock, perform, reportIfReady);
+
+  function perform(action: FakeAction): void {
     switch (action.type) {
       case "send":
         return transport.send(action.bytes);
@@ -64,7 +74,17 @@ export function serve(
           Object.assign(new Error("The fake broker reset the connection"), { code: "ECONNRESET" }),
         );
     }
-  });
+  }
+  function isBusy(): boolean {
+    return session.isWaiting || !queue.isEmpty;
+  }
+  function reportIfReady(): void {
+    if (!isBusy()) transport.ready?.();
+  }
+  function resume(): void {
+    run((nowMs) => session.resume(nowMs));
+    reportIfReady();
+  }
   function stop(): void {
     queue.clear();
     timer.set(Infinity);
@@ -89,23 +109,33 @@ export function serve(
   if (session.opening === "refuse") queue.push([{ type: "reset", afterMs: 0 }]);
   if (session.opening === "hangUp") queue.push([{ type: "close", afterMs: 0 }]);
 
-  return { receive: (bytes) => run((nowMs) => session.receive(bytes, nowMs)), closed: stop };
+  return {
+    receive: (bytes) => run((nowMs) => session.receive(bytes, nowMs)),
+    closed: stop,
+    isBusy,
+  };
 }
 
 /** Performs actions in order, waiting for each one's delay. */
 class ActionQueue {
   readonly #clock: Clock;
   readonly #perform: (action: FakeAction) => void;
+  readonly #afterDelay: () => void;
   readonly #actions: FakeAction[] = [];
   #cancelTimer: (() => void) | undefined;
 
-  constructor(clock: Clock, perform: (action: FakeAction) => void) {
+  constructor(clock: Clock, perform: (action: FakeAction) => void, afterDelay: () => void) {
     this.#clock = clock;
     this.#perform = perform;
+    this.#afterDelay = afterDelay;
+  }
+
+  get isEmpty(): boolean {
+    return this.#actions.length === 0;
   }
 
   push(actions: readonly FakeAction[]): void {
-    this.#actions.push(...actions);
+    for (const action of actions) this.#actions.push(action); // Too many for a spread call.
     if (!this.#cancelTimer) this.#drain();
   }
 
@@ -123,6 +153,7 @@ class ActionQueue {
       this.#cancelTimer = undefined;
       this.#actions[0] = { ...delayed, afterMs: 0 };
       this.#drain();
+      this.#afterDelay();
     });
   }
 }

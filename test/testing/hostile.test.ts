@@ -125,6 +125,13 @@ describe("A small request that asks for a lot", () => {
     )
       .toEqual([44, 44]);
   });
+  it("cannot take a cluster beyond 50,000 partitions", () => {
+    const cluster = new FakeCluster({ brokers: 1, topics: [{ name: "a" }] });
+    const validate = (partitions: number) => cluster.validatePlacement({ name: "b", partitions });
+    expect(validate(50_000)?.errorCode).toBe(44);
+    cluster.deleteTopic("a");
+    expect(validate(50_000)).toBeUndefined();
+  });
   it("gets at most fetch.max.bytes from Fetch", () => {
     const broker = new FakeBroker({ topics: [{ name: "a" }] });
     const value = new Uint8Array(1_000_000);

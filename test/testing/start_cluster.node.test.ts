@@ -35,6 +35,12 @@ async function probe({ host, port }: Address): Promise<string> {
   return result;
 }
 
+function encodeFetch(fetchOffset: bigint, maxWaitMs: number): Uint8Array {
+  const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1 }];
+  const request = { maxWaitMs, minBytes: 1, topics: [{ topic: "orders", partitions }] };
+  return encodeRequestFrame(Fetch, { correlationId: 1 }, request, 12);
+}
+
 describe("startCluster", () => {
   it("starts one broker that creates topics on first use", async () => {
     const kafka = await start();
@@ -156,21 +162,31 @@ describe("A running cluster", () => {
     await eventually(() => expect(String(errors)).toMatch(/the port is already in use/));
   });
 
-  it("stops reading from a client that does not read its responses", async () => {
-    const kafka = await start({ topics });
-    kafka.appendRecords("orders", ["x".repeat(1_000_000)]);
-    const broker = kafka.broker(1);
-    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 }];
-    const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "orders", partitions }] };
-    const frame = encodeRequestFrame(Fetch, { correlationId: 1 }, request, 12);
-    const socket = net.connect(broker.port, broker.host).pause();
-    onTestFinished(() => void socket.destroy());
-    socket.write(Uint8Array.from(Array(100).fill([...frame]).flat()));
-    await eventually(() => expect(broker.requests).not.toEqual([]));
-    await probe(broker);
-    expect(broker.requests.length).toBeLessThan(50);
-    socket.resume();
-    await eventually(() => expect(broker.requests).toHaveLength(100));
+  for (const first of ["an immediate", "a waiting", "a delayed"]) {
+    it(`stops reading from a client that does not read, after ${first} response`, async () => {
+      const kafka = await start({ topics });
+      kafka.appendRecords("orders", ["x".repeat(1_000_000)]);
+      const broker = kafka.broker(1);
+      if (first === "a delayed") broker.injectFault({ kind: "slow", delayMs: 20 });
+      const socket = net.connect(broker.port, broker.host).pause();
+      onTestFinished(() => void socket.destroy());
+      socket.write(encodeFetch(first === "a waiting" ? 1n : 0n, 20));
+      socket.write(Uint8Array.from(Array(99).fill([...encodeFetch(0n, 0)]).flat()));
+      await eventually(() => expect(broker.requests.length).toBeGreaterThan(1));
+      await probe(broker);
+      expect(broker.requests.length).toBeLessThan(50);
+      socket.resume();
+      await eventually(() => expect(broker.requests).toHaveLength(100));
+    });
+  }
+
+  it("notices that a client has disconnected while its request is waiting", async () => {
+    const broker = (await start({ topics })).broker(1);
+    const socket = net.connect(broker.port, broker.host);
+    socket.write(encodeFetch(0n, 60_000));
+    await eventually(() => expect(broker.requests).toHaveLength(1));
+    socket.destroy();
+    await eventually(() => expect(broker.openConnections).toBe(0));
   });
 
   it("leaves no port, connection or timer behind when it is disposed of", async () => {

@@ -75,6 +75,32 @@ describe("A Fetch that waits for records", () => {
     log.append(BATCH);
     expect(await clock.run(fetched)).toMatchObject({ bytes: BATCH.length, sessionId: 9 });
   });
+  it("runs a handler that wraps it only at the start and at the end", async () => {
+    let calls = 0;
+    const { cluster, clock, fetched } = await startFetch((broker) =>
+      broker.on(FetchServer, (request, context) => {
+        calls++;
+        return context.next(request);
+      })
+    );
+    cluster.createTopic({ name: "other" });
+    expect(await clock.run(fetched)).toMatchObject({ atMs: 500 });
+    expect(calls).toBe(2);
+  });
+  it("is not woken by other requests or by records for other partitions", () => {
+    const cluster = new FakeCluster({ brokers: 1, topics: [{ name: "orders", partitions: 2 }] });
+    const session = cluster.broker(1).accept();
+    let wakes = 0;
+    session.drive(() => {}, () => wakes++);
+    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1000 }];
+    const topics = [{ topic: "orders", partitions }];
+    send(session, Fetch, { maxWaitMs: 500, minBytes: 1, topics }, 12);
+    send(cluster.broker(1), Metadata, { topics: null });
+    cluster.appendRecords("orders", [{ partition: 1 }]);
+    expect(wakes).toBe(0);
+    cluster.appendRecords("orders", [{ partition: 0 }]);
+    expect(wakes).toBe(1);
+  });
 });
 
 describe("RequestContext.wait()", () => {

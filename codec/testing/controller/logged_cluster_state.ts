@@ -1,3 +1,4 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../protocol/enums.ts";
 import { AbortTransactionRecordCodec } from "../../protocol/messages/abort-transaction-record.ts";
 import { BeginTransactionRecordCodec } from "../../protocol/messages/begin-transaction-record.ts";
@@ -51,6 +52,8 @@ export interface EligibleLeaders {
 
 /** The metadata log has no flag for internal topics. Kafka recognizes them by name. */
 const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
+/** Keeps clients from filling the memory with topics, which Metadata alone can create. */
+const MAX_PARTITIONS = 50_000;
 
 /**
  * The state of a cluster with a controller. Every change is first written to the metadata log and
@@ -71,6 +74,7 @@ export class LoggedClusterState extends StaticClusterState {
   readonly #eligibleLeaders = new WeakMap<FakePartition, EligibleLeaders>();
   /** The buffered records of an open metadata transaction (KIP-868). */
   #transaction: LoggedRecord[] | undefined;
+  #partitionCount = 0;
   #lastPlacement: { init: FakeTopicInit; logEndOffset: bigint; placement: Placement } | undefined;
 
   /** The record types that affect the state. Others are written to the log and ignored. */
@@ -88,7 +92,9 @@ export class LoggedClusterState extends StaticClusterState {
       super.createTopic({ name, topicId, isInternal, assignments: [] });
     }),
     defineReplayer(RemoveTopicRecordCodec, ({ topicId }) => {
-      super.deleteTopic(this.#getTopic(topicId).name);
+      const { name, partitions } = this.#getTopic(topicId);
+      this.#partitionCount -= partitions.length;
+      super.deleteTopic(name);
     }),
     defineReplayer(PartitionRecordCodec, (record) => this.#setPartition(record)),
     defineReplayer(PartitionChangeRecordCodec, (record) => this.#changePartition(record)),
@@ -149,7 +155,7 @@ export class LoggedClusterState extends StaticClusterState {
     const { assignments, error } =
       last?.init === init && last.logEndOffset === this.metadata.log.endOffset
         ? last.placement
-        : this.#placer.place(init, this.registrations);
+        : this.#place(init);
     if (error) throw new RangeError(`Cannot create topic "${name}": ${error.errorMessage}`);
     const { topicId = this.nextTopicId() } = init;
     this.write(encodeTopicRecords({ ...init, topicId }, assignments, this.registrations));
@@ -159,7 +165,7 @@ export class LoggedClusterState extends StaticClusterState {
 
   override addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined {
     const { topicId, partitions: { length } } = this.topic(init.name)!;
-    const { assignments, error } = this.#placer.place(init, this.registrations, length);
+    const { assignments, error } = this.#place(init, length);
     if (error || validateOnly) return error;
     this.write(encodePartitionRecords(topicId, assignments, this.registrations, length));
     return undefined;
@@ -173,13 +179,22 @@ export class LoggedClusterState extends StaticClusterState {
   }
 
   override validatePlacement(init: FakeTopicInit): ApiError | undefined {
-    const placement = this.#placer.place(init, this.registrations);
+    const placement = this.#place(init);
     this.#lastPlacement = { init, logEndOffset: this.metadata.log.endOffset, placement };
     return placement.error;
   }
 
   getEligibleLeaders(partition: FakePartition): EligibleLeaders {
     return this.#eligibleLeaders.get(partition)!;
+  }
+
+  #place(init: FakeTopicInit, start = 0): Placement {
+    const count = init.assignments?.length ?? init.partitions ?? 1;
+    if (this.#partitionCount + count <= MAX_PARTITIONS) {
+      return this.#placer.place(init, this.registrations, start);
+    }
+    const errorMessage = `The fake cluster is limited to ${MAX_PARTITIONS} partitions.`;
+    return { assignments: [], error: { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage } };
   }
 
   #replay(record: LoggedRecord): void {
@@ -224,6 +239,7 @@ export class LoggedClusterState extends StaticClusterState {
     const partitions = this.#getTopic(topicId).partitions as FakePartition[];
     if (partitionId === partitions.length) {
       partitions.push(this.createPartition(replicas, partitionId));
+      this.#partitionCount++;
     }
     const partition = this.#getPartition(topicId, partitionId);
     Object.assign(partition, { replicas, isr, leaderId: leader, leaderEpoch });

@@ -24,6 +24,7 @@ import {
   CONSUMER_PROTOCOL_TYPE,
   describeClient,
   findMostCommon,
+  MAX_GROUP_SIZE,
   truncate,
 } from "./group.ts";
 
@@ -209,13 +210,16 @@ export class ClassicGroup {
 
   #joinWithoutId(request: JoinGroupRequest, caller: Caller): Deferred<JoinGroupResponseInit> {
     const { groupInstanceId, sessionTimeoutMs } = request;
+    const previous = this.#findStaticMember(groupInstanceId);
+    if (!previous && this.#members.size + this.#pendingIds.size >= MAX_GROUP_SIZE) {
+      return { response: createJoinError(ErrorCode.GROUP_MAX_SIZE_REACHED, "") };
+    }
     const prefix = truncate(groupInstanceId ?? caller.clientId ?? "");
     const memberId = `${prefix}-${toStandardUuid(randomUuid())}`;
     if (groupInstanceId === null && caller.apiVersion >= FIRST_MEMBER_ID_REQUIRED_VERSION) {
       this.#pendingIds.set(memberId, caller.nowMs + sessionTimeoutMs);
       return { response: createJoinError(ErrorCode.MEMBER_ID_REQUIRED, memberId) };
     }
-    const previous = this.#findStaticMember(groupInstanceId);
     const member = this.#add(memberId, request, caller);
     if (!previous) return this.#awaitJoin(member, request, caller);
 

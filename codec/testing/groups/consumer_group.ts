@@ -25,6 +25,7 @@ import {
   CONSUMER_PROTOCOL_TYPE,
   describeClient,
   findMostCommon,
+  MAX_GROUP_SIZE,
   truncate,
 } from "./group.ts";
 import { compileTopicRegex } from "./topic_regex.ts";
@@ -112,6 +113,10 @@ export class ConsumerGroup {
     const error = this.#validateMember(request, known) ?? validateEpoch(memberEpoch, known, owned);
     if (error) return error;
     if (memberEpoch < 0) return this.#leave(known!, memberEpoch);
+    if (!known && this.#members.size >= MAX_GROUP_SIZE) {
+      const message = `The group already has the maximum of ${MAX_GROUP_SIZE} members.`;
+      return createHeartbeatError(ErrorCode.GROUP_MAX_SIZE_REACHED, message);
+    }
 
     const member = known ?? this.#members.get(request.memberId) ?? new Member();
     const regexError = this.#subscribe(member, request);

@@ -26,6 +26,9 @@ export interface Committer {
 /** The protocol type of groups whose members are consumers, as opposed to Connect workers. */
 export const CONSUMER_PROTOCOL_TYPE = "consumer";
 
+/** Kafka's `group.max.size` is unlimited by default, but here every request scans the members. */
+export const MAX_GROUP_SIZE = 1000;
+
 /** Returns the client ID and host of a member as the describe APIs report them. */
 export function describeClient(caller: Caller): { clientId: string; clientHost: string } {
   return { clientId: caller.clientId ?? "", clientHost: `/${caller.clientHost}` };

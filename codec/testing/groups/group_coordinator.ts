@@ -2,7 +2,10 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClassicGroup } from "./classic_group.ts";
 import type { ConsumerGroup } from "./consumer_group.ts";
 import type { Committer } from "./group.ts";
+import type { OffsetStore } from "./offset_store.ts";
 
+/** Kafka forgets empty groups and their offsets after a week. The fake limits their number instead. */
+const MAX_GROUPS = 10_000;
 /** The first versions of OffsetCommit and TxnOffsetCommit that have the errors of KIP-848. */
 const FIRST_NEW_ERRORS_VERSION = 9;
 const FIRST_NEW_ERRORS_TXN_VERSION = 6;
@@ -16,7 +19,14 @@ export type Group = ClassicGroup | ConsumerGroup;
  * @internal
  */
 export class GroupCoordinator {
+  readonly #offsets: OffsetStore;
   readonly #groups = new Map<string, Group>();
+  /** The group IDs, least recently used first. */
+  readonly #usage = new Set<string>();
+
+  constructor(offsets: OffsetStore) {
+    this.#offsets = offsets;
+  }
 
   get groupIds(): string[] {
     return [...this.#groups.keys()];
@@ -25,22 +35,35 @@ export class GroupCoordinator {
   get(groupId: string, nowMs: number): Group | undefined {
     const group = this.#groups.get(groupId);
     group?.advance(nowMs);
+    if (this.#usage.delete(groupId)) this.#usage.add(groupId);
     return group;
   }
 
   /** Adds a group, or replaces an empty group that used the other protocol. */
-  set(groupId: string, group: Group): void {
+  set(groupId: string, group: Group, nowMs: number): void {
+    for (const id of this.#usage) {
+      if (this.#groups.size < MAX_GROUPS || this.#groups.has(groupId)) break;
+      const oldest = this.#groups.get(id)!;
+      oldest.advance(nowMs);
+      if (oldest.state === "Empty") this.delete(id);
+    }
+    this.#usage.add(groupId);
     this.#groups.set(groupId, group);
   }
 
+  /** Deletes a group and its offsets. */
   delete(groupId: string): void {
+    this.#offsets.delete((id) => id === groupId);
+    this.#usage.delete(groupId);
     this.#groups.delete(groupId);
   }
 
   /** Returns the error code for a commit. Creates the group if the sender is not a member. */
   validateCommit(committer: Committer, nowMs: number): number {
     const { groupId, generationId, isTransactional, apiVersion } = committer;
-    if (generationId < 0 && !this.#groups.has(groupId)) this.set(groupId, new ClassicGroup());
+    if (generationId < 0 && !this.#groups.has(groupId)) {
+      this.set(groupId, new ClassicGroup(), nowMs);
+    }
     const errorCode = this.get(groupId, nowMs)?.validateCommit(committer, nowMs) ??
       ErrorCode.GROUP_ID_NOT_FOUND;
     const isNewError = errorCode === ErrorCode.GROUP_ID_NOT_FOUND ||

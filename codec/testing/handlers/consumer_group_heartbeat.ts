@@ -42,7 +42,7 @@ export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
     }
     const created = new ConsumerGroup(groupId);
     const response = created.heartbeat(request, context, cluster.topics);
-    if (!response.errorCode) cluster.groups.set(groupId, created);
+    if (!response.errorCode) cluster.groups.set(groupId, created, context.nowMs);
     return response;
   },
 );

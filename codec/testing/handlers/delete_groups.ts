@@ -12,7 +12,6 @@ export const deleteGroupsHandler: ApiHandler = defineHandler(
       if (!group) return { groupId, errorCode: errorCode || ErrorCode.GROUP_ID_NOT_FOUND };
       if (group.state !== "Empty") return { groupId, errorCode: ErrorCode.NON_EMPTY_GROUP };
       context.cluster.groups.delete(groupId);
-      context.cluster.offsets.delete((id) => id === groupId);
       return { groupId, errorCode };
     }),
   }),

@@ -7,6 +7,7 @@ import {
   FetchServer,
 } from "../../protocol/messages/fetch.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import type { PartitionLog } from "../partition_log.ts";
 import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
 
 const FIRST_CURRENT_LEADER_VERSION = 12;
@@ -29,6 +30,7 @@ function fetch(
   const { apiVersion, cluster } = context;
   const isReadCommitted = request.isolationLevel === IsolationLevel.READ_COMMITTED;
   const maxTotalBytes = Math.min(request.maxBytes, FETCH_MAX_BYTES);
+  const logs = new Set<PartitionLog>();
   let totalBytes = 0;
   const responses = request.topics.map(({ topic, topicId, partitions }) => ({
     topic,
@@ -48,6 +50,7 @@ function fetch(
         return { ...createPartitionError(index, errorCode), ...hint };
       }
       const { log } = partition;
+      logs.add(log);
       if (fetchOffset < log.startOffset || fetchOffset > log.endOffset) {
         return createPartitionError(index, ErrorCode.OFFSET_OUT_OF_RANGE);
       }
@@ -74,7 +77,7 @@ function fetch(
   if (wantsMore && !hasError && context.nowMs < deadlineMs) {
     // When a transaction times out, its marker is appended and the last stable offset advances.
     const retryMs = Math.min(deadlineMs, cluster.transactions.deadlineMs);
-    return context.wait(() => fetch(request, context, deadlineMs), retryMs);
+    return context.wait(() => fetch(request, context, deadlineMs), retryMs, logs);
   }
   const hasEndpoints = apiVersion >= FIRST_NODE_ENDPOINTS_VERSION;
   return { responses, nodeEndpoints: hasEndpoints ? getLeaderEndpoints(context, partitions) : [] };

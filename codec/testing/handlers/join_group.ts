@@ -29,6 +29,6 @@ export const joinGroupHandler: ApiHandler = defineHandler(JoinGroupServer, (requ
   }
   const group = existing?.type === "classic" ? existing : new ClassicGroup();
   if (group !== existing && memberId !== "") return fail(ErrorCode.UNKNOWN_MEMBER_ID);
-  context.cluster.groups.set(groupId, group);
+  context.cluster.groups.set(groupId, group, context.nowMs);
   return awaitResponse(context, groupId, group.join(request, context), fail, respond);
 });

@@ -21,13 +21,16 @@ export function serveSocket(
     },
     close: () => socket.end(() => socket.destroy()),
     fail: () => socket.resetAndDestroy(),
+    ready: read,
   }, { onError });
 
-  // Reads one request at a time, and only while the client reads its responses. A single chunk can
-  // hold a thousand Fetch requests, whose responses would not fit in memory together.
+  // Reads one request at a time, and only once the previous response is on its way. A single chunk
+  // can hold a thousand Fetch requests, whose responses would not fit in memory together.
   let missingBytes = 0;
   function read(): void {
     while (!socket.writableNeedDrain) {
+      // A read of an empty buffer takes nothing, but lets the socket notice a disconnect.
+      if (connection.isBusy() && socket.readableLength > 0) return;
       const isPrefix = missingBytes <= 0;
       const size = isPrefix ? SIZE_PREFIX_BYTES : Math.min(missingBytes, socket.readableLength);
       const chunk = socket.read(size);
