@@ -288,17 +288,16 @@ describe("RedirectRules.evaluate", () => {
     expect(evaluate(rules).decision.type).toBe("keep");
   });
 
-  it("handles a hostile host, rack or pod of 64 KiB quickly", () => {
+  // With quadratic work, this test would time out.
+  it("rejects a hostile host, rack or pod of 1 MiB", () => {
     const rules = parseRedirector(
       "**.*a*a*a*a*b.** => :1; .a.b => :1; rack:x => :1; pod:x => :1; * => {rack}.x | {host}.{pod}",
     );
     for (const part of ["a", "a.", "a-", "[", ":", "{rack}", "é"]) {
-      const long = part.repeat(65_536 / part.length);
-      const start = performance.now();
+      const long = part.repeat(2 ** 20 / part.length);
       for (const host of [long, long.slice(0, 250), "b1"]) {
         expect(rules.evaluate(createInput({ host, rack: long, pod: long })).invalid).toBeDefined();
       }
-      expect(performance.now() - start).toBeLessThan(50);
     }
   });
 });

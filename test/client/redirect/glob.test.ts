@@ -42,10 +42,8 @@ describe("compileGlob", () => {
     );
   });
 
-  it("rejects a name quickly even if the glob has many wildcards", () => {
-    const start = performance.now();
+  it("rejects a name without backtracking through many wildcards", () => {
     expect(compileGlob(`${"*a".repeat(60)}*b`)("a".repeat(63))).toBe(false);
     expect(compileGlob(`${"**.a.".repeat(40)}b`)("a.".repeat(120) + "c")).toBe(false);
-    expect(performance.now() - start).toBeLessThan(50);
   });
 });

@@ -173,15 +173,14 @@ describe("parseHost", () => {
     );
   });
 
-  it("handles a hostile host of 64 KiB quickly", () => {
+  // With quadratic work, this test would time out.
+  it("rejects a hostile host of 1 MiB", () => {
     for (
       const part of ["[", "[:", ":", "::", ".", "a.", "1.", "%", " ", "é", "[:]", "a:", "\\", "-"]
     ) {
-      const host = part.repeat(65_536 / part.length);
-      const start = performance.now();
-      parseHost(host);
-      parseHost(host.slice(0, 255));
-      expect(performance.now() - start).toBeLessThan(50);
+      const host = part.repeat(2 ** 20 / part.length);
+      expect(parseHost(host)).toBeTypeOf("string");
+      expect(parseHost(host.slice(0, 255))).toBeTypeOf("string");
     }
   });
 });
