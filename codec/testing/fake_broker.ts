@@ -2,11 +2,14 @@ import { ConfigResourceType } from "../protocol/enums.ts";
 import { findApi } from "../protocol/frame/headers.ts";
 import type { BrokerRegistrationRequest } from "../protocol/messages/broker-registration.ts";
 import {
+  aBoolean,
   anArrayOf,
+  anInteger,
   anObject,
   aNumber,
   aString,
   type Checks,
+  required,
   validateOptions,
 } from "../protocol/options/validate.ts";
 import type { ServerApi } from "../protocol/wire/api.ts";
@@ -24,7 +27,7 @@ import { type Fault, FaultQueue } from "./faults.ts";
 import { FEATURES } from "./features.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
-import { type FakeNodeOptions, NODE_CHECKS } from "./node_options.ts";
+import { aConfigRecord, type FakeNodeOptions, NODE_CHECKS } from "./node_options.ts";
 
 /** The options of a {@linkcode FakeBroker}: those of the node, and the cluster it belongs to. */
 export interface FakeBrokerOptions extends FakeNodeOptions {
@@ -48,13 +51,26 @@ export interface FakeBrokerOptions extends FakeNodeOptions {
   readonly retentionBytes?: number;
 }
 
+const TOPIC_CHECKS: Checks<FakeTopicInit> = {
+  name: required(aString),
+  partitions: anInteger(0),
+  replicationFactor: anInteger(0),
+  assignments: anArrayOf(anArrayOf(anInteger(0))),
+  topicId: aString,
+  isInternal: aBoolean,
+  configs: aConfigRecord,
+};
+
 export const BROKER_CHECKS: Checks<FakeBrokerOptions> = {
   ...NODE_CHECKS,
   cluster: anObject(),
   clusterId: aString,
-  topics: anArrayOf(anObject()),
+  topics: anArrayOf({
+    ...anObject(TOPIC_CHECKS),
+    expected: 'an object such as { name: "orders" }',
+  }),
   nodes: anArrayOf(anObject()),
-  defaultConfigs: anObject(),
+  defaultConfigs: aConfigRecord,
   retentionBytes: aNumber(0),
 };
 

@@ -29,7 +29,7 @@ import {
   type FakeControllerOptions,
 } from "./fake_controller.ts";
 import type { Fault } from "./faults.ts";
-import { type FakeNodeOptions, pickOptions } from "./node_options.ts";
+import { type FakeNodeOptions, pickOptions, validateNodeId } from "./node_options.ts";
 import { appendRecords, type FakeRecord, type FakeRecordInit, readTopic } from "./topic_records.ts";
 
 /**
@@ -301,6 +301,7 @@ export class FakeCluster implements ClusterState {
    * @throws {RangeError} If the broker is not in the ISR, or the cluster has no controller.
    */
   setLeader(topic: string, partition: number, nodeId: number): void {
+    validateNodeId(nodeId);
     const { isr } = this.#getPartition(topic, partition);
     if (!isr.includes(nodeId)) {
       throw new RangeError(
@@ -466,8 +467,10 @@ export class FakeCluster implements ClusterState {
 
   #getTopic(name: string): FakeTopic {
     const topic = this.topic(name);
-    if (!topic) throw new RangeError(`Topic "${name}" does not exist.`);
-    return topic;
+    if (topic) return topic;
+    throw new RangeError(
+      `Topic "${name}" does not exist. List it in the \`topics\` option, or call createTopic().`,
+    );
   }
 
   #getPartition(topic: string, index: number): FakePartition {
@@ -489,6 +492,7 @@ export function toNodeList(nodes: number | readonly FakeNodeOptions[]): readonly
 }
 
 function getNode(nodes: readonly FakeBroker[], nodeId: number, kind: string): FakeBroker {
+  validateNodeId(nodeId);
   const found = nodes.find(({ node }) => node.nodeId === nodeId);
   if (found) return found;
   const ids = nodes.map(({ node }) => node.nodeId).join(", ");

@@ -18,7 +18,7 @@ import { createFenceRecords } from "./controller/partition_changes.ts";
 import { Quorum } from "./controller/quorum.ts";
 import { TopicPlacer } from "./controller/topic_placer.ts";
 import { FakeBroker } from "./fake_broker.ts";
-import { type FakeNodeOptions, NODE_CHECKS, pickOptions } from "./node_options.ts";
+import { type FakeNodeOptions, NODE_CHECKS, pickOptions, validateNodeId } from "./node_options.ts";
 import type { PartitionLog } from "./partition_log.ts";
 
 /** The options of a {@linkcode FakeController}. */
@@ -232,6 +232,7 @@ export class FakeController extends FakeBroker {
    * @throws {RangeError} If the broker is not registered.
    */
   fence(nodeId: number): void {
+    validateNodeId(nodeId);
     const { cluster } = this.#quorum;
     const registration = cluster.registrations.get(nodeId);
     if (!registration) throw new RangeError(`Cannot fence broker ${nodeId}: it is not registered.`);

@@ -1,11 +1,12 @@
 import {
   anInteger,
   aNumber,
-  anyValue,
+  type Check,
   oneOf,
   required,
   validateOptions,
 } from "../protocol/options/validate.ts";
+import { isBytes } from "../protocol/wire/mod.ts";
 import { anApiName } from "./node_options.ts";
 
 /**
@@ -63,31 +64,26 @@ export type Fault =
   };
 
 const CONNECT_FAULTS = ["refuse", "blackHole", "hangUp"] as const;
-const RESPONSE_FAULTS = [
-  "unsupportedVersion",
-  "error",
-  "slow",
-  "silence",
-  "close",
-  "reset",
-  "truncate",
-  "garbage",
-  "wrongCorrelationId",
-  "throttle",
-];
-const FAULT_CHECKS = {
-  kind: required(oneOf(...CONNECT_FAULTS, ...RESPONSE_FAULTS)),
-  times: aNumber(1),
-  api: anApiName,
-  delayMs: aNumber(0),
-  throttleTimeMs: anInteger(0),
-  bytes: anyValue,
+const anErrorCode: Check = {
+  ...anInteger(-32_768, 32_767),
+  expected: "an int16 such as ErrorCode.NOT_ENOUGH_REPLICAS",
 };
-const ERROR_CHECKS = {
-  ...FAULT_CHECKS,
-  api: required(anApiName),
-  errorCode: required(anInteger(-32_768, 32_767)),
+const CHECKS_BY_KIND: Record<Fault["kind"], Record<string, Check>> = {
+  refuse: {},
+  blackHole: {},
+  hangUp: {},
+  unsupportedVersion: {},
+  error: { api: required(anApiName), errorCode: required(anErrorCode) },
+  slow: { api: anApiName, delayMs: required(aNumber(0)) },
+  silence: { api: anApiName },
+  close: { api: anApiName },
+  reset: { api: anApiName },
+  truncate: { api: anApiName, bytes: anInteger(0) },
+  garbage: { api: anApiName, bytes: { expected: "a Uint8Array", test: isBytes } },
+  wrongCorrelationId: { api: anApiName },
+  throttle: { api: anApiName, throttleTimeMs: required(anInteger(0)) },
 };
+const aKind = required(oneOf(...Object.keys(CHECKS_BY_KIND)));
 
 const HTTP_RESPONSE = "HTTP/1.1 400 Bad Request\r\n\r\n";
 const CORRELATION_ID_POSITION = 4;
@@ -104,7 +100,13 @@ export class FaultQueue {
 
   /** Adds a fault and returns a function that removes it. */
   add(fault: Fault): () => void {
-    validateOptions<object>(fault, fault?.kind === "error" ? ERROR_CHECKS : FAULT_CHECKS);
+    // The kind decides which other options exist, so an invalid one is reported alone.
+    if (typeof fault === "object") validateOptions({ kind: fault?.kind }, { kind: aKind });
+    validateOptions<object>(fault, {
+      kind: aKind,
+      times: aNumber(1),
+      ...CHECKS_BY_KIND[fault?.kind],
+    });
     const entry = { fault: { ...fault }, remaining: fault.times ?? 1 };
     this.#pending.add(entry);
     return () => void this.#pending.delete(entry);
@@ -112,7 +114,7 @@ export class FaultQueue {
 
   /** Consumes the next fault that applies to a new connection. */
   takeConnectFault(): typeof CONNECT_FAULTS[number] | undefined {
-    const fault = this.#take(({ kind }) => !RESPONSE_FAULTS.includes(kind));
+    const fault = this.#take(isConnectFault);
     return CONNECT_FAULTS.find((kind) => kind === fault?.kind);
   }
 
@@ -121,7 +123,7 @@ export class FaultQueue {
     return this.#take((fault) => {
       if (fault.kind === "unsupportedVersion") return apiName === "ApiVersions";
       const api = "api" in fault ? fault.api : undefined;
-      return RESPONSE_FAULTS.includes(fault.kind) && (api === undefined || api === apiName);
+      return !isConnectFault(fault) && (api === undefined || api === apiName);
     });
   }
 
@@ -133,6 +135,10 @@ export class FaultQueue {
     }
     return this.#shared && this.#shared.#take(matches);
   }
+}
+
+function isConnectFault(fault: Fault): boolean {
+  return CONNECT_FAULTS.some((kind) => kind === fault.kind);
 }
 
 /**

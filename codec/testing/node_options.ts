@@ -1,13 +1,17 @@
 import { apis } from "../protocol/frame/apis.ts";
 import {
+  aFunction,
   anInteger,
   anObject,
   aNumber,
+  aRecordOf,
   aString,
   type Check,
   type Checks,
+  either,
   nullable,
   required,
+  validateOptions,
 } from "../protocol/options/validate.ts";
 import type { FakeConfigs } from "./config_store.ts";
 
@@ -74,6 +78,12 @@ export const anApiName: Check = {
   test: (value) => apis.some(({ name }) => name === value),
 };
 
+/** Accepts {@linkcode FakeConfigs}. The error omits the long form of a value, which is rare. */
+export const aConfigRecord: Check = aRecordOf({
+  ...either(aString, anObject()),
+  expected: "a string",
+});
+
 export const NODE_CHECKS: Checks<FakeNodeOptions> = {
   nodeId: anInteger(0),
   host: aString,
@@ -81,11 +91,11 @@ export const NODE_CHECKS: Checks<FakeNodeOptions> = {
   advertised: anObject({ host: required(aString), port: required(aPort) }),
   rack: nullable(aString),
   pod: nullable(aString),
-  configs: anObject(),
+  configs: aConfigRecord,
   sasl: {
     ...anObject({
-      users: { ...anObject(), secret: true },
-      mechanisms: anObject(),
+      users: { ...aRecordOf(aString), secret: true },
+      mechanisms: aRecordOf(aFunction),
       sessionLifetimeMs: aNumber(0),
     }),
     secret: true,
@@ -94,6 +104,12 @@ export const NODE_CHECKS: Checks<FakeNodeOptions> = {
   throttleTimeMs: anInteger(0),
   socketRequestMaxBytes: anInteger(0),
 };
+
+/** Rejects an ID such as `"1"`, which would otherwise be reported as an unknown node 1. */
+export function validateNodeId(nodeId: number): void {
+  const anId: Check = { expected: "an integer", test: Number.isInteger };
+  validateOptions({ nodeId }, { nodeId: required(anId) });
+}
 
 /** Copies the named options that are not `undefined`, to pass them on to another constructor. */
 export function pickOptions<Options extends object, Name extends keyof Options>(

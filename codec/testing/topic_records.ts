@@ -3,7 +3,7 @@
 import { partitionForKey } from "../client/toolkit/partitioner.ts";
 import {
   anInteger,
-  anObject,
+  aRecordOf,
   type Check,
   type Checks,
   findOptionIssues,
@@ -54,7 +54,7 @@ const textOrBytes: Check = {
 const RECORD_CHECKS: Checks<FakeRecordInit> = {
   key: textOrBytes,
   value: textOrBytes,
-  headers: anObject(),
+  headers: aRecordOf(textOrBytes),
   partition: anInteger(0),
   timestamp: anInteger(0, Number.MAX_SAFE_INTEGER),
 };

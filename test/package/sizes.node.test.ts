@@ -13,7 +13,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["", "kafka-wire", 20],
   ["decodeMetadataResponse", "kafka-wire", 4_000],
   ["encodeMetadataRequest", "kafka-wire/messages", 3_500],
-  ["readBatches, readRecords", "kafka-wire/records", 6_900],
+  ["readBatches, readRecords", "kafka-wire/records", 7_200],
   ["parseRedirector", "kafka-wire", 8_500],
   ["Connection", "kafka-wire", 26_700],
   ["Cluster", "kafka-wire/client", 45_000],
@@ -25,7 +25,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["throwOnError", "kafka-wire/client", 4_400],
   ["webSocketDialer, workersDialer", "kafka-wire/client", 2_100],
   ["DynamicConfig", "kafka-wire/dynamic-config", 8_300],
-  ["createPartitioner", "kafka-wire/pods", 1_900],
+  ["createPartitioner", "kafka-wire/pods", 2_100],
 ];
 
 describe("a bundle", () => {

@@ -5,6 +5,7 @@ import {
   FakeBroker,
   FakeCluster,
   FakeController,
+  type Fault,
   memoryDial,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
@@ -28,4 +29,40 @@ describe("Option validation of the fakes", () => {
       expect(create).toThrow('Unknown option "sals"');
     });
   }
+
+  const invalidOptions: [object, string][] = [
+    [{ topics: ["orders"] }, 'Invalid topics[0]: expected an object such as { name: "orders" }'],
+    [{ topics: [{ name: "a", numPartitions: 3 }] }, 'Did you mean "topics[0].partitions"?'],
+    [{ topics: [{ name: "a" }, {}] }, "Invalid topics[1].name: expected a string"],
+    [{ defaultConfigs: { "num.partitions": 3 } }, "num.partitions: expected a string, found 3"],
+    [{ sasl: { users: { alice: 1234 } } }, "sasl.users.alice: expected a string, found a number"],
+  ];
+  for (const [options, message] of invalidOptions) {
+    it(`rejects the cluster options ${JSON.stringify(options)}`, () => {
+      expect(() => new FakeCluster({ brokers: 1, ...options })).toThrow(message);
+    });
+  }
+
+  const invalidFaults: [object, string | RegExp][] = [
+    [{ kind: "slow" }, "Invalid delayMs"],
+    [{ kind: "throttle" }, "Invalid throttleTimeMs"],
+    [{ kind: "garbage", bytes: 3 }, "Invalid bytes: expected a Uint8Array"],
+    [{ kind: "refuse", api: "Produce" }, 'Unknown option "api"'],
+    [{ kind: "error", api: "Produce", errorCode: "NONE" }, "such as ErrorCode."],
+    [{ api: "Produce", errorCode: 19 }, /^Invalid kind: .*$/],
+  ];
+  for (const [fault, message] of invalidFaults) {
+    it(`rejects the fault ${JSON.stringify(fault)}`, () => {
+      expect(() => new FakeBroker().injectFault(fault as Fault)).toThrow(message);
+    });
+  }
+
+  it("rejects a node ID that is a string", () => {
+    const cluster = new FakeCluster({ brokers: 1, topics: [{ name: "orders" }] });
+    const nodeId = "1" as unknown as number;
+    const message = 'Invalid nodeId: expected an integer, found "1"';
+    expect(() => cluster.stop(nodeId)).toThrow(message);
+    expect(() => cluster.setLeader("orders", 0, nodeId)).toThrow(message);
+    expect(() => cluster.controller.fence(nodeId)).toThrow(message);
+  });
 });

@@ -52,12 +52,14 @@ describe("FakeCluster.appendRecords and readRecords", () => {
     expect(append({ partition: 3 })).toThrow("Partition orders-3 does not exist.");
     expect(append({ vaule: "x" })).toThrow('Did you mean "records[1].value"?');
     expect(append({ value: { id: 1 } })).toThrow("expected a string, a Uint8Array or null");
-    expect(append({ partition: 1, headers: { id: 1 } })).toThrow("expected Uint8Array or null");
+    expect(append({ partition: 1, headers: { id: 1 } })).toThrow(
+      "Invalid records[1].headers.id: expected a string",
+    );
     expect(await cluster.readRecords("orders")).toEqual([]);
   });
 
   it("reject an unknown topic", async () => {
-    const message = 'Topic "other" does not exist.';
+    const message = 'Topic "other" does not exist. List it in the `topics` option';
     expect(() => createCluster().appendRecords("other", [])).toThrow(message);
     await expect(createCluster().readRecords("other")).rejects.toThrow(message);
   });

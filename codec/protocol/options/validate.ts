@@ -17,6 +17,10 @@ export interface Check {
   readonly secret?: boolean;
   /** For an option that is an object, the checks of its fields. */
   readonly fields?: { readonly [name: string]: Check };
+  /** For an option that is an object with arbitrary keys, the check of each value. */
+  readonly values?: Check;
+  /** For an option that is an array, the check of each element. */
+  readonly element?: Check;
 }
 
 /** A check for every property of `Options`. The compiler reports a missing one. */
@@ -56,14 +60,30 @@ export function findOptionIssues(
   for (const name in checks) {
     const value = options[name];
     if (value === undefined && !checks[name]!.required) continue;
-    const { expected, test, secret, fields } = checks[name]!;
-    if (value === undefined || !test(value)) {
-      issues.push(invalidOption(prefix + name, expected, value, secret));
-    } else if (fields && isRecord(value)) {
-      issues.push(...findOptionIssues(value, fields, prefix + name));
-    }
+    issues.push(...findValueIssues(value, checks[name]!, prefix + name));
   }
   return issues;
+}
+
+/** Returns the issues of one value. Of an array or a record, it reports the first invalid entry. */
+function findValueIssues(
+  value: unknown,
+  check: Check,
+  setting: string,
+  secret = check.secret,
+): OptionIssue[] {
+  const { expected, test, fields, values, element } = check;
+  const entryCheck = Array.isArray(value) ? element : isRecord(value) && values;
+  if (entryCheck) {
+    const entries = Array.isArray(value) ? value.entries() : Object.entries(value as object);
+    for (const [key, entry] of entries) {
+      const path = setting + (typeof key === "number" ? `[${key}]` : `.${escapeControls(key)}`);
+      const issues = findValueIssues(entry, entryCheck, path, secret || entryCheck.secret);
+      if (issues.length > 0) return issues;
+    }
+  }
+  if (value === undefined || !test(value)) return [invalidOption(setting, expected, value, secret)];
+  return fields && isRecord(value) ? findOptionIssues(value, fields, setting) : [];
 }
 
 /** Throws an {@linkcode OptionsError} with all `issues` if at least one of them is an error. */
@@ -165,12 +185,18 @@ export function anArrayOf(element: Check): Check {
     expected: `an array in which each element is ${element.expected}`,
     test: (value) =>
       Array.isArray(value) && [...value].every((item) => item !== undefined && element.test(item)),
+    element,
   };
 }
 
 /** Accepts an object. With `fields`, its properties are validated as nested options. */
 export function anObject(fields?: { readonly [name: string]: Check }): Check {
   return { expected: "an object", test: isRecord, ...(fields && { fields }) };
+}
+
+/** Accepts an object with any keys, whose values all pass `values`. */
+export function aRecordOf(values: Check): Check {
+  return { ...anObject(), values };
 }
 
 /** Accepts what either check accepts. */

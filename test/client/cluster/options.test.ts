@@ -81,9 +81,11 @@ describe("Cluster options", () => {
 
   it("Cluster rejects options that are not an object, and a bootstrap list that is not text", () => {
     expect(() => new Cluster(null as never)).toThrow(OptionsError);
-    for (const bootstrapServers of [7, null, ["b1:1", { host: "b2" }]]) {
+    for (const bootstrapServers of [7, null]) {
       expect(check({ bootstrapServers })).toEqual(["bootstrapServers RANGE"]);
     }
+    expect(check({ bootstrapServers: ["b1:1", { host: "b2" }] }))
+      .toEqual(["bootstrapServers[1] RANGE"]);
   });
 
   it("Cluster rejects unknown options, including those that identify one broker", () => {

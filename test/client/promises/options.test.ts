@@ -69,7 +69,8 @@ for (
       };
       for (const [setting, values] of Object.entries(invalid)) {
         for (const value of values) {
-          expect((await getSettings({ [setting]: value }))[0]).toBe(setting);
+          const [reported] = await getSettings({ [setting]: value });
+          expect(reported?.replace(/\[\d+\]$/, "")).toBe(setting);
         }
       }
     });

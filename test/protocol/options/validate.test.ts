@@ -48,7 +48,7 @@ describe("validateOptions", () => {
     expect(getError({ connectTimeoutMs: "5", ports: [0], crc: "no" }).message.split("\n")).toEqual([
       "Invalid host: expected a string, found undefined",
       'Invalid connectTimeoutMs: expected an integer from 1 to 2147483647, or null, found "5"',
-      "Invalid ports: expected an array in which each element is an integer from 1 to 65535, found an array",
+      "Invalid ports[0]: expected an integer from 1 to 65535, found 0",
       'Invalid crc: expected one of "report", "skip", found "no"',
     ]);
   });

@@ -79,7 +79,8 @@ describe("kafka-wire serve", () => {
     // Another process may have the first port.
     expect(
       [port - 1, port].map((busy) =>
-        `Cannot listen on ${host}:${busy}: the port is already in use. Select another one with --port.\n`
+        `Cannot listen on ${host}:${busy}: the port is already in use. ` +
+        "Each broker needs one port, starting at --port. Use --port 0 for free ports.\n"
       ),
     ).toContain(err);
   });
@@ -99,6 +100,9 @@ describe("kafka-wire serve", () => {
       ["--pod blue=2", "expected broker IDs from 1 to 1"],
       ["--pod blue=1 --pod green=1", "broker 1 is listed twice"],
       ["--config num.partitions", "expected NAME=VALUE"],
+      ["--config num.partitions=x", "expected a positive integer"],
+      ["--config auto.create.topics.enable=1", "expected true or false"],
+      ["--advertised-host kafka:9092", "expected a host without a port"],
       ["--user hunter2", "Invalid --user: expected NAME:PASSWORD. Run"],
       ["--host 0.0.0.0", "Set --advertised-host"],
       ["--no-redact", "--no-redact requires --log."],

@@ -1,5 +1,5 @@
 import { formatString } from "../../../analysis/text/strings.ts";
-import { MAX_PORT } from "../../../client/redirect/host.ts";
+import { MAX_PORT, splitHostPort } from "../../../client/redirect/host.ts";
 import type { FakeNodeOptions, FakeTopicInit } from "../../../testing/mod.ts";
 import type { StartClusterOptions } from "../../../testing/node/mod.ts";
 import type { Arguments } from "../arguments.ts";
@@ -23,11 +23,13 @@ export function parseClusterOptions(args: Arguments): StartClusterOptions & { ho
         "name or address of this machine.",
     );
   }
-  const configs = args.getAll("config").map((text) => {
-    const [, name, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
-    if (name === undefined) throw args.invalidValue("config", text, "NAME=VALUE");
-    return [name, value];
-  });
+  for (const option of ["host", "advertised-host"]) {
+    const text = args.get(option) ?? "";
+    if (splitHostPort(text)[1] !== undefined) {
+      throw args.invalidValue(option, text, "a host without a port");
+    }
+  }
+  const configs = args.getAll("config").map((text) => parseConfig(args, text));
   const users = args.getAll("user").map((text) => {
     const [, name, password] = /^([^:]+):(.+)$/s.exec(text) ?? [];
     // The value may be a password, so the error does not repeat it.
@@ -62,6 +64,21 @@ function parseBrokers(args: Arguments): FakeNodeOptions[] {
     }
   }
   return brokers;
+}
+
+function parseConfig(args: Arguments, text: string): [name: string, value: string] {
+  const [, name, value = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+  if (name === undefined) throw args.invalidValue("config", text, "NAME=VALUE");
+  // The brokers would use the default in place of an invalid value.
+  if (name === "auto.create.topics.enable" && !/^(?:true|false)$/.test(value)) {
+    throw args.invalidValue("config", text, "true or false");
+  }
+  if (
+    ["num.partitions", "default.replication.factor"].includes(name) && !/^[1-9]\d*$/.test(value)
+  ) {
+    throw args.invalidValue("config", text, "a positive integer");
+  }
+  return [name, value];
 }
 
 function parseTopic(args: Arguments, text: string): FakeTopicInit {

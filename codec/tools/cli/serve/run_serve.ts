@@ -37,7 +37,8 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
     if (error instanceof RangeError) throw args.usageError(error.message);
     if (!(error instanceof FakeBrokerError)) throw error;
     const isBusy = Object(error.cause).code === "EADDRINUSE";
-    throw new CliError(error.message + (isBusy ? " Select another one with --port." : ""));
+    const advice = " Each broker needs one port, starting at --port. Use --port 0 for free ports.";
+    throw new CliError(error.message + (isBusy ? advice : ""));
   });
   if (args.has("client-configs")) {
     const store = new ClientConfigStore();
