@@ -83,10 +83,15 @@ export class PartitionLog {
    *
    * @internal
    */
-  tryAppend(batch: Batch, leaderEpoch: number): { errorCode: number; baseOffset: bigint } {
-    const duplicateOffset = this.producers.findDuplicate(batch);
-    if (duplicateOffset !== undefined) {
-      return { errorCode: ErrorCode.NONE, baseOffset: duplicateOffset };
+  tryAppend(
+    batch: Batch,
+    leaderEpoch: number,
+  ): { errorCode: number; baseOffset: bigint; logAppendTimeMs?: bigint } {
+    const original = this.producers.findDuplicate(batch);
+    if (original) {
+      // For a duplicate, Kafka reports this timestamp even if the topic uses create time.
+      const { baseOffset, maxTimestamp: logAppendTimeMs } = original;
+      return { errorCode: ErrorCode.NONE, baseOffset, logAppendTimeMs };
     }
     const errorCode = this.producers.validate(batch);
     if (errorCode !== ErrorCode.NONE) return { errorCode, baseOffset: -1n };
@@ -111,8 +116,8 @@ export class PartitionLog {
    * Returns the batch that contains `offset` and all later batches.
    *
    * @param limits `maxBytes` truncates the result, possibly in the middle of a batch, as brokers
-   * do. `minOneBatch` returns the whole first batch even if it exceeds `maxBytes`. Batches from
-   * `endOffset` on are left out.
+   * do. If the first batch exceeds `maxBytes`, the result is empty, or with `minOneBatch` that
+   * whole batch. Batches from `endOffset` on are left out.
    */
   read(
     offset: bigint,
@@ -121,7 +126,9 @@ export class PartitionLog {
     const { maxBytes = Infinity, minOneBatch = false, endOffset = this.#endOffset } = limits;
     const first = this.#findBatchIndex(offset);
     const end = this.#findBatchIndex(endOffset);
-    const limit = Math.max(maxBytes, minOneBatch ? this.#batches[first]?.bytes.length ?? 0 : 0);
+    const firstLength = this.#batches[first]?.bytes.length ?? 0;
+    if (firstLength > maxBytes && !minOneBatch) return new Uint8Array(0);
+    const limit = Math.max(maxBytes, firstLength);
     let available = 0;
     for (let i = first; i < end && available < limit; i++) {
       available += this.#batches[i]!.bytes.length;

@@ -13,6 +13,7 @@ interface RetainedBatch {
   readonly baseSequence: number;
   readonly lastSequence: number;
   readonly baseOffset: bigint;
+  readonly maxTimestamp: bigint;
 }
 
 export interface AbortedTransaction {
@@ -53,12 +54,12 @@ export class ProducerState {
     this.#aborted = this.#aborted.filter(({ markerOffset }) => markerOffset >= offset);
   }
 
-  /** Returns the offset at which the same batch was recently appended, if it was. */
-  findDuplicate(batch: Batch): bigint | undefined {
+  /** Returns the recently appended batch that has the same sequence numbers, if there is one. */
+  findDuplicate(batch: Batch): RetainedBatch | undefined {
     const lastSequence = getLastSequence(batch);
     return this.#getRetained(batch).find((retained) =>
       retained.baseSequence === batch.baseSequence && retained.lastSequence === lastSequence
-    )?.baseOffset;
+    );
   }
 
   /** Returns the error code for a batch. An unknown producer can start at any sequence number. */
@@ -75,13 +76,18 @@ export class ProducerState {
 
   /** Records that a batch was appended at `baseOffset`. */
   update(batch: Batch, baseOffset: bigint): void {
-    const { producerId, producerEpoch: epoch, baseSequence } = batch;
+    const { producerId, producerEpoch: epoch, baseSequence, maxTimestamp } = batch;
     if (producerId < 0n) return;
     let batches = this.#getRetained(batch);
     if (batch.isControl) {
       this.#endTransaction(batch, baseOffset);
     } else {
-      const appended = { baseSequence, lastSequence: getLastSequence(batch), baseOffset };
+      const appended = {
+        baseSequence,
+        lastSequence: getLastSequence(batch),
+        baseOffset,
+        maxTimestamp,
+      };
       batches = [...batches, appended].slice(-BATCHES_TO_RETAIN);
       const startsTransaction = batch.isTransactional && !this.#open.has(producerId);
       if (startsTransaction) this.#open.set(producerId, baseOffset);

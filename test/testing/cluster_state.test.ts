@@ -110,7 +110,7 @@ describe("FakeBroker FindCoordinator", () => {
     expect(call(new FakeBroker(), FindCoordinator, { keyType: 3, key: "k" }, 3)).toMatchObject({
       errorCode: 42,
       nodeId: -1,
-      errorMessage: null,
+      errorMessage: expect.stringContaining("malformed"),
     });
   });
 });
@@ -216,6 +216,24 @@ describe("FakeBroker CreateTopics and DeleteTopics", () => {
       "Excessively large number of partitions per request.",
     ],
     [
+      "zero replicas",
+      { replicationFactor: 0 },
+      38,
+      "Replication factor must be larger than 0, or -1 to use the default value.",
+    ],
+    [
+      "an assignment with a partition count",
+      { numPartitions: 1, assignments: [{ partitionIndex: 0, brokerIds: [1] }] },
+      42,
+      "A manual partition assignment was specified, but numPartitions was not set to -1.",
+    ],
+    [
+      "an assignment without partition 0",
+      { assignments: [{ partitionIndex: 1, brokerIds: [1] }] },
+      39,
+      "partitions should be a consecutive 0-based integer sequence",
+    ],
+    [
       "more replicas than brokers",
       { replicationFactor: 2 },
       38,
@@ -229,6 +247,13 @@ describe("FakeBroker CreateTopics and DeleteTopics", () => {
       expect(broker.cluster.topics.length).toBe(1);
     });
   }
+  it("rejects a topic that a request names twice, and creates the others", () => {
+    const broker = new FakeBroker();
+    const topics = ["a", "a", "b"].map((name) => ({ ...creatable, name }));
+    expect(call(broker, CreateTopics, { topics }).topics)
+      .toMatchObject([{ name: "a", errorCode: 42 }, { name: "b", errorCode: 0 }]);
+    expect(broker.cluster.topics.map(({ name }) => name)).toEqual(["b"]);
+  });
   it("deletes a topic's configs and assigns a new ID when it is recreated", () => {
     const broker = new FakeBroker({ topics: [{ name: "new", configs: { "retention.ms": "5" } }] });
     const { topicId } = broker.cluster.topic("new")!;

@@ -436,7 +436,8 @@ describe("FakeController topics", () => {
       );
     }
     const idle = [{ partitionIndex: 0, brokerIds: [0] }, { partitionIndex: 1, brokerIds: [2] }];
-    expect(create(controller, { name: "idle", assignments: idle })).toMatchObject({
+    const topic = { name: "idle", assignments: idle, numPartitions: -1, replicationFactor: -1 };
+    expect(create(controller, topic)).toMatchObject({
       errorCode: 39,
       errorMessage: "All brokers specified in the manual partition assignment for partition 1 " +
         "are fenced or in controlled shutdown.",

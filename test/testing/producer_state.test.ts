@@ -24,6 +24,11 @@ describe("PartitionLog with idempotent producers", () => {
     expect(append(log, batch(0, 2))).toBe(45);
     expect(log.endOffset).toBe(12n);
   });
+  it("reports the timestamp of the original batch for a duplicate", () => {
+    const log = new PartitionLog();
+    log.append(batch(0));
+    expect(log.tryAppend(parseBatch(batch(0)) as Batch, 0).logAppendTimeMs).toBe(RECORD.timestamp);
+  });
   it("rejects an out-of-order sequence number and a stale epoch", () => {
     const log = new PartitionLog();
     expect(append(log, batch(5))).toBe(0n); // An unknown producer can start anywhere.

@@ -240,6 +240,10 @@ describe("FakeBroker Fetch", () => {
     expect([0n, 1n, 2n, 5n, 6n].map((offset) => sizes([{ offset }])[0]))
       .toEqual([3 * size, 3 * size, 2 * size, size, 0]);
   });
+  it("returns an empty list of aborted transactions for an unknown partition", () => {
+    expect(fetchPartitions(newBroker(), [{ offset: 0n, partition: 9 }]))
+      .toMatchObject([{ errorCode: 3, abortedTransactions: [] }]);
+  });
   it("returns OFFSET_OUT_OF_RANGE without watermarks for an offset outside the log", () => {
     const broker = createFilledBroker();
     broker.cluster.topic("orders")!.partitions[1]!.log.deleteBefore(3n);
@@ -270,7 +274,7 @@ describe("FakeBroker Fetch", () => {
       partition,
       partitionMaxBytes: 1,
     }));
-    expect(sizes(requested)).toEqual([size, 1, 1]);
+    expect(sizes(requested)).toEqual([size, 0, 0]);
     expect(sizes(requested, { maxBytes: 1 })).toEqual([size, 0, 0]);
     expect(sizes([{ offset: 6n }, ...requested.slice(1)], { maxBytes: 1 })).toEqual([0, size, 0]);
   });
@@ -389,6 +393,15 @@ describe("FakeBroker ListOffsets", () => {
   log.append(createBatch(["c", "d"])); // Timestamps 1000 and 1001.
   const late = { records: [{ timestamp: 2000n }, { timestamp: 1500n }, { timestamp: 1800n }] };
   log.append(encodePlainBatch(late));
+  it("rejects a negative timestamp that the version does not define", () => {
+    const findErrorCode = (timestamp: bigint, version: number) => {
+      const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, timestamp }] }];
+      const response = call(broker, ListOffsets, { replicaId: -1, topics }, version);
+      return response.topics[0]!.partitions[0]!.errorCode;
+    };
+    expect([findErrorCode(-3n, 6), findErrorCode(-3n, 7), findErrorCode(-99n, 11)])
+      .toEqual([35, 0, 35]);
+  });
   const rows: [timestamp: bigint, offset: bigint, found: bigint][] = [
     [-1n, 7n, -1n],
     [-2n, 0n, -1n],
@@ -442,7 +455,9 @@ describe("PartitionLog", () => {
         );
         const maxBytes = random.below(200);
         expect(toHex(log.read(offset))).toBe(expected);
-        expect(toHex(log.read(offset, { maxBytes }))).toBe(expected.slice(0, 2 * maxBytes));
+        const fits = (appended.find(({ last }) => last >= offset)?.hex.length ?? 0) <= 2 * maxBytes;
+        expect(toHex(log.read(offset, { maxBytes })))
+          .toBe(fits ? expected.slice(0, 2 * maxBytes) : "");
       }
     }
   });

@@ -6,7 +6,7 @@ import {
 } from "../../protocol/messages/create-partitions.ts";
 import type { ClusterState } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
-import { MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS } from "./shared.ts";
+import { DUPLICATE_TOPIC, MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS } from "./shared.ts";
 
 export const createPartitionsHandler: ApiHandler = defineHandler(
   CreatePartitionsServer,
@@ -18,7 +18,7 @@ export const createPartitionsHandler: ApiHandler = defineHandler(
     const results = [...groupBy(topics, ({ name }) => name)].map(([name, [topic, duplicate]]) => {
       if (total > MAX_PARTITIONS_PER_REQUEST) return { name, ...TOO_MANY_PARTITIONS };
       if (!duplicate) return { name, ...addPartitions(cluster, topic!, validateOnly) };
-      return { name, errorCode: ErrorCode.INVALID_REQUEST, errorMessage: "Duplicate topic name." };
+      return { name, ...DUPLICATE_TOPIC };
     });
     return { throttleTimeMs: 0, results };
   },

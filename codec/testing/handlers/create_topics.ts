@@ -1,5 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../../protocol/enums.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import {
   type CreateTopicsRequestCreatableTopic,
   CreateTopicsServer,
@@ -7,7 +8,12 @@ import {
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
-import { MAX_PARTITIONS_PER_REQUEST, TOO_MANY_PARTITIONS, validateTopicName } from "./shared.ts";
+import {
+  DUPLICATE_TOPIC,
+  MAX_PARTITIONS_PER_REQUEST,
+  TOO_MANY_PARTITIONS,
+  validateTopicName,
+} from "./shared.ts";
 
 /** Requests the broker's default partition count or replication factor, which are both 1. */
 const USE_DEFAULT = -1;
@@ -17,13 +23,16 @@ type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number 
 export const createTopicsHandler: ApiHandler = defineHandler(
   CreateTopicsServer,
   (request, { cluster }) => {
-    const requested = request.topics.map(toNewTopic);
-    const total = requested.reduce((sum, { partitions }) => sum + Math.max(partitions, 0), 0);
-    const topics = requested.map((topic) => {
+    const requested = [...groupBy(request.topics, ({ name }) => name).values()].map((entries) => ({
+      topic: toNewTopic(entries[0]!),
+      requestError: entries.length > 1 ? DUPLICATE_TOPIC : validateReplicas(entries[0]!),
+    }));
+    const total = requested.reduce((sum, { topic }) => sum + Math.max(topic.partitions, 0), 0);
+    const topics = requested.map(({ topic, requestError }) => {
       const { name, partitions, replicationFactor } = topic;
       const error = total > MAX_PARTITIONS_PER_REQUEST
         ? TOO_MANY_PARTITIONS
-        : validateTopic(cluster, topic);
+        : requestError ?? validateTopic(cluster, topic);
       if (error) return { name, topicId: ZERO_UUID, configs: [], ...error };
       const topicId = request.validateOnly ? ZERO_UUID : cluster.createTopic(topic).topicId;
       const configs = [...cluster.configs.describe(ConfigResourceType.TOPIC, name).values()]
@@ -71,6 +80,27 @@ function toNewTopic(requested: CreateTopicsRequestCreatableTopic): NewTopic {
     partitions: numPartitions === USE_DEFAULT ? 1 : numPartitions,
     replicationFactor: replicationFactor === USE_DEFAULT ? 1 : replicationFactor,
   };
+}
+
+/** Checks that a request has either a valid replication factor or a complete assignment. */
+function validateReplicas(requested: CreateTopicsRequestCreatableTopic): ApiError | undefined {
+  const { numPartitions, replicationFactor, assignments } = requested;
+  if (assignments.length === 0) {
+    if (replicationFactor > 0 || replicationFactor === USE_DEFAULT) return undefined;
+    const errorMessage =
+      "Replication factor must be larger than 0, or -1 to use the default value.";
+    return { errorCode: ErrorCode.INVALID_REPLICATION_FACTOR, errorMessage };
+  }
+  if (replicationFactor !== USE_DEFAULT || numPartitions !== USE_DEFAULT) {
+    const field = replicationFactor === USE_DEFAULT ? "numPartitions" : "replication factor";
+    const errorMessage =
+      `A manual partition assignment was specified, but ${field} was not set to -1.`;
+    return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
+  }
+  const indexes = new Set(assignments.map(({ partitionIndex }) => partitionIndex));
+  if (assignments.every((_, index) => indexes.has(index))) return undefined;
+  const errorMessage = "partitions should be a consecutive 0-based integer sequence";
+  return { errorCode: ErrorCode.INVALID_REPLICA_ASSIGNMENT, errorMessage };
 }
 
 function validateTopic(cluster: ClusterState, topic: NewTopic): ApiError | undefined {

@@ -7,14 +7,7 @@ import {
 } from "../../protocol/messages/describe-configs.ts";
 import { type ConfigEntry, isResourceType } from "../config_store.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
-import { validateConfigResource } from "./shared.ts";
-
-const INVALID_REQUEST_ERROR = {
-  errorCode: ErrorCode.INVALID_REQUEST,
-  errorMessage:
-    "This most likely occurs because of a request being malformed by the client library or the " +
-    "message was sent to an incompatible broker. See the broker logs for more details.",
-};
+import { INVALID_REQUEST_ERROR, validateConfigResource } from "./shared.ts";
 
 /** As in Kafka, one resource of an unknown type makes every resource in the request fail. */
 export const describeConfigsHandler: ApiHandler = defineHandler(

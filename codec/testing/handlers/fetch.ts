@@ -87,13 +87,15 @@ function createPartitionError(
   partitionIndex: number,
   errorCode: number,
 ): FetchResponsePartitionDataInit {
+  const isUnknown = errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ||
+    errorCode === ErrorCode.UNKNOWN_TOPIC_ID;
   return {
     partitionIndex,
     errorCode,
     highWatermark: -1n,
     lastStableOffset: -1n,
     logStartOffset: -1n,
-    abortedTransactions: null,
+    abortedTransactions: isUnknown ? [] : null,
     records: new Uint8Array(0),
   };
 }

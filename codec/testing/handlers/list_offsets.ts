@@ -1,3 +1,4 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
 import { ListOffsetsServer } from "../../protocol/messages/list-offsets.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
@@ -5,6 +6,15 @@ import type { PartitionLog } from "../partition_log.ts";
 import { findLeaderPartition } from "./shared.ts";
 
 const FIRST_LEADER_EPOCH_VERSION = 4;
+/** The first version that accepts each of the negative timestamps. */
+const FIRST_VERSIONS = new Map<bigint, number>([
+  [OffsetSpec.LATEST, 0],
+  [OffsetSpec.EARLIEST, 0],
+  [OffsetSpec.MAX_TIMESTAMP, 7],
+  [OffsetSpec.EARLIEST_LOCAL, 8],
+  [OffsetSpec.LATEST_TIERED, 9],
+  [OffsetSpec.EARLIEST_PENDING_UPLOAD, 11],
+]);
 const NOT_FOUND = { offset: -1n, timestamp: -1n };
 
 export const listOffsetsHandler: ApiHandler = defineHandler(
@@ -13,6 +23,9 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
     topics: request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, currentLeaderEpoch, timestamp }) => {
+        if (timestamp < 0n && context.apiVersion < (FIRST_VERSIONS.get(timestamp) ?? Infinity)) {
+          return { partitionIndex, errorCode: ErrorCode.UNSUPPORTED_VERSION };
+        }
         const { errorCode, partition } = findLeaderPartition(
           context,
           { name },

@@ -22,6 +22,18 @@ export const TOO_MANY_PARTITIONS: ApiError = {
   errorMessage: "Excessively large number of partitions per request.",
 };
 
+export const DUPLICATE_TOPIC: ApiError = {
+  errorCode: ErrorCode.INVALID_REQUEST,
+  errorMessage: "Duplicate topic name.",
+};
+
+export const INVALID_REQUEST_ERROR: ApiError = {
+  errorCode: ErrorCode.INVALID_REQUEST,
+  errorMessage:
+    "This most likely occurs because of a request being malformed by the client library or the " +
+    "message was sent to an incompatible broker. See the broker logs for more details.",
+};
+
 /** Kafka's message for UNKNOWN_TOPIC_OR_PARTITION. */
 export const UNKNOWN_TOPIC_MESSAGE = "This server does not host this topic-partition.";
 
