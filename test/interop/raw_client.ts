@@ -7,9 +7,13 @@ import {
 } from "../../codec/protocol/frame/mod.ts";
 import type { Api } from "../../codec/protocol/wire/mod.ts";
 
+/** The connection ended before the response arrived. */
+export class ConnectionClosedError extends Error {}
+
 /** A plain socket that sends one request at a time, with no version negotiation or SASL. */
 export class RawClient {
   readonly #socket: Socket;
+  readonly #chunks: AsyncIterator<Uint8Array>;
   readonly #reader = new FrameReader();
   #correlationId = 0;
 
@@ -22,6 +26,7 @@ export class RawClient {
 
   private constructor(socket: Socket) {
     this.#socket = socket;
+    this.#chunks = socket[Symbol.asyncIterator]();
   }
 
   /** Sends a request and returns its response. */
@@ -39,8 +44,11 @@ export class RawClient {
     for (;;) {
       const frame = this.#reader.next();
       if (frame) return frame;
-      const [chunk] = await once(this.#socket, "data");
-      this.#reader.push(chunk);
+      const { done, value } = await this.#chunks.next().catch((cause) => {
+        throw new ConnectionClosedError("The connection failed.", { cause });
+      });
+      if (done) throw new ConnectionClosedError("The broker closed the connection.");
+      this.#reader.push(value);
     }
   }
 }

@@ -1,0 +1,91 @@
+import { ConfigType } from "../../../codec/protocol/enums.ts";
+import type { Difference } from "./compare.ts";
+
+export interface KnownDifference {
+  /** Where the difference occurs. It must occur in each of these fields. */
+  readonly fields: readonly string[];
+  /** Limits the entry to one scenario. */
+  readonly scenario?: string;
+  /** Limits the entry to this value from the fake. `undefined` is a missing entry of a list. */
+  readonly fake?: unknown;
+  /** The words that describe the difference under "What the fakes support" in the testing guide. */
+  readonly guide: string;
+}
+
+export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
+  {
+    fields: ["ApiVersions.apiKeys"],
+    fake: undefined,
+    guide: "Brokers advertise only the APIs that they serve",
+  },
+  {
+    fields: ["ApiVersions.finalizedFeaturesEpoch"],
+    fake: 0n,
+    guide: "`finalizedFeaturesEpoch` is always 0",
+  },
+  {
+    fields: ["ConsumerGroupHeartbeat.heartbeatIntervalMs"],
+    fake: 100,
+    guide: "send a heartbeat every 100 ms",
+  },
+  {
+    fields: ["CreateTopics.topics.configs"],
+    fake: undefined,
+    guide: "Only the configs that were set are reported",
+  },
+  {
+    fields: ["DescribeConfigs.results.configs.configType"],
+    fake: ConfigType.STRING,
+    guide: "their type defaults to string",
+  },
+  {
+    fields: [
+      "IncrementalAlterConfigs.responses.errorCode",
+      "IncrementalAlterConfigs.responses.errorMessage",
+    ],
+    scenario: "handles an unknown config",
+    guide: "Configs are not validated",
+  },
+  {
+    fields: ["IncrementalAlterConfigs.responses.errorMessage"],
+    scenario: "alters and describes configs in every version",
+    guide: "IncrementalAlterConfigs has other error messages",
+  },
+  {
+    fields: ["CreateTopics.topics.errorMessage"],
+    fake: "Unable to replicate the partition 2 time(s): The target replication factor of 2 " +
+      "cannot be reached because only 1 broker(s) are registered.",
+    guide: "does not mention cordoned log directories",
+  },
+  {
+    fields: ["CreateTopics.topics.topicId"],
+    scenario: "validates a topic without creating it",
+    guide: "CreateTopics returns no topic ID with `validateOnly`",
+  },
+  {
+    fields: ["Fetch.sessionId"],
+    scenario: "handles a request for a fetch session",
+    guide: "There are no fetch sessions",
+  },
+  {
+    fields: ["Fetch.responses.partitions.abortedTransactions"],
+    scenario: "lists aborted transactions in a short fetch",
+    guide: "Fetch lists only the aborted transactions that overlap the returned batches",
+  },
+  {
+    fields: ["LeaveGroup.members.errorCode"],
+    scenario: "handles classic requests to a consumer group",
+    guide: "LeaveGroup cannot remove a member of a KIP-848 group",
+  },
+  {
+    fields: ["OffsetCommit.topics", "OffsetCommit.topics.partitions"],
+    scenario: "commits offsets for a repeated topic",
+    guide: "OffsetCommit and OffsetDelete merge the entries of a repeated topic",
+  },
+];
+
+/** Returns whether an entry covers a difference that a scenario found. */
+export function isKnown(known: KnownDifference, scenario: string, found: Difference): boolean {
+  return known.fields.includes(found.field) && (known.scenario ?? scenario) === scenario &&
+    (!("fake" in known) || known.fake === found.fake);
+}

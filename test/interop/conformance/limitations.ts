@@ -1,0 +1,51 @@
+// Scenarios that show the deliberate differences. Each needs an entry in known_differences.ts.
+
+import {
+  ConfigOperation,
+  ConfigResourceType,
+  IsolationLevel,
+} from "../../../codec/protocol/enums.ts";
+import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
+import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
+import { Producer } from "./helpers/producer.ts";
+import type { Scenarios } from "./side.ts";
+import { createBatch, Topic } from "./helpers/topic.ts";
+
+export const limitationScenarios: Scenarios = {
+  async "handles a request for a fetch session"(side) {
+    const topic = await Topic.create(side);
+    await topic.fetch({ sessionEpoch: 0 });
+  },
+
+  async "lists aborted transactions in a short fetch"(side) {
+    const topic = await Topic.create(side);
+    const producer = await Producer.start(side, topic, 2);
+    await topic.produce(createBatch());
+    await producer.send(0);
+    await producer.end("abort");
+    await topic.fetch({ isolationLevel: IsolationLevel.READ_COMMITTED, partitionMaxBytes: 1 });
+  },
+
+  async "validates a topic without creating it"(side) {
+    const topic = { name: side.name("topic"), numPartitions: 1, replicationFactor: 1 };
+    const topics = [{ ...topic, assignments: [], configs: [] }];
+    await side.call(CreateTopics, { topics, validateOnly: true });
+  },
+
+  async "handles an unknown config"(side) {
+    const topic = await Topic.create(side);
+    const configs = [{ name: "unknown", configOperation: ConfigOperation.SET, value: "1" }];
+    const resources = [{
+      resourceType: ConfigResourceType.TOPIC,
+      resourceName: topic.name,
+      configs,
+    }];
+    const response = side.call(IncrementalAlterConfigs, { resources, validateOnly: false });
+    await side.fails("INVALID_CONFIG", response);
+  },
+
+  async "commits offsets for a repeated topic"(side) {
+    const topic = await Topic.create(side, 2);
+    await topic.commitOffset(1n, { topics: [0, 1].flatMap((i) => topic.toOffsets(1n, i)) });
+  },
+};
