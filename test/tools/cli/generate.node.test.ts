@@ -297,9 +297,11 @@ describe("kafka-wire generate", () => {
   }
 
   it("does not let file names, descriptions or defaults become code", async () => {
-    const attack = '*/ throw 1; /*\nthrow 1;\u2028`${0()}` "); throw 1; (", [a ? b : c] \\'.repeat(
-      3,
-    );
+    const attack =
+      '*/ } throw 1; interface I { /*\nthrow 1;\u2028`${0()}` "); throw 1; (", [a ? b : c] \\'
+        .repeat(
+          3,
+        );
     const keys = { about: attack, default: attack };
     const { encodeA, decodeA } = await load({
       [`${attack}/a.json`]: defineData("A", field("B", "string", keys)),
