@@ -38,7 +38,7 @@ const createBroker = () => new FakeBroker({ topics: [{ name: "orders", partition
 
 /** Sends the requests of a transactional producer, and returns their error codes. */
 class Producer {
-  readonly broker: FakeBroker;
+  broker: FakeBroker;
   readonly transactionalId: string;
   id = { producerId: -1n, producerEpoch: -1 };
 
@@ -286,5 +286,45 @@ describe("FakeBroker with a read_committed consumer", () => {
     expect([producer.produce(1), producer.end(true, 4), producer.end(true), producer.init()])
       .toEqual([INVALID_PRODUCER_EPOCH, PRODUCER_FENCED, INVALID_TXN_STATE, NONE]);
     expect(producer.id.producerEpoch).toBe(1);
+  });
+});
+
+describe("A transaction while the cluster changes", () => {
+  const topics = [{ name: "orders", assignments: [[1, 2]] }];
+
+  it("survives the loss of its leader and coordinator, and stores a retried batch once", async () => {
+    const cluster = new FakeCluster({ brokers: 2, topics });
+    cluster.stop(2);
+    const producer = new Producer(cluster.broker(1));
+    expect(producer.produce(0)).toBe(NONE);
+    cluster.start(2);
+    cluster.stop(1);
+    producer.broker = cluster.broker(2);
+    expect([producer.produce(0), producer.produce(1), producer.end(true)]).toEqual([0, 0, 0]);
+    expect(await cluster.readRecords("orders")).toMatchObject([{ offset: 0n }, { offset: 1n }]);
+  });
+
+  it("stays hidden if its first records are deleted before it aborts", async () => {
+    const cluster = new FakeCluster({ brokers: 1, topics: [{ name: "orders" }] });
+    const { log } = cluster.topic("orders")!.partitions[0]!;
+    const producer = new Producer(cluster.broker(1));
+    for (const sequence of [0, 1, 2]) producer.produce(sequence);
+    cluster.appendRecords("orders", ["plain"]);
+    log.deleteBefore(1n);
+    expect(log.lastStableOffset).toBe(1n);
+    producer.end(false);
+    log.deleteBefore(2n);
+    expect(await cluster.readRecords("orders")).toMatchObject([{ value: "plain" }]);
+  });
+
+  it("leaves no marker or offset in a topic that was deleted and created again", () => {
+    const broker = createBroker();
+    const producer = new Producer(broker);
+    expect([producer.produce(0), producer.commitOffset(1n, 5)]).toEqual([NONE, NONE]);
+    broker.cluster.deleteTopic("orders");
+    broker.cluster.createTopic({ name: "orders" });
+    expect(producer.end(true)).toBe(NONE);
+    expect(consume(broker, 0).batches).toEqual([]);
+    expect(broker.cluster.offsets.list("g")).toEqual([]);
   });
 });
