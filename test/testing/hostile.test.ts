@@ -3,8 +3,10 @@
 import { describe, expect, it } from "vitest";
 import { findApi } from "../../codec/protocol/frame/headers.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
+import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
@@ -116,6 +118,20 @@ describe("A small request that asks for a lot", () => {
     expect(call(broker, Metadata, { topics: Array(100).fill({ name: "a" }) }).topics.length).toBe(
       1,
     );
+  });
+  it("cannot repeat a resource without limit in DescribeConfigs", () => {
+    const resource = { resourceType: 4, resourceName: "1", configurationKeys: null };
+    const request = { resources: Array(100).fill(resource) };
+    expect(send(new FakeBroker(), DescribeConfigs, request)).toMatchObject([{ type: "close" }]);
+  });
+  it("gets INVALID_REQUEST for a repeated partition from ListOffsets", () => {
+    const broker = new FakeBroker({ topics: [{ name: "a", partitions: 2 }] });
+    const topics = [[0], [0, 1]].map((indexes) => ({
+      name: "a",
+      partitions: indexes.map((partitionIndex) => ({ partitionIndex, timestamp: -1n })),
+    }));
+    expect(call(broker, ListOffsets, { replicaId: -1, topics }).topics)
+      .toMatchObject([{ partitions: [{ errorCode: 42 }, { errorCode: 0 }] }]);
   });
   it("cannot create more than 10,000 partitions", () => {
     const topic = { numPartitions: 6000, replicationFactor: 1, assignments: [], configs: [] };

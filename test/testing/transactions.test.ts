@@ -289,6 +289,24 @@ describe("FakeBroker with a read_committed consumer", () => {
   });
 });
 
+describe("A transaction that has ended", () => {
+  it("does not time out later", () => {
+    const producer = new Producer(createBroker());
+    producer.produce(0);
+    producer.end(true);
+    producer.broker.cluster.transactions.expire(TIMEOUT_MS);
+    expect(producer.produce(0)).toBe(NONE);
+  });
+
+  it("does not pass its partitions on to the next one", () => {
+    const producer = new Producer(createBroker());
+    producer.add([0]);
+    producer.end(true, 4);
+    producer.add([1]);
+    expect(producer.produce(0, 11)).toBe(TRANSACTION_ABORTABLE);
+  });
+});
+
 describe("A transaction while the cluster changes", () => {
   const topics = [{ name: "orders", assignments: [[1, 2]] }];
 

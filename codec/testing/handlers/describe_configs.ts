@@ -1,5 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConfigSource } from "../../protocol/enums.ts";
+import { groupBy } from "../../protocol/group_by.ts";
 import {
   type DescribeConfigsRequest,
   type DescribeConfigsResponseResourceResultInit,
@@ -9,11 +10,18 @@ import { type ConfigEntry, isResourceType } from "../config_store.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { INVALID_REQUEST_ERROR, validateConfigResource } from "./shared.ts";
 
+/** Kafka describes a resource each time it is listed, so a small request could exhaust the memory. */
+const MAX_REPEATS = 10;
+
 /** As in Kafka, one resource of an unknown type makes every resource in the request fail. */
 export const describeConfigsHandler: ApiHandler = defineHandler(
   DescribeConfigsServer,
   (request, context) => {
     const isValid = request.resources.every(({ resourceType }) => isResourceType(resourceType));
+    if (countMaxRepeats(request) > MAX_REPEATS) {
+      context.close(`DescribeConfigs lists a resource more than ${MAX_REPEATS} times`);
+      return null;
+    }
     const results = request.resources.map((resource) => {
       const { resourceType, resourceName, configurationKeys } = resource;
       const error = isValid ? validateConfigResource(context, resource) : INVALID_REQUEST_ERROR;
@@ -26,6 +34,11 @@ export const describeConfigsHandler: ApiHandler = defineHandler(
     return { throttleTimeMs: 0, results };
   },
 );
+
+function countMaxRepeats({ resources }: DescribeConfigsRequest): number {
+  const byResource = groupBy(resources, (it) => `${it.resourceType} ${it.resourceName}`);
+  return [...byResource.values()].reduce((max, { length }) => Math.max(max, length), 0);
+}
 
 function describeConfig(
   entries: readonly ConfigEntry[],

@@ -1,6 +1,10 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
-import { ListOffsetsServer } from "../../protocol/messages/list-offsets.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import {
+  type ListOffsetsRequest,
+  ListOffsetsServer,
+} from "../../protocol/messages/list-offsets.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import type { PartitionLog } from "../partition_log.ts";
 import { findLeaderPartition } from "./shared.ts";
@@ -20,7 +24,7 @@ const NOT_FOUND = { offset: -1n, timestamp: -1n };
 export const listOffsetsHandler: ApiHandler = defineHandler(
   ListOffsetsServer,
   (request, context) => ({
-    topics: request.topics.map(({ name, partitions }) => ({
+    topics: mergeTopics(request).map(({ name, partitions, isRepeated }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, currentLeaderEpoch, timestamp }) => {
         if (timestamp < 0n && context.apiVersion < (FIRST_VERSIONS.get(timestamp) ?? Infinity)) {
@@ -32,6 +36,9 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
           partitionIndex,
           currentLeaderEpoch,
         );
+        if (isRepeated(partitionIndex)) {
+          return { partitionIndex, errorCode: ErrorCode.INVALID_REQUEST };
+        }
         if (!partition) return { partitionIndex, errorCode };
         const result = findOffset(partition.log, timestamp, request.isolationLevel);
         const hasEpoch = context.apiVersion >= FIRST_LEADER_EPOCH_VERSION && result.offset >= 0n;
@@ -41,6 +48,15 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
     })),
   }),
 );
+
+/** Lists each topic and partition once, as Kafka does. A lookup can take milliseconds. */
+function mergeTopics({ topics }: ListOffsetsRequest) {
+  return [...groupBy(topics, ({ name }) => name)].map(([name, entries]) => {
+    const byIndex = groupBy(entries.flatMap((it) => it.partitions), (it) => it.partitionIndex);
+    const partitions = [...byIndex.values()].map(([first]) => first!);
+    return { name, partitions, isRepeated: (index: number) => byIndex.get(index)!.length > 1 };
+  });
+}
 
 function findOffset(
   log: PartitionLog,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { ConsumerGroupDescribe } from "../../../codec/protocol/messages/consumer-group-describe.ts";
+import { CreatePartitions } from "../../../codec/protocol/messages/create-partitions.ts";
 import { GroupHarness, groupId, REBALANCE_TIMEOUT_MS, topicId } from "./harness.ts";
 
 const own = (...partitions: number[]) => ({ topicPartitions: [{ topicId, partitions }] });
@@ -48,6 +49,21 @@ describe("A KIP-848 group", () => {
     const group = formPair();
     expect([group.beat("b", -1).memberEpoch, group.state]).toEqual([-1, "Assigning"]);
     expect(group.beat("a", 3)).toMatchObject({ memberEpoch: 4, assignment: own(0, 1, 2, 3) });
+  });
+  it("assigns the partitions that CreatePartitions adds", () => {
+    const group = formPair();
+    const topics = [{ name: "orders", count: 6, assignments: null }];
+    group.call(CreatePartitions, { topics, timeoutMs: 0, validateOnly: false });
+    expect(group.beat("a", 3)).toMatchObject({ memberEpoch: 4, assignment: own(0, 1, 4) });
+    expect(group.beat("b", 3)).toMatchObject({ memberEpoch: 4, assignment: own(2, 3, 5) });
+  });
+  it("revokes the partitions of a topic that was created again before it assigns the new ones", () => {
+    const group = formPair();
+    group.broker.cluster.deleteTopic("orders");
+    const { topicId } = group.broker.cluster.createTopic({ name: "orders" });
+    expect(group.beat("a", 3).assignment).toEqual({ topicPartitions: [] });
+    expect(group.beat("a", 3, { topicPartitions: [] }).assignment)
+      .toEqual({ topicPartitions: [{ topicId, partitions: [0] }] });
   });
   it("expires a session after 45 seconds", () => {
     const group = formPair();
