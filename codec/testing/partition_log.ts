@@ -192,7 +192,8 @@ export class PartitionLog {
       }
       const record = readRecords(batch!, { replaceInvalidUtf8: true })
         .find((record) => record.timestamp >= timestamp && record.offset >= this.#startOffset);
-      if (record) return { offset: record.offset, timestamp: record.timestamp };
+      // A producer can send a timestamp delta that overflows. In Java, the sum wraps around.
+      if (record) return { offset: record.offset, timestamp: BigInt.asIntN(64, record.timestamp) };
     }
     return { offset: -1n, timestamp: -1n };
   }

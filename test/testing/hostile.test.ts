@@ -8,6 +8,7 @@ import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
 import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { crc32c } from "../../codec/protocol/records/crc32.ts";
 import { encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
 import { allMessageVersions, type Plan, type PlannedField } from "../support/plan.ts";
@@ -82,6 +83,20 @@ describe("A fake cluster that receives extreme values", () => {
       }
     });
   }
+});
+
+describe("A record whose timestamp overflows", () => {
+  it("does not break ListOffsets", () => {
+    const broker = new FakeBroker({ topics: [{ name: "a" }] });
+    const timestamp = 2n ** 63n - 1n;
+    const batch = encodePlainBatch({ records: [{ timestamp }] });
+    batch[63] = 2; // The timestamp delta, as the zigzag encoding of 1.
+    new DataView(batch.buffer, batch.byteOffset).setUint32(17, crc32c(batch.subarray(21)));
+    broker.cluster.topic("a")!.partitions[0]!.log.append(batch);
+    const topics = [{ name: "a", partitions: [{ partitionIndex: 0, timestamp }] }];
+    expect(call(broker, ListOffsets, { replicaId: -1, topics }).topics)
+      .toMatchObject([{ partitions: [{ errorCode: 0 }] }]);
+  });
 });
 
 describe("A request with invalid or very long names", () => {
