@@ -35,6 +35,12 @@ describe("the Markdown pages", () => {
     })).toEqual([]);
   });
 
+  it("include an index that lists every guide", () => {
+    const index = readFileSync("docs/README.md", "utf8");
+    const guides = readdirSync("docs/guide").filter((file) => file.endsWith(".md"));
+    expect(guides.filter((file) => !index.includes(`(guide/${file})`))).toEqual([]);
+  });
+
   it("name only npm scripts that exist", () => {
     expect(findInvalid(/npm run ([a-z:-]+)/g, (name) => name in scripts)).toEqual([]);
   });
