@@ -1,6 +1,6 @@
 import { checkMessages } from "../generate/check.ts";
 import { SchemaError } from "../generate/errors.ts";
-import type { Files } from "../generate/generate.ts";
+import { type Files, selectFolder } from "../generate/generate.ts";
 import { parseJson } from "../generate/json.ts";
 import { versionsIn } from "../generate/model.ts";
 import { apiName, kebabCase } from "../generate/names.ts";
@@ -51,9 +51,9 @@ export function planUpdate(
 ): Update {
   const report = new Report();
   const changes = new Map<string, string | null>();
-  const overlays = parseOverlays(selectFolder(sources, "overlays"));
+  const overlays = parseOverlays(selectFolder(sources, "schemas/overlays/"));
   const current = MODULES.flatMap((module) =>
-    selectFolder(sources, module).map(({ file, text }): Schema => (
+    selectFolder(sources, `schemas/${module}/`).map(({ file, text }): Schema => (
       { file, module, text, message: readMessage(file, parseJson(file, text)) }
     ))
   );
@@ -91,11 +91,6 @@ export function planUpdate(
   if (report.hasConflicts()) return { changes: new Map(), report };
   for (const step of MANUAL_STEPS) report.add("manualSteps", step);
   return { changes, report };
-}
-
-function selectFolder(sources: Files, folder: string): { file: string; text: string }[] {
-  return [...sources.keys()].filter((file) => file.startsWith(`schemas/${folder}/`)).sort()
-    .map((file) => ({ file, text: sources.get(file)! }));
 }
 
 function readRelease(files: Files, current: readonly Schema[]): Schema[] {

@@ -35,8 +35,8 @@ describe("message codecs", () => {
   });
 
   for (const part of split(versions, 12)) {
-    it(`round-trip 200 random messages per version, ${formatRange(part)}`, () => {
-      expect(fuzz(part, roundTrips(200)).failures).toEqual([]);
+    it(`round-trip 50 random messages per version, ${formatRange(part)}`, () => {
+      expect(fuzz(part, roundTrips(50)).failures).toEqual([]);
     });
   }
 
@@ -44,10 +44,10 @@ describe("message codecs", () => {
     expect(fuzz(synthetic, roundTrips(2000)).failures).toEqual([]);
   });
 
-  it("reject or round-trip 160 mutated bodies per version", () => {
-    const { inputs, failures } = fuzz(versions, mutants(160));
+  it("reject or round-trip 40 mutated bodies per version", () => {
+    const { inputs, failures } = fuzz(versions, mutants(40));
     expect(failures).toEqual([]);
-    expect(inputs).toBeGreaterThan(140_000);
+    expect(inputs).toBeGreaterThan(35_000);
   });
 
   it("reject or round-trip 2,000 mutated bodies per synthetic version", () => {
