@@ -1,4 +1,4 @@
-// Formats addresses and numbers for events and warnings.
+// Formats addresses, numbers and placeholders for events and warnings.
 
 import type { TcpEndpoint } from "./packet.ts";
 
@@ -37,4 +37,9 @@ export function formatEndpoint({ address, port }: TcpEndpoint): string {
 export function formatNumber(n: number | bigint): string {
   const digits = `${n}`;
   return digits.length <= 3 ? digits : digits.replace(/\B(?=(\d{3})+$)/g, ",");
+}
+
+/** Returns the placeholder for `length` bytes that are not shown, such as a secret. */
+export function formatMask(length: number): string {
+  return `«${length} bytes»`;
 }

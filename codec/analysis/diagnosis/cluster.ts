@@ -40,7 +40,7 @@ export interface Listener {
   readonly source: Server;
 }
 
-export interface Partition {
+interface Partition {
   /** The node ID of the leader, or -1. */
   leader: number;
   epoch: number;

@@ -32,7 +32,7 @@ const BYTE_ORDER_MAGIC = 0x1a2b3c4d;
 const LINK_TYPE_ETHERNET = 1;
 const NANOSECOND_RESOLUTION = 9;
 const NO_BYTES = new Uint8Array(0);
-const COMMENT = "The bytes of a connection as they were decoded; all below TCP is made up.";
+const COMMENT = "Exported from a decoded connection. The packet headers are synthetic.";
 
 const ENDPOINT = anObject({
   address: required({

@@ -1,3 +1,5 @@
+import { formatMask } from "../../capture/format.ts";
+
 /** The operator and right-hand side of a comparison such as `version>=12`. */
 export interface Comparison {
   readonly operator: string;
@@ -50,6 +52,6 @@ function isNumeric(value: unknown): value is number | bigint {
 
 /** Bytes compare as their redacted form, so a filter cannot be used to probe their contents. */
 function toText(value: unknown): string {
-  if (value instanceof Uint8Array) return `«${value.length} bytes»`;
+  if (value instanceof Uint8Array) return formatMask(value.length);
   return typeof value === "object" || value === undefined ? "" : String(value);
 }

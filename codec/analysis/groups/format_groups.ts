@@ -7,7 +7,7 @@ import type { GroupGeneration, GroupSummary, MemberIdentity } from "./types.ts";
 const MAX_TOPICS = 4;
 
 /** One line in the history of a group. Its text is escaped. */
-export interface GroupHistoryEntry extends Pick<GroupGeneration, "event" | "time"> {
+interface GroupHistoryEntry extends Pick<GroupGeneration, "event" | "time"> {
   readonly text: string;
   /** For a generation, each member's name and partitions. */
   readonly members: readonly (readonly [name: string, partitions: string])[];

@@ -41,7 +41,7 @@ export interface Member {
 }
 
 /** A generation or epoch while it is being collected. */
-export interface Generation {
+interface Generation {
   readonly generation: number;
   readonly evidence: Evidence;
   /** The partitions of each member by topic, if they are known. */

@@ -19,7 +19,7 @@ import {
 import { formatCount, formatName, formatOffsetRange } from "./strings.ts";
 
 /** What is known about a message apart from its fields. */
-export interface OutlineContext extends MessageContext {
+interface OutlineContext extends MessageContext {
   /** The contents of its `records` fields. */
   readonly records?: readonly RecordSet[] | undefined;
   /** The fields that the caller prints itself. */

@@ -3,7 +3,7 @@
 import { DecodeError } from "../../protocol/wire/errors.ts";
 
 /** A capture file format, or a compression format that may contain one. */
-export type CaptureFormat =
+type CaptureFormat =
   | "pcap"
   | "modified-pcap"
   | "pcapng"

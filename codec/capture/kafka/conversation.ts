@@ -4,7 +4,7 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { readInt32 } from "../bytes.ts";
 import type { ByteRange, Direction } from "../event.ts";
-import { formatEndpoint } from "../format.ts";
+import { formatEndpoint, formatMask } from "../format.ts";
 import type { CaptureTime, TcpEndpoint } from "../packet.ts";
 import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
 import { readLeadingAlert } from "../tls/record.ts";
@@ -26,11 +26,11 @@ import {
 import { type InFlightRequest, InFlightRequests } from "./in_flight.ts";
 import { inferResponseApi, VersionSet } from "./inference.ts";
 import { findKnownApi } from "./known_apis.ts";
-import { formatMask, redactName } from "./redaction.ts";
+import { redactName } from "./redaction.ts";
 import type { FrameMatcher, Match } from "./resync.ts";
 import { SaslTokenExchange } from "./sasl_tokens.ts";
 
-export interface ConversationStart {
+interface ConversationStart {
   readonly endpoints: Readonly<Record<"client" | "server", TcpEndpoint | undefined>>;
   /** Whether the first captured bytes may be in the middle of a frame. */
   readonly midstream: boolean;

@@ -41,7 +41,7 @@ export interface TlsDetection extends Pick<KafkaDetection, "proxy"> {
   readonly client: Side | undefined;
 }
 
-export type Detection = KafkaDetection | TlsDetection | {
+type Detection = KafkaDetection | TlsDetection | {
   readonly kind: "other";
   readonly detail: string;
 };
@@ -56,7 +56,7 @@ export const BrokerHint = {
 } as const;
 
 /** What is known about a connection apart from its content. */
-export interface DetectionHints {
+interface DetectionHints {
   /** The side that sent the SYN, if it was captured. */
   readonly opener: Side | undefined;
   /** The {@linkcode BrokerHint} of each side. */

@@ -11,7 +11,7 @@ import { SIZE_BYTES } from "./header.ts";
 import { type FrameMatcher, FrameScanner } from "./resync.ts";
 
 /** Bytes that belong to no frame. */
-export interface Gap extends Pick<GapEvent, "cause" | "resyncedAfter"> {
+interface Gap extends Pick<GapEvent, "cause" | "resyncedAfter"> {
   readonly kind: "gap";
   readonly slice: StreamSlice;
 }
@@ -19,7 +19,7 @@ export interface Gap extends Pick<GapEvent, "cause" | "resyncedAfter"> {
 /** A frame, which may contain holes, or a gap. */
 export type StreamPart = { readonly kind: "frame"; readonly slice: StreamSlice } | Gap;
 
-export interface SplitterOptions {
+interface SplitterOptions {
   readonly matcher: FrameMatcher;
   readonly budget: BufferBudget;
   /** The number of bytes to buffer while searching for a frame, before discarding them. */

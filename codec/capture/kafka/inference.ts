@@ -4,7 +4,7 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Registry } from "../../protocol/wire/mod.ts";
 import { readResponseHeader, tryDecode } from "./header.ts";
 
-export type ApiAndVersion = readonly [apiKey: number, version: number];
+type ApiAndVersion = readonly [apiKey: number, version: number];
 
 /** A set of APIs and versions, in insertion order. */
 export class VersionSet {

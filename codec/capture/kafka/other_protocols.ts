@@ -13,7 +13,7 @@ export function identifyOtherProtocol(bytes: Uint8Array): "http" | "ssh" | undef
 }
 
 /** A header of HAProxy's PROXY protocol, which load balancers send before the client's data. */
-export interface ProxyHeader {
+interface ProxyHeader {
   /** The version and the original client, such as `proxy-v1 203.0.113.7:4711`. */
   readonly detail: string;
   /** The length in bytes. Absent while the header is incomplete. */

@@ -18,6 +18,7 @@ import type {
   MessageEvent,
   UndecodableEvent,
 } from "../event.ts";
+import { formatMask } from "../format.ts";
 import { mapIfChanged } from "../map_if_changed.ts";
 import type { Draft } from "./event_queue.ts";
 import type { Struct } from "./fields.ts";
@@ -85,11 +86,6 @@ const UTF8 = /* @__PURE__ */ new TextEncoder();
 /** Maps each masked `rawBytes` to the original frame. */
 const unmaskedFrames = /* @__PURE__ */ new WeakMap<Uint8Array, Uint8Array>();
 
-/** Returns the placeholder for a secret of `length` bytes. */
-export function formatMask(length: number): string {
-  return `«${length} bytes»`;
-}
-
 function mask(secret: string | Uint8Array): string {
   return formatMask((typeof secret === "string" ? UTF8.encode(secret) : secret).length);
 }
@@ -100,7 +96,7 @@ export function redactName(name: string): string {
 }
 
 /** A message body and the result of decoding it. */
-export interface Decoding {
+interface Decoding {
   readonly codec: MessageCodec;
   readonly version: number;
   /** The captured bytes of the body. */

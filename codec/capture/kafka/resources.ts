@@ -57,7 +57,7 @@ export function getTopicId({ topicId }: Struct): string | undefined {
 }
 
 /** Returns the ID of the group that a struct describes, if it has one. */
-export function getGroup(struct: Struct): string | undefined {
+function getGroup(struct: Struct): string | undefined {
   const { resourceType } = struct;
   if (resourceType === AclResourceType.GROUP || resourceType === ConfigResourceType.GROUP) {
     return toName(struct["resourceName"]);

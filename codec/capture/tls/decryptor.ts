@@ -21,7 +21,7 @@ const MAX_FOREIGN_RECORDS = 16;
 const GUESSES_PER_RECORD = 4;
 const MAX_SAVED_GUESSES = 512;
 
-export interface DecryptedRecord extends RecordContent {
+interface DecryptedRecord extends RecordContent {
   /** Whether records that may have contained application data were skipped before this one. */
   readonly followsLoss: boolean;
 }

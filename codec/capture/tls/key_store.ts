@@ -18,7 +18,7 @@ const TLS_13_LABELS = {
 const MAX_MISSING = 1_000;
 
 /** What identifies the keys of a TLS 1.2 connection. */
-export interface Tls12Handshake {
+interface Tls12Handshake {
   readonly client: Hello;
   readonly server: Hello;
   /** For a resumed session, the client random of its full handshake, if that was captured. */

@@ -31,7 +31,7 @@ import { RecordSplitter } from "./record_splitter.ts";
 type Sender = TlsAlert["sender"];
 
 /** Receives the output of a session. `seq` numbers the input that produced it. */
-export interface TlsListener {
+interface TlsListener {
   /** Called once the outcome is known, and again if keys that arrive late change it. */
   onOutcome(info: TlsInfo, seq: number): void;
   onAlert(alert: TlsAlert, t: CaptureTime | undefined, seq: number): void;

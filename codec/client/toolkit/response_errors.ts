@@ -123,7 +123,8 @@ function sleep(clock: Clock, delayMs: number, signal: AbortSignal | undefined): 
   });
 }
 
-function findFailures(response: object): ResponseError[] {
+/** Returns the errors of a response that mean that a part of the request failed. */
+export function findFailures(response: object): ResponseError[] {
   return findErrors(response).filter(({ path }) => path.at(-1) !== "topicConfigErrorCode");
 }
 

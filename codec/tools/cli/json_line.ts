@@ -1,5 +1,6 @@
 import { formatUnixTime, isSafeInteger } from "../../analysis/ndjson.ts";
 import { escapeControls } from "../../analysis/text/strings.ts";
+import { formatMask } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 
 const TIME_KEYS = ["time", "from", "to"];
@@ -14,7 +15,7 @@ export function formatJsonLine(data: object): string {
       return formatUnixTime(value as CaptureTime);
     }
     if (typeof value !== "bigint") {
-      return value instanceof Uint8Array ? `«${value.length} bytes»` : value;
+      return value instanceof Uint8Array ? formatMask(value.length) : value;
     }
     if (TIME_KEYS.includes(key)) return value < 0n ? null : formatUnixTime(value);
     return isSafeInteger(value) ? Number(value) : `${value}`;

@@ -178,7 +178,7 @@ export interface EventDetails {
 }
 
 /** Another event that the details pane has a button for. */
-export interface EventReference {
+interface EventReference {
   readonly id: number;
   readonly label: string;
 }

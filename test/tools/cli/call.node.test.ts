@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { clientApis } from "../../../codec/protocol/catalog/client_apis.ts";
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
 import type { ServerApi } from "../../../codec/protocol/wire/mod.ts";
@@ -113,6 +114,16 @@ describe("kafka-wire call", () => {
       "UNKNOWN_TOPIC_OR_PARTITION (3) for topic missing, partition 0\n",
     ]);
     expect(JSON.parse(out).topics[0].partitions[0].errorCode).toBe(3);
+  });
+
+  it("exits with status 0 if it created a topic whose configs it may not read", async () => {
+    const topicConfigErrorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    respond(messages.CreateTopicsServer, {
+      topics: [{ name: "new", errorCode: ErrorCode.NONE, topicConfigErrorCode }],
+    });
+    const { status, out, err } = await call("CreateTopics", { topics: [{ name: "new" }] });
+    expect([status, err]).toEqual([0, ""]);
+    expect(JSON.parse(out).topics).toMatchObject([{ topicConfigErrorCode }]);
   });
 
   it("escapes text from the broker, and keeps large int64 values exact", async () => {

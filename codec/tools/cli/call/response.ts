@@ -1,5 +1,6 @@
 import { isSafeInteger } from "../../../analysis/ndjson.ts";
 import { escapeControls } from "../../../analysis/text/strings.ts";
+import { formatMask } from "../../../capture/format.ts";
 import { secrets } from "../../../protocol/catalog/secrets.ts";
 import { isDefault, isInRange, type Struct } from "../../../protocol/json/fields.ts";
 import type { FieldShape, Shape, StructShape } from "../../../protocol/json/shape.ts";
@@ -40,7 +41,7 @@ export function formatResponse(
     );
     if (isSecret) {
       const bytes = typeof value === "string" ? new TextEncoder().encode(value) : value;
-      return `«${(bytes as Uint8Array).length} bytes»`;
+      return formatMask((bytes as Uint8Array).length);
     }
     if (value instanceof Uint8Array) return formatBase64(value);
     if (typeof value === "bigint") return isSafeInteger(value) ? Number(value) : `${value}`;

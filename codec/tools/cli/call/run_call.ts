@@ -1,6 +1,7 @@
 import { formatString } from "../../../analysis/text/strings.ts";
 import { hasResponse } from "../../../client/connection/calls.ts";
 import { SOFTWARE } from "../../../client/connection/version_negotiator.ts";
+import { findFailures } from "../../../client/toolkit/response_errors.ts";
 import {
   ClientError,
   type ClusterClientOptions,
@@ -11,7 +12,6 @@ import {
 import { clientApis } from "../../../protocol/catalog/client_apis.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findShape } from "../../../protocol/catalog/shapes.ts";
-import { findErrors } from "../../../protocol/response/find_errors.ts";
 import { formatPath } from "../../../protocol/wire/errors.ts";
 import { type Api, DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
 import { type Arguments, describeUnknown } from "../arguments.ts";
@@ -158,7 +158,7 @@ function rethrowAsCliError(error: unknown): never {
 
 /** Lists the error codes of a response on standard error, and returns the exit status. */
 function reportErrors(response: object, output: Output): number {
-  const errors = findErrors(response);
+  const errors = findFailures(response);
   for (const { code, name, message, path, ...subject } of errors.slice(0, MAX_LISTED_ERRORS)) {
     const details = (["group", "topic", "partition", "resource"] as const).flatMap((key) =>
       subject[key] === undefined ? [] : `${key} ${formatString(`${subject[key]}`)}`

@@ -17,18 +17,18 @@ export interface KnownCluster extends PodCluster {
 }
 
 /** The broker that sent a response (its address or connection number), and when. */
-export interface ResponseOrigin {
+interface ResponseOrigin {
   readonly responder: string | number;
   readonly nowMs: number;
 }
 
 /** The fields of a Metadata response that the collector reads. */
-export type MetadataInput = Parameters<typeof clusterFromMetadata>[0] & {
+type MetadataInput = Parameters<typeof clusterFromMetadata>[0] & {
   readonly clusterId: string | null;
 };
 
 /** The fields of a DescribeCluster response that the collector reads. */
-export type DescribeClusterInput = Parameters<typeof brokersFromDescribeCluster>[0] & {
+type DescribeClusterInput = Parameters<typeof brokersFromDescribeCluster>[0] & {
   readonly clusterId: string | null;
   readonly errorCode: number;
 };

@@ -13,7 +13,7 @@ import { MAX_MESSAGE_BYTES } from "../../../client/dialers/web_socket_dialer.ts"
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { parseHost, splitHostPort } from "../../../client/redirect/host.ts";
 
-export interface TunnelOptions {
+interface TunnelOptions {
   readonly listen: Endpoint;
   /** The allowed values of the Origin header. `undefined` allows requests without one. */
   readonly origins: readonly (string | undefined)[];

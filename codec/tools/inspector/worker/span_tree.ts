@@ -2,7 +2,8 @@
 
 import { isErrorCodeField } from "../../../analysis/event_fields.ts";
 import { formatCount } from "../../../analysis/text/strings.ts";
-import { ASTERISK, formatMask } from "../../../capture/kafka/redaction.ts";
+import { formatMask } from "../../../capture/format.ts";
+import { ASTERISK } from "../../../capture/kafka/redaction.ts";
 import { findFieldSpans, findSpanAt } from "../../../protocol/inspect/find_spans.ts";
 import type { Span } from "../../../protocol/inspect/span.ts";
 import { formatPath, type Path } from "../../../protocol/wire/errors.ts";
@@ -19,7 +20,7 @@ export interface ByteAnnotations {
 }
 
 /** The input of a {@linkcode SpanTree}. */
-export interface TracedFrame {
+interface TracedFrame {
   readonly spans: readonly Span[];
   /** The bytes of the frame, after redaction. */
   readonly bytes: Uint8Array;
