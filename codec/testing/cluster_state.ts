@@ -171,7 +171,7 @@ export class StaticClusterState implements ClusterState {
   readonly #topicsById = new Map<string, FakeTopic>();
   #controllerId: number | undefined;
   #generatedTopicIds = 0;
-  /** At least the size of all logs. Deletions are noticed only when it reaches `retentionBytes`. */
+  /** An upper bound on the size of all logs. It is recomputed when it exceeds `retentionBytes`. */
   #maxStoredBytes = 0;
 
   constructor(clusterId = "ZmFrZS1jbHVzdGVyLTAwMQ") {

@@ -1,4 +1,5 @@
 import { ConfigResourceType, ConfigSource, ConfigType } from "../protocol/enums.ts";
+import { groupBy } from "../protocol/group_by.ts";
 
 const DYNAMIC_SOURCES = new Map<number, number>([
   [ConfigResourceType.TOPIC, ConfigSource.TOPIC_CONFIG],
@@ -79,11 +80,7 @@ export class ConfigStore {
     if (isSingleBroker(resourceType, resourceName)) entries.push(...this.#get(resourceType, ""));
     // Lower source IDs take precedence, except that the IDs after DEFAULT are dynamic sources.
     const rank = ({ source }: ConfigEntry) => source > ConfigSource.DEFAULT_CONFIG ? 0 : source;
-    const byName = new Map<string, ConfigEntry[]>();
-    for (const entry of entries.sort((a, b) => rank(a) - rank(b))) {
-      byName.set(entry.name, [...byName.get(entry.name) ?? [], entry]);
-    }
-    return byName;
+    return groupBy(entries.sort((a, b) => rank(a) - rank(b)), ({ name }) => name);
   }
 
   /** Deletes all configs of a resource. */

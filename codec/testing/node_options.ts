@@ -78,7 +78,7 @@ export const anApiName: Check = {
   test: (value) => apis.some(({ name }) => name === value),
 };
 
-/** Accepts {@linkcode FakeConfigs}. The error omits the long form of a value, which is rare. */
+/** Accepts {@linkcode FakeConfigs}. The error mentions only strings, since objects are rare. */
 export const aConfigRecord: Check = aRecordOf({
   ...either(aString, anObject()),
   expected: "a string",

@@ -189,7 +189,7 @@ export interface VersionRun {
 }
 
 /** Groups consecutive versions for which `render` returns the same code, highest versions first. */
-export function splitIntoRuns(
+function splitIntoRuns(
   context: Versions,
   render: (version: number) => string,
 ): VersionRun[] {
@@ -212,7 +212,7 @@ export interface Case {
 /**
  * Returns the branches for a range of versions, with the simplest conditions that separate them.
  */
-export function splitIntoCases(context: Versions, render: (version: number) => string): Case[] {
+function splitIntoCases(context: Versions, render: (version: number) => string): Case[] {
   const found = splitIntoRuns(context, render);
   const [high, middle, low] = found;
   if (found.length === 3 && high!.text === low!.text) {

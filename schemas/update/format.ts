@@ -43,7 +43,7 @@ function formatField(field: RawField): string {
   const members = formatMembers(omitUnset({
     name: field.name,
     type: formatType(field.type),
-    // Without the key, the parser uses the very same range as for `taggedVersions`.
+    // If a schema omits `versions`, the parser reuses the `taggedVersions` object.
     versions: (field.tag === null || field.versions !== field.taggedVersions) &&
       formatVersions(field.versions),
     nullableVersions: formatUnlessEmpty(field.nullableVersions),

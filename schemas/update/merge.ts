@@ -92,7 +92,7 @@ class Merger {
       if (field.tag !== null) return field;
       return { ...field, versions: this.#mergeRange(NONE, field.versions) };
     }
-    // Kafka has no use for `ignorable` on a field that all of its versions have, but we may.
+    // If a field is in all of the release's versions, `ignorable` matters only for retired ones.
     const keepsIgnorable = contains(field.versions, this.#release.validVersions) &&
       !contains(current.versions, this.#retired);
     return {

@@ -74,7 +74,7 @@ import {
 import { type StepResult, VersionNegotiator } from "./version_negotiator.ts";
 
 /** The phase of each state in which an attempt is in progress. */
-const PHASES: Partial<Record<ConnectionState, ConnectionPhase>> = {
+export const PHASES: Partial<Record<ConnectionState, ConnectionPhase>> = {
   redirecting: "redirect",
   resolving: "resolve",
   tcp: "tcp",

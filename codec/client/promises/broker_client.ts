@@ -1,7 +1,7 @@
 import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
 import { ClientError } from "../client_error.ts";
 import { createSendCommand } from "../connection/calls.ts";
-import { Connection } from "../connection/connection.ts";
+import { Connection, PHASES } from "../connection/connection.ts";
 import type {
   ConnectionEvent,
   ConnectionPhase,
@@ -79,18 +79,6 @@ const MAX_QUEUED_BYTES = 64 << 20;
 const MAX_TOPIC_NAMES = 10_000;
 /** Lets a request be validated and measured before the IDs of its topics are known. */
 const PLACEHOLDER_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
-
-/** The states in which a connection is being opened or used, with their names in errors. */
-const PHASES: { readonly [State in ConnectionState]?: ConnectionPhase } = {
-  redirecting: "redirect",
-  resolving: "resolve",
-  tcp: "tcp",
-  tls: "tls",
-  sasl: "sasl",
-  negotiating: "negotiating",
-  ready: "ready",
-  draining: "draining",
-};
 
 class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   readonly #advertised: Endpoint;

@@ -254,7 +254,7 @@ export function checkLength(w: Writer, key: Key, x: Uint8Array): number {
 }
 
 /** Throws unless `x` is a bigint in the int64 range. */
-export function checkInt64(w: Writer, key: Key, x: unknown): void {
+function checkInt64(w: Writer, key: Key, x: unknown): void {
   w.at(key);
   if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) throw w.typeError("int64 (bigint)", x);
 }

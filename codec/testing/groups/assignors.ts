@@ -34,7 +34,7 @@ export const ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
   ["range", assignRanges],
 ]);
 
-/** Balances the number of partitions, and leaves a partition with its owner where that allows. */
+/** Balances the number of partitions, and leaves each with its current owner if possible. */
 function assignUniformly(subscribers: readonly Subscriber[]): Set<PartitionKey>[] {
   const members = subscribers.map((member) => ({ ...member, next: new Set<PartitionKey>() }));
   const partitions = [...listTopics(subscribers)].flatMap((topic) => {

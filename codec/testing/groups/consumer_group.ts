@@ -89,7 +89,7 @@ export class ConsumerGroup {
     return isStable ? "Stable" : "Reconciling";
   }
 
-  /** Removes the members whose session or time to revoke partitions has run out. */
+  /** Removes the members whose session timeout or rebalance timeout has expired. */
   advance(nowMs: number): void {
     for (const member of this.#members.values()) {
       const deadlineMs = Math.min(member.sessionDeadlineMs, member.revocationDeadlineMs);

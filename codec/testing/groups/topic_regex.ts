@@ -10,7 +10,7 @@ const QUANTIFIER = /^(?:[*+?]|\{(\d+)(,?)(\d*)\})/;
 const UNSUPPORTED = /^\\(?![dDsSwW])[^\W_]|\\[pP]|\[:|^\[\^\]/;
 
 interface State {
-  /** The character that this state consumes, or the end of the name at which it must be. */
+  /** The character that this state consumes, or the anchor that must match at this position. */
   readonly condition?: RegExp | "^" | "$";
   readonly next: State[];
 }
@@ -27,7 +27,7 @@ export function compileTopicRegex(pattern: string): (topic: string) => boolean {
   if (pattern.length > MAX_PATTERN_LENGTH) throw new SyntaxError("expression too large");
   const end: State = { next: [] };
   const start = new Parser(pattern).parse()(end);
-  // Every heartbeat tests every topic.
+  // The results are cached, because every heartbeat tests every topic.
   const results = new Map<string, boolean>();
   return (topic) => {
     if (!results.has(topic)) results.set(topic, findFinalStates(start, topic).has(end));

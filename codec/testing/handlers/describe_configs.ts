@@ -10,7 +10,7 @@ import { type ConfigEntry, isResourceType } from "../config_store.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { INVALID_REQUEST_ERROR, validateConfigResource } from "./shared.ts";
 
-/** Kafka describes a resource each time it is listed, so a small request could exhaust the memory. */
+/** Kafka describes a resource each time it is listed, so a small request could exhaust memory. */
 const MAX_REPEATS = 10;
 
 /** As in Kafka, one resource of an unknown type makes every resource in the request fail. */

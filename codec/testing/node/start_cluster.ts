@@ -193,7 +193,7 @@ class TcpCluster extends FakeCluster {
     const { listeners, advertisedHost } = this.#network;
     const address = await listeners.open(server).finally(() => this.#openings.delete(server));
     if (server.port === 0) {
-      // The node registers again with the port that it got, which must not bring it back up.
+      // Register the node again with its assigned port, but keep it stopped or frozen if it was.
       const { nodeId } = server.node;
       const wasUp = this.isUp(nodeId);
       super.start(nodeId, advertise(address, advertisedHost));
