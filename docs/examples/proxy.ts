@@ -1,7 +1,8 @@
 // A Kafka proxy that decodes and re-encodes every frame, and replaces the advertised addresses of
-// the brokers with its own. This file sets it up; proxy/conversation.ts handles the frames.
+// the brokers with its own. This file sets it up; proxy/conversation.ts handles the frames. Give
+// each broker's address exactly as it is advertised, or clients will bypass the proxy.
 //
-//   deno run --allow-net docs/examples/proxy.ts 127.0.0.1:19092=localhost:9092
+//   deno run --allow-net docs/examples/proxy.ts 127.0.0.1:19092=127.0.0.1:9092
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
