@@ -30,7 +30,7 @@ import {
 
 /** The first JoinGroup version in which a new member must first request an ID (KIP-394). */
 const FIRST_MEMBER_ID_REQUIRED_VERSION = 4;
-/** The first JoinGroup version that can tell a leader to keep the assignment (KIP-814). */
+/** The first JoinGroup version in which a leader can skip the assignment (KIP-814). */
 const FIRST_SKIP_ASSIGNMENT_VERSION = 9;
 const NO_BYTES = new Uint8Array(0);
 

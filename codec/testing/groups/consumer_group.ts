@@ -56,7 +56,7 @@ class Member {
   target: ReadonlySet<PartitionKey> = new Set();
   /** The member's partitions, each with the epoch at which it was assigned. */
   readonly assigned = new Map<PartitionKey, number>();
-  /** The partitions that the member has been told to revoke and may still be consuming. */
+  /** The partitions that the member must revoke and may still be consuming. */
   readonly revoking = new Map<PartitionKey, number>();
 
   isSubscribedTo(topic: string): boolean {

@@ -69,7 +69,7 @@ export const classicGroupScenarios: Scenarios = {
     await side.fails("ILLEGAL_GENERATION", group.heartbeat(leader, 1));
     await side.fails("ILLEGAL_GENERATION", group.sync(leader, 1));
     await side.fails("ILLEGAL_GENERATION", commit(leader, 1));
-    await side.fails("UNKNOWN_MEMBER_ID", commit("nobody", 2));
+    await side.fails("UNKNOWN_MEMBER_ID", commit("unknown", 2));
     await side.fails("UNKNOWN_MEMBER_ID", commit("", -1));
     await group.leave(leader);
     await side.fails("REBALANCE_IN_PROGRESS", group.heartbeat(follower, 2));
@@ -82,16 +82,16 @@ export const classicGroupScenarios: Scenarios = {
   async "rejects unknown members and invalid requests in a classic group"(side) {
     const group = new ClassicGroup(side, Topic.unknown(side));
     async function sendAsUnknownMember() {
-      await side.fails("UNKNOWN_MEMBER_ID", group.join({ memberId: "nobody" }, 5));
-      await side.fails("UNKNOWN_MEMBER_ID", group.join({ memberId: "nobody" }));
-      await side.fails("UNKNOWN_MEMBER_ID", group.sync("nobody", 1));
-      await side.fails("UNKNOWN_MEMBER_ID", group.heartbeat("nobody", 1));
-      await side.fails("UNKNOWN_MEMBER_ID", group.leave("nobody"));
+      await side.fails("UNKNOWN_MEMBER_ID", group.join({ memberId: "unknown" }, 5));
+      await side.fails("UNKNOWN_MEMBER_ID", group.join({ memberId: "unknown" }));
+      await side.fails("UNKNOWN_MEMBER_ID", group.sync("unknown", 1));
+      await side.fails("UNKNOWN_MEMBER_ID", group.heartbeat("unknown", 1));
+      await side.fails("UNKNOWN_MEMBER_ID", group.leave("unknown"));
     }
     await sendAsUnknownMember();
     await side.fails("INVALID_GROUP_ID", group.join({ groupId: "" }));
-    await side.fails("INVALID_GROUP_ID", group.sync("nobody", 1, { groupId: "" }));
-    await side.fails("INVALID_GROUP_ID", group.heartbeat("nobody", 1, { groupId: "" }));
+    await side.fails("INVALID_GROUP_ID", group.sync("unknown", 1, { groupId: "" }));
+    await side.fails("INVALID_GROUP_ID", group.heartbeat("unknown", 1, { groupId: "" }));
     await side.fails("INVALID_SESSION_TIMEOUT", group.join({ sessionTimeoutMs: 5999 }));
     await side.fails("INVALID_SESSION_TIMEOUT", group.join({ sessionTimeoutMs: 1_800_001 }));
     await side.fails("INCONSISTENT_GROUP_PROTOCOL", group.join({ protocols: [] }));
@@ -128,7 +128,7 @@ export const classicGroupScenarios: Scenarios = {
     await side.fails(error, group.join({ ...instance, memberId: old }));
     await side.fails(error, topic.commitOffset(1n, commit));
     await side.fails(error, group.leave(old, "instance"));
-    await group.join(instance, 5); // This version cannot tell a leader to skip the assignment.
+    await group.join(instance, 5); // This version has no skipAssignment field.
     await side.fails("UNKNOWN_MEMBER_ID", group.leave("", "other"));
     await group.leave("", "instance");
     await group.describe();
@@ -139,7 +139,11 @@ export const classicGroupScenarios: Scenarios = {
     const unknown = Topic.unknown(side);
     await topic.fetchOffsets();
     for (const version of listVersions(OffsetCommit)) {
-      const member = { memberId: "nobody", generationIdOrMemberEpoch: 1, groupId: side.name("no") };
+      const member = {
+        memberId: "unknown",
+        generationIdOrMemberEpoch: 1,
+        groupId: side.name("no"),
+      };
       const groupError = version < 9 ? "ILLEGAL_GENERATION" : "GROUP_ID_NOT_FOUND";
       await side.fails(groupError, topic.commitOffset(1n, member, version));
       const topicError = version < 10 ? "UNKNOWN_TOPIC_OR_PARTITION" : "UNKNOWN_TOPIC_ID";

@@ -124,20 +124,20 @@ export const consumerGroupScenarios: Scenarios = {
     await group.join("a");
     await side.fails("FENCED_MEMBER_EPOCH", group.heartbeat("a", 1));
     await side.fails("FENCED_MEMBER_EPOCH", group.heartbeat("a", 3));
-    await side.fails("UNKNOWN_MEMBER_ID", group.heartbeat("nobody", 2));
-    await side.fails("UNKNOWN_MEMBER_ID", group.heartbeat("nobody", MemberEpoch.LEAVE_GROUP));
+    await side.fails("UNKNOWN_MEMBER_ID", group.heartbeat("unknown", 2));
+    await side.fails("UNKNOWN_MEMBER_ID", group.heartbeat("unknown", MemberEpoch.LEAVE_GROUP));
 
     await topic.commitOffset(1n, member(2));
     await side.fails("STALE_MEMBER_EPOCH", topic.commitOffset(2n, member(1)));
     await side.fails("STALE_MEMBER_EPOCH", topic.commitOffset(2n, member(3)));
-    await side.fails("UNKNOWN_MEMBER_ID", topic.commitOffset(2n, member(2, "nobody")));
+    await side.fails("UNKNOWN_MEMBER_ID", topic.commitOffset(2n, member(2, "unknown")));
     await side.fails("UNKNOWN_MEMBER_ID", topic.commitOffset(2n));
     await side.fails("UNSUPPORTED_VERSION", topic.commitOffset(2n, member(2), 8));
     await producer.commitOffset(2n, member(2));
     await producer.commitOffset(2n);
     await side.fails("ILLEGAL_GENERATION", producer.commitOffset(2n, member(1), 5));
     await side.fails("STALE_MEMBER_EPOCH", producer.commitOffset(2n, member(1), 6));
-    await side.fails("UNKNOWN_MEMBER_ID", producer.commitOffset(2n, member(2, "nobody")));
+    await side.fails("UNKNOWN_MEMBER_ID", producer.commitOffset(2n, member(2, "unknown")));
     await topic.fetchOffsets({ memberId: "a", memberEpoch: 2 });
     await side.fails("STALE_MEMBER_EPOCH", topic.fetchOffsets({ memberId: "a", memberEpoch: 1 }));
     await side.fails("UNKNOWN_MEMBER_ID", topic.fetchOffsets({ memberId: "b", memberEpoch: 2 }));
@@ -182,7 +182,7 @@ export const consumerGroupScenarios: Scenarios = {
     await side.fails("GROUP_ID_NOT_FOUND", classic.describe());
     await side.fails("UNKNOWN_MEMBER_ID", classic.heartbeat("a", 2));
     await side.fails("UNKNOWN_MEMBER_ID", classic.sync("a", 2));
-    await side.fails("UNKNOWN_MEMBER_ID", classic.leave("nobody"));
+    await side.fails("UNKNOWN_MEMBER_ID", classic.leave("unknown"));
     await classic.leave("a"); // This is how an administrator removes a member.
   },
 };

@@ -352,8 +352,8 @@ export const transactionScenarios: Scenarios = {
     const producer = await Producer.start(side, topic, 2);
     const commit = (memberId: string, generationIdOrMemberEpoch: number, version: number) =>
       producer.commitOffset(1n, { memberId, generationIdOrMemberEpoch }, version);
-    await side.fails("ILLEGAL_GENERATION", commit("nobody", 1, 5));
-    await side.fails("GROUP_ID_NOT_FOUND", commit("nobody", 1, 6));
+    await side.fails("ILLEGAL_GENERATION", commit("unknown", 1, 5));
+    await side.fails("GROUP_ID_NOT_FOUND", commit("unknown", 1, 6));
     const group = new ClassicGroup(side, topic);
     const { memberId } = await group.join({ groupInstanceId: "instance" });
     await commit(memberId, 1, 6);
@@ -362,7 +362,7 @@ export const transactionScenarios: Scenarios = {
       await commit(memberId, 1, version);
       await commit("", -1, version);
       await side.fails("ILLEGAL_GENERATION", commit(memberId, 2, version));
-      await side.fails("UNKNOWN_MEMBER_ID", commit("nobody", 1, version));
+      await side.fails("UNKNOWN_MEMBER_ID", commit("unknown", 1, version));
     }
     const impostor = { memberId: "old", groupInstanceId: "instance", generationIdOrMemberEpoch: 1 };
     await side.fails("FENCED_INSTANCE_ID", producer.commitOffset(1n, impostor));

@@ -103,7 +103,7 @@ describe("A classic group", () => {
     expect(members.map(({ errorCode }) => errorCode)).toEqual([0, ErrorCode.UNKNOWN_MEMBER_ID]);
     expect(group.join({ memberId: b })()).toMatchObject({ generationId: 3, leader: b });
   });
-  it("gives a restarted static member its assignment without a rebalance, and fences the old ID", () => {
+  it("returns the assignment to a restarted static member without a rebalance, and fences the old ID", () => {
     const group = new GroupHarness();
     const [a, old] = group.formPair({ groupInstanceId: "b" });
     const { memberId, generationId } = group.join({ groupInstanceId: "b" })()!;
