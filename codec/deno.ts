@@ -1,6 +1,5 @@
 /**
- * The Kafka clients for Deno, and the record functions with the platform's faster checksum and
- * compression. The clients need the `--allow-net` permission, and use `node:net` and `node:tls`
+ * The Kafka clients for Deno. The clients need the `--allow-net` permission, and use `node:net` and `node:tls`
  * because `Deno.startTls` cannot present a client certificate.
  *
  * @module
@@ -31,15 +30,6 @@ export type { BrokerOptions, ClusterClientOptions } from "./client/promises/plat
 export { parseRedirector } from "./client/redirect/mod.ts";
 export type { SaslOptions } from "./client/sasl/options.ts";
 export { readClientProperties } from "./node.ts";
-export {
-  encodeBatch,
-  encodePlainBatch,
-  openBatch,
-  readBatches,
-  readFetchedRecords,
-  readRegistrations,
-  readSegment,
-} from "./platform/records.ts";
 export { OptionsError } from "./protocol/options/options_error.ts";
 export { DecodeError, EncodeError } from "./protocol/wire/mod.ts";
 

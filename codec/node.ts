@@ -1,7 +1,5 @@
 /**
- * The Kafka clients for Node and Bun, connected through `node:net` and `node:tls`, the
- * record functions with the platform's faster checksum and compression, and the cryptography for
- * decrypting captures.
+ * The Kafka clients for Node and Bun, connected through `node:net` and `node:tls`.
  *
  * @module
  */
@@ -47,18 +45,6 @@ export type {
 export type { BrokerOptions, ClusterClientOptions } from "./client/promises/platform.ts";
 export { parseRedirector } from "./client/redirect/mod.ts";
 export type { SaslOptions } from "./client/sasl/options.ts";
-export { decompressors } from "./platform/compression.ts";
-export { crc32c } from "./platform/crc32c.ts";
-export {
-  encodeBatch,
-  encodePlainBatch,
-  openBatch,
-  readBatches,
-  readFetchedRecords,
-  readRegistrations,
-  readSegment,
-} from "./platform/records.ts";
-export { tlsCrypto } from "./platform/tls_crypto.ts";
 export { OptionsError } from "./protocol/options/options_error.ts";
 export { DecodeError, EncodeError } from "./protocol/wire/mod.ts";
 

@@ -207,7 +207,7 @@ class SourceDecoder {
 
   async *#decodeLog(chunks: AsyncIterable<Uint8Array>): EventBatches {
     const registry = this.#registry;
-    const { crc32c, decompressors, topic } = this.#options;
+    const { decompressors, topic } = this.#options;
     const { messageRecords: elements, decompressedBytes, batchBytes, budget } = captureLimits(
       this.#options.limits,
     );
@@ -219,7 +219,6 @@ class SourceDecoder {
     };
     const options = {
       registry,
-      crc32c,
       decompressors,
       limits,
       replaceInvalidUtf8: true,

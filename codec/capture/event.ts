@@ -370,7 +370,7 @@ export interface TlsInfo {
  * The others concern only the capture and the keys:
  *
  * - `no-key-log`: no key log was supplied, and the capture contains none.
- * - `no-crypto`: the capture contains a key log, but the `tlsCrypto` option is not set.
+ * - `no-crypto`: there is a key log, but the runtime or the `tlsCrypto` option lacks the cipher.
  * - `no-key`: the key log has no secrets for this connection.
  * - `key-log-full`: like `no-key`, but the key log is so large that its start was dropped.
  * - `wrong-key`: the secrets for this connection do not decrypt it.

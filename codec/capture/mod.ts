@@ -4,11 +4,11 @@
  *
  * @module
  */
+export type { TlsCrypto } from "../platform/tls_crypto.ts";
 export { type CaptureReading, decodeCapture, decodeStreams } from "./decode_capture.ts";
 export type * from "./event.ts";
 export { type ConnectionInfo, KafkaTracker } from "./kafka/kafka_tracker.ts";
 export { openBatches } from "./kafka/record_sets.ts";
 export type { CaptureLimits, CaptureOptions } from "./options.ts";
 export type { CaptureTime, TcpEndpoint } from "./packet.ts";
-export type { TlsCrypto } from "./tls/crypto.ts";
 export { KeyLog } from "./tls/key_log.ts";

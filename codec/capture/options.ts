@@ -1,5 +1,6 @@
 // The options for decoding a capture, with their defaults and validation.
 
+import { findTlsCrypto, type TlsCrypto } from "../platform/tls_crypto.ts";
 import {
   aBoolean,
   aFunction,
@@ -14,10 +15,9 @@ import {
   required,
   validateOptions,
 } from "../protocol/options/validate.ts";
-import type { Crc32c, Decompress } from "../protocol/records/mod.ts";
+import { codecFunctions, type OpenBatchOptions } from "../protocol/records/options.ts";
 import type { DecodeLimits } from "../protocol/wire/mod.ts";
 import type { FrameHeader } from "./event.ts";
-import type { TlsCrypto } from "./tls/crypto.ts";
 import { KeyLog } from "./tls/key_log.ts";
 
 /**
@@ -102,12 +102,8 @@ export interface CaptureOptions {
    * internal topics, such as `__consumer_offsets`, are recognised by their content.
    */
   readonly topic?: string;
-  /** Decompressors by codec. gzip, snappy and lz4 are built in; zstd has to be supplied. */
-  readonly decompressors?: Partial<
-    Readonly<Record<"gzip" | "snappy" | "lz4" | "zstd", Decompress>>
-  >;
-  /** Replaces the built-in implementation of the checksum of record batches. */
-  readonly crc32c?: Crc32c;
+  /** Adds to or replaces the default decompressors, as in `openBatch`. */
+  readonly decompressors?: OpenBatchOptions["decompressors"];
   /** The user-defined link types (147 to 162) whose packets are Kafka frames. */
   readonly userLinkTypes?: readonly number[];
   /** Whether to mask credentials and record data. Defaults to `true`. */
@@ -119,11 +115,11 @@ export interface CaptureOptions {
    */
   readonly showRecords?: boolean;
   /**
-   * The contents of a TLS key log (RFC 9850, also known as SSLKEYLOGFILE), never its path. It
-   * requires `tlsCrypto`. The key logs inside a pcapng file are used as well.
+   * The contents of a TLS key log (RFC 9850, also known as SSLKEYLOGFILE), never its path. The
+   * key logs inside a pcapng file are used as well.
    */
   readonly keyLog?: string | Uint8Array | KeyLog;
-  /** The cryptography for decrypting TLS, such as `tlsCrypto` from `kafka-wire/node`. */
+  /** The cryptography for decrypting TLS. Defaults to `node:crypto`, so a browser must set it. */
   readonly tlsCrypto?: TlsCrypto;
   /**
    * Receives decrypted data, and returns the file offset under which `range.file` refers to it. The
@@ -184,8 +180,7 @@ const CHECKS: Checks<CaptureOptions> = {
   orphans: oneOf("header", "infer"),
   records: oneOf("batches", "records", "internal"),
   topic: aString,
-  decompressors: anObject({ gzip: aFunction, snappy: aFunction, lz4: aFunction, zstd: aFunction }),
-  crc32c: aFunction,
+  decompressors: codecFunctions,
   userLinkTypes: anArrayOf(anInteger(0, 65_535)),
   redact: aBoolean,
   showRecords: aBoolean,
@@ -195,7 +190,7 @@ const CHECKS: Checks<CaptureOptions> = {
       typeof value === "string" || value instanceof Uint8Array || value instanceof KeyLog,
   },
   tlsCrypto: {
-    expected: 'an object with the methods hmac and decrypt, such as tlsCrypto of "kafka-wire/node"',
+    expected: "an object with the methods hmac and decrypt (required without node:crypto)",
     test: (value) => {
       const { hmac, decrypt } = Object(value);
       return typeof hmac === "function" && typeof decrypt === "function";
@@ -209,6 +204,7 @@ const CHECKS: Checks<CaptureOptions> = {
 
 /** Throws an `OptionsError` if an option is unknown or invalid. */
 export function validateCaptureOptions(options: CaptureOptions): void {
-  const tlsCrypto = options?.keyLog === undefined ? CHECKS.tlsCrypto : required(CHECKS.tlsCrypto);
+  const needsCrypto = options?.keyLog !== undefined && findTlsCrypto() === undefined;
+  const tlsCrypto = needsCrypto ? required(CHECKS.tlsCrypto) : CHECKS.tlsCrypto;
   validateOptions(options, { ...CHECKS, tlsCrypto });
 }

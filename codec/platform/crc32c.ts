@@ -7,7 +7,7 @@
 // table and works on 16 bytes at once. Only the last 209 bytes remain for the portable function.
 // The idea is that of the Chorba algorithm (arXiv:2412.16398).
 
-import { crc32c as portableCrc32c } from "../protocol/records/crc32.ts";
+import { findBuiltin } from "./builtins.ts";
 import { KERNEL } from "./crc32c_kernel.ts";
 
 /** The degree of the multiple: how far a byte reaches, and how many bytes remain. */
@@ -19,6 +19,7 @@ const CHUNK_SIZE = 16_384;
 
 interface Kernel {
   readonly memory: Uint8Array;
+  readonly remainder: Uint8Array;
   readonly fold: (to: number, length: number) => void;
 }
 
@@ -26,13 +27,15 @@ interface Kernel {
 let kernel: Kernel | null | undefined;
 
 /**
- * Returns the CRC-32C of `bytes` as a uint32, for the `crc32c` option. Large inputs use WebAssembly
- * SIMD if the runtime allows it.
+ * Reduces `bytes` to 209 bytes with the same CRC-32C, provided that it is computed without the
+ * initial inversion. The next call overwrites them.
+ *
+ * @returns `undefined` if the input is too small to gain from it, or WebAssembly is not available.
  */
-export function crc32c(bytes: Uint8Array): number {
-  if (bytes.length < MIN_SIZE) return portableCrc32c(bytes);
+export function reduceCrc32cInput(bytes: Uint8Array): Uint8Array | undefined {
+  if (bytes.length < MIN_SIZE) return undefined;
   if (kernel === undefined) kernel = compileKernel();
-  if (kernel === null) return portableCrc32c(bytes);
+  if (kernel === null) return undefined;
 
   // The memory starts with the last SPAN bytes that were removed, and the next chunk follows them.
   // The four bytes of 0xff reach the start of the input, which CRC-32C inverts.
@@ -48,15 +51,21 @@ export function crc32c(bytes: Uint8Array): number {
   // The remaining bytes are not removed, so zeros take their place as the source.
   memory.fill(0, SPAN, 2 * SPAN).set(bytes.subarray(end), 2 * SPAN);
   fold(2 * SPAN, SPAN);
-  return portableCrc32c(memory, 2 * SPAN, 3 * SPAN, 0xffff_ffff); // Without a second inversion.
+  return kernel.remainder;
 }
 
 function compileKernel(): Kernel | null {
+  // A browser reports the attempt as a violation of its content security policy, even if it is caught.
+  if (findBuiltin("node:process") === undefined) return null;
   try {
     const { exports } = new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.from(KERNEL)));
     const { buffer } = exports["memory"] as WebAssembly.Memory;
-    return { memory: new Uint8Array(buffer), fold: exports["fold"] as Kernel["fold"] };
+    return {
+      memory: new Uint8Array(buffer),
+      remainder: new Uint8Array(buffer, 2 * SPAN, SPAN),
+      fold: exports["fold"] as Kernel["fold"],
+    };
   } catch {
-    return null; // WebAssembly or SIMD is missing or forbidden, as with `node --jitless`.
+    return null; // WebAssembly or SIMD is missing or forbidden, as in Workers or with `node --jitless`.
   }
 }

@@ -1,10 +1,11 @@
 /**
- * In-memory fakes for testing Kafka clients without a Kafka cluster.
+ * Fakes for testing Kafka clients without a Kafka cluster.
  *
  * {@linkcode FakeBroker} responds to requests as Kafka 4.4 does and can inject faults.
  * {@linkcode FakeCluster} combines brokers with a {@linkcode FakeController}, so that a test can
  * stop a broker and see leadership move. Connect a client with {@linkcode memoryDial}, and use a
  * {@linkcode VirtualClock} to test timeouts without waiting for them.
+ * {@linkcode startCluster} puts a cluster on TCP ports, where any Kafka client can connect to it.
  *
  * @example
  * ```ts
@@ -38,5 +39,10 @@ export { memoryDial } from "./memory.ts";
 export type { FakeNodeOptions } from "./node_options.ts";
 export type { PartitionLog } from "./partition_log.ts";
 export { serve } from "./serve.ts";
+export {
+  type RunningCluster,
+  startCluster,
+  type StartClusterOptions,
+} from "./tcp/start_cluster.ts";
 export type { FakeRecord, FakeRecordInit } from "./topic_records.ts";
 export { VirtualClock } from "./virtual_clock.ts";

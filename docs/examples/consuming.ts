@@ -10,8 +10,7 @@ import {
   throwOnError,
 } from "kafka-wire/client";
 import { Fetch, ListOffsets, OffsetFetch } from "kafka-wire/messages";
-import { readFetchedRecords } from "kafka-wire/node";
-import type { LogRecord } from "kafka-wire/records";
+import { type LogRecord, readFetchedRecords } from "kafka-wire/records";
 
 const maxWaitMs = 500;
 

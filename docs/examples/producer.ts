@@ -7,7 +7,8 @@ import process from "node:process";
 import { createInterface } from "node:readline";
 import { callWithRetries, partitionForKey } from "kafka-wire/client";
 import { InitProducerId, Produce } from "kafka-wire/messages";
-import { connectCluster, encodePlainBatch } from "kafka-wire/node";
+import { connectCluster } from "kafka-wire/node";
+import { encodePlainBatch } from "kafka-wire/records";
 
 const [bootstrapServers, topic] = process.argv.slice(2);
 if (!bootstrapServers || !topic) throw new Error("Usage: producer.ts HOST:PORT,… TOPIC");

@@ -9,8 +9,8 @@
 import process from "node:process";
 import { callWithRetries } from "kafka-wire/client";
 import { EndTxn, InitProducerId, Produce, TxnOffsetCommit } from "kafka-wire/messages";
-import { connectCluster, encodePlainBatch } from "kafka-wire/node";
-import type { LogRecord, RecordInit } from "kafka-wire/records";
+import { connectCluster } from "kafka-wire/node";
+import { encodePlainBatch, type LogRecord, type RecordInit } from "kafka-wire/records";
 import { fetchCommitted, poll } from "./consuming.ts";
 
 const RECORDS_PER_BATCH = 100; // A batch must fit the output topic's max.message.bytes.

@@ -2,8 +2,7 @@
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import * as node from "kafka-wire/node";
-import * as portable from "kafka-wire/records";
+import { encodeBatch, openBatch, type OpenBatchOptions, readBatches } from "kafka-wire/records";
 import {
   BASE_TIMESTAMP,
   BATCH_SHAPES,
@@ -22,10 +21,9 @@ const NEEDS_PLUGIN = "needs another package for lz4 and snappy";
 
 export const batches: Suite = {
   title: "Record batches",
-  description: `CPU time per record, with the functions of \`kafka-wire/node\`. The values are JSON
+  description: `CPU time per record. The values are JSON
     text. All libraries read the same bytes, which @platformatic/kafka wrote. **The peers never verify
-    checksums.** kafka-wire does by default, so it has a row for each setting. The _portable_ rows
-    verify checksums with \`kafka-wire/records\`, which uses nothing from the platform. kafka-ts
+    checksums.** kafka-wire does by default, so it has a row for each setting. kafka-ts
     accepts and returns only strings, so its times include the conversion from and to UTF-8.`,
   cases: [createWriteCase, createReadCase].flatMap((createCase) =>
     BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createCase(shape, codec)))
@@ -46,14 +44,14 @@ function createWriteCase(shape: BatchShape, codec: Codec): Case {
     const records = createRecords(shape);
     const run = prepare(records);
     const bytes = Buffer.from(await run());
-    assert.deepEqual([...node.readBatches(bytes)].map((batch) => batch.codec), [codec]);
+    assert.deepEqual([...readBatches(bytes)].map((batch) => batch.codec), [codec]);
     assertSameRecords(await readWithPlatformatic(bytes), records);
     return { run, bytes: bytes.length };
   };
   return {
     name: `write ${shape.name}, ${codec}`,
     units: shape.count,
-    own: { "": verify((records) => () => node.encodeBatch({ codec, records })) },
+    own: { "": verify((records) => () => encodeBatch({ codec, records })) },
     peers: {
       "@platformatic/kafka": verify((records) => () => writeWithPlatformatic(records, codec)),
       "kafkajs": codec in KAFKAJS_CODECS
@@ -71,15 +69,12 @@ function createReadCase(shape: BatchShape, codec: Codec): Case {
     assertSameRecords(await read(bytes), records);
     return { run: () => read(bytes) };
   };
-  // The entry points differ in checksums and gzip, which matter most for large records.
-  const showsPortable = shape === BATCH_SHAPES[1] && (codec === "none" || codec === "gzip");
   return {
     name: `read ${shape.name}, ${codec}`,
     units: shape.count,
     own: {
-      ", checksum skipped": verify(readWithKafkaWire(node, { crc: "skip" })),
-      ", checksum verified": verify(readWithKafkaWire(node)),
-      ...showsPortable && { ", portable": verify(readWithKafkaWire(portable)) },
+      ", checksum skipped": verify(readWithKafkaWire({ crc: "skip" })),
+      ", checksum verified": verify(readWithKafkaWire()),
     },
     peers: {
       "@platformatic/kafka": verify(readWithPlatformatic),
@@ -98,10 +93,7 @@ export function assertSameRecords(
   assert.deepEqual(found.map(format), expected.map(format));
 }
 
-function readWithKafkaWire(
-  { readBatches, openBatch }: Pick<typeof portable, "readBatches" | "openBatch">,
-  options?: portable.OpenBatchOptions,
-): Read {
+function readWithKafkaWire(options?: OpenBatchOptions): Read {
   return (bytes) => {
     const [batch] = readBatches(bytes, options);
     return openBatch(batch!, options);

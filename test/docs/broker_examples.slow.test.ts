@@ -2,7 +2,7 @@
 
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { startCluster } from "kafka-wire/testing/node";
+import { startCluster } from "kafka-wire/testing";
 import { describe, expect, it } from "vitest";
 import { findFreeEndpoint } from "./sockets.ts";
 import { runExample } from "./run_example.ts";

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { promisify } from "node:util";
-import { startCluster } from "kafka-wire/testing/node";
+import { startCluster } from "kafka-wire/testing";
 import { describe, expect, it } from "vitest";
 
 const FOLDER = "build/readme";

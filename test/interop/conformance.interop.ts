@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { CoordinatorType } from "../../codec/protocol/enums.ts";
 import { apis } from "../../codec/protocol/frame/apis.ts";
 import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
-import { startCluster } from "../../codec/testing/node/mod.ts";
+import { startCluster } from "../../codec/testing/mod.ts";
 import { Broker, CLUSTER_ID } from "./broker.ts";
 import { classicGroupScenarios } from "./conformance/classic_groups.ts";
 import { clusterScenarios } from "./conformance/cluster.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { decodeAssignment } from "../../codec/client/mod.ts";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { ConsumerGroupDescribe, DescribeGroups } from "../../codec/protocol/catalog/mod.ts";
-import { type RunningCluster, startCluster } from "../../codec/testing/node/mod.ts";
+import { type RunningCluster, startCluster } from "../../codec/testing/mod.ts";
 import { Program } from "../support/program.ts";
 import { call } from "../testing/requests.ts";
 import { eventually } from "./eventually.ts";

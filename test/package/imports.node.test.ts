@@ -5,16 +5,16 @@ import { describe, expect, it } from "vitest";
 
 /** The folders of `codec` that each folder may import, besides itself. */
 const ALLOWED: Record<string, readonly string[]> = {
-  protocol: [],
-  client: ["protocol"],
-  proposals: ["protocol", "client"],
-  capture: ["protocol"],
-  analysis: ["protocol", "capture"],
-  testing: ["protocol", "client", "proposals", "platform"],
-  platform: ["protocol", "capture"],
-  "mod.ts": ["protocol", "client"],
-  "node.ts": ["protocol", "client", "platform"],
-  "deno.ts": ["protocol", "client", "platform", "node.ts"],
+  platform: [],
+  protocol: ["platform"],
+  client: ["platform", "protocol"],
+  proposals: ["platform", "protocol", "client"],
+  capture: ["platform", "protocol"],
+  analysis: ["platform", "protocol", "capture"],
+  testing: ["platform", "protocol", "client", "proposals"],
+  "mod.ts": ["platform", "protocol", "client"],
+  "node.ts": ["platform", "protocol", "client"],
+  "deno.ts": ["platform", "protocol", "client", "node.ts"],
 };
 
 const ownEntries: Record<string, string> = JSON.parse(readFileSync("deno.json", "utf8")).imports;
@@ -37,7 +37,7 @@ describe("imports", () => {
 
   it("of the library name no package, and only platform code names Node modules", () => {
     const violations = libraryFiles.flatMap((file) => {
-      const isPlatformCode = /^codec\/(node\.ts|deno\.ts|platform\/|testing\/node\/)/.test(file);
+      const isPlatformCode = /^codec\/(node|deno)\.ts/.test(file);
       return imports.get(file)!
         .filter((target) => !imports.has(target))
         .filter((target) => !(isPlatformCode && target.startsWith("node:")))

@@ -5,7 +5,7 @@ import { createRequire } from "node:module";
 import process from "node:process";
 import { build as vite } from "vite";
 import { describe, expect, it } from "vitest";
-import { startCluster } from "../../codec/testing/node/mod.ts";
+import { startCluster } from "../../codec/testing/mod.ts";
 import { goldenBodies } from "../support/golden.ts";
 import { toHex } from "../support/hex.ts";
 import { normalizeJson } from "../support/json_text.ts";

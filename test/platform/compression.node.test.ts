@@ -1,6 +1,6 @@
 import process from "node:process";
 import { describe, expect, it } from "vitest";
-import { decompressors } from "../../codec/platform/compression.ts";
+import { findNativeDecompressor } from "../../codec/protocol/records/compression/native.ts";
 import { GIB, gzipZeros } from "../protocol/records/compression/bombs.ts";
 
 describe("The platform's gzip", () => {
@@ -8,7 +8,9 @@ describe("The platform's gzip", () => {
     const { block } = gzipZeros(GIB);
     const request = { codec: "gzip", framing: "frame", maxBytes: 1_048_576 } as const;
     const before = process.resourceUsage().maxRSS;
-    expect(() => decompressors.gzip!(block, request)).toThrow("larger than 1048576 bytes");
+    expect(() => findNativeDecompressor("gzip")!(block, request)).toThrow(
+      "larger than 1048576 bytes",
+    );
     const growthKiB = process.resourceUsage().maxRSS - before;
     expect(growthKiB).toBeLessThan(32_768);
   });

@@ -2,8 +2,11 @@
 
 import zlib from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { compressors, decompressors } from "../../codec/platform/compression.ts";
 import type { Codec } from "../../codec/protocol/records/batch.ts";
+import {
+  findNativeCompressor,
+  findNativeDecompressor,
+} from "../../codec/protocol/records/compression/native.ts";
 import { describeCodec } from "../protocol/records/compression/conformance.ts";
 import { outcome } from "../protocol/records/compression/hostile.ts";
 import { CHECKSUM, frame } from "../protocol/records/compression/zstd_frames.ts";
@@ -14,14 +17,15 @@ const codecs: Codec[] = "Deno" in globalThis || "zstdCompress" in zlib
 
 describe("The platform's codecs", () => {
   it("include zstd only if the runtime has it", () => {
-    expect(Object.keys(compressors)).toEqual(codecs);
-    expect(Object.keys(decompressors)).toEqual(codecs);
+    const all = ["gzip", "snappy", "lz4", "zstd"] as const;
+    expect(all.filter(findNativeCompressor)).toEqual(codecs);
+    expect(all.filter(findNativeDecompressor)).toEqual(codecs);
   });
 });
 
 if (codecs.includes("zstd")) {
   const open = (block: Uint8Array) =>
-    decompressors.zstd!(block, { codec: "zstd", framing: "frame", maxBytes: 100 });
+    findNativeDecompressor("zstd")!(block, { codec: "zstd", framing: "frame", maxBytes: 100 });
 
   describe("The platform's zstd", () => {
     it("accepts the 128 MiB window of level 22", async () => {
@@ -34,5 +38,10 @@ if (codecs.includes("zstd")) {
 }
 
 for (const codec of codecs) {
-  describeCodec(`The platform's ${codec}`, codec, compressors[codec]!, decompressors[codec]!);
+  describeCodec(
+    `The platform's ${codec}`,
+    codec,
+    findNativeCompressor(codec)!,
+    findNativeDecompressor(codec)!,
+  );
 }

@@ -8,7 +8,7 @@ import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { startCluster, type StartClusterOptions } from "../../codec/testing/node/mod.ts";
+import { startCluster, type StartClusterOptions } from "../../codec/testing/mod.ts";
 import { eventually } from "../interop/eventually.ts";
 
 type Address = { readonly host: string; readonly port: number };

@@ -76,7 +76,6 @@ export class FrameDecoder {
   readonly #keepRaw: NonNullable<CaptureOptions["keepRaw"]>;
   readonly #redact: boolean;
   readonly #limits: CaptureLimits;
-  readonly #crc32c: CaptureOptions["crc32c"];
   readonly #topics: TopicNames;
   readonly #subjects = new RequestSubjects();
   readonly #codecCache = new Map<number, ReturnType<Registry["api"]>>();
@@ -88,7 +87,6 @@ export class FrameDecoder {
     this.#keepRaw = options.keepRaw ?? "on-error";
     this.#redact = options.redact ?? true;
     this.#limits = captureLimits(options.limits);
-    this.#crc32c = options.crc32c;
     this.#topics = new TopicNames(registry);
   }
 
@@ -219,7 +217,6 @@ export class FrameDecoder {
       topics: this.#topics,
       redact: this.#redact,
       maxBatches: this.#limits.messageRecords,
-      crc32c: this.#crc32c,
     });
     reportMisplacedTags(codec, message, info.version, issues);
     event.message = message;

@@ -4,7 +4,6 @@
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import {
   type Batch,
-  type Crc32c,
   type FieldIssue,
   type LogRecord,
   readBatches,
@@ -54,11 +53,10 @@ export function readRecordSets(
   messageName: string,
   message: object,
   issues: FieldIssue[],
-  { topics, redact, maxBatches, crc32c }: {
+  { topics, redact, maxBatches }: {
     topics: TopicNames;
     redact: boolean;
     maxBatches: number;
-    crc32c: Crc32c | undefined;
   },
 ): readonly RecordSet[] | undefined {
   const fieldNames = RECORDS_PATHS.get(messageName);
@@ -76,7 +74,7 @@ export function readRecordSets(
     // In FetchSnapshot, only the part at position 0 is known to start at a batch boundary.
     if ((parent["position"] ?? 0n) === 0n) {
       try {
-        for (const batch of readBatches(value, { crc: "report", crc32c })) {
+        for (const batch of readBatches(value, { crc: "report" })) {
           if (!batch.crcValid) count += ERROR_WEIGHT - 1;
           if (++count > maxBatches) break;
           if (content === "metadata") topics.addMetadataBatch(batch);

@@ -1,6 +1,6 @@
 // The cipher suites that can be decrypted, and the names of other common ones (IANA's registry).
 
-import type { TlsCrypto } from "./crypto.ts";
+import type { TlsCrypto } from "../../platform/tls_crypto.ts";
 
 export interface CipherSuite {
   readonly cipher: Parameters<TlsCrypto["decrypt"]>[0];

@@ -12,8 +12,10 @@ const FAILURES: Readonly<Record<TlsFailure, { summary: string; advice?: string }
       "to get one from Java, librdkafka, Go, Python and Node clients.",
   },
   "no-crypto": {
-    summary: "no cryptography",
-    advice: "The capture contains a TLS key log. Set the tlsCrypto option to use it.",
+    summary: "the cipher is not available",
+    advice:
+      "This runtime lacks the connection's cipher. Node.js, Deno and the inspector have all of " +
+      "them. In a program, you can also supply them with the tlsCrypto option.",
   },
   "no-key": {
     summary: "not in the key log",

@@ -1,8 +1,8 @@
 // The secrets that all TLS connections of a capture share.
 
+import { findTlsCrypto, type TlsCrypto } from "../../platform/tls_crypto.ts";
 import type { CaptureOptions } from "../options.ts";
 import type { CipherSuite } from "./cipher_suites.ts";
-import type { TlsCrypto } from "./crypto.ts";
 import type { KeySource } from "./decryptor.ts";
 import type { Hello } from "./handshake.ts";
 import { KeyLog, MAX_SECRETS, type SecretLabel } from "./key_log.ts";
@@ -26,7 +26,7 @@ interface Tls12Handshake {
 }
 
 export class KeyStore {
-  readonly crypto: TlsCrypto | undefined;
+  #crypto: TlsCrypto | undefined;
   readonly #supplied: KeyLog | undefined;
   /** The secrets from the Decryption Secrets Blocks of a pcapng file. */
   #embedded: KeyLog | undefined;
@@ -37,10 +37,15 @@ export class KeyStore {
   #missing: Uint8Array[] = [];
 
   constructor({ keyLog, tlsCrypto }: CaptureOptions, maxSessions: number) {
-    this.crypto = tlsCrypto;
+    this.#crypto = tlsCrypto;
     this.#maxSessions = maxSessions;
     if (keyLog === undefined || keyLog instanceof KeyLog) this.#supplied = keyLog;
     else (this.#supplied = new KeyLog()).push(keyLog);
+  }
+
+  /** The caller's cryptography, or else the runtime's, which is loaded only if a key is used. */
+  get crypto(): TlsCrypto | undefined {
+    return this.#crypto ??= findTlsCrypto();
   }
 
   get hasKeyLog(): boolean {

@@ -204,7 +204,7 @@ export class TlsSession implements Buffering {
     try {
       return decryptor?.decrypt(slice.bytes);
     } catch {
-      // The error comes from the caller's cryptography, and its message might contain a key.
+      // The runtime may lack the cipher. The error is dropped, because it might contain a key.
       this.#isCipherUnavailable = true;
       return undefined;
     }
@@ -324,8 +324,9 @@ export class TlsSession implements Buffering {
     if (!client.hello) return "no-handshake";
     if (!hello) return client.skipped || this.#server.skipped ? "no-handshake" : "no-data";
     const isSupported = (hello.version === TLS_1_2 || hello.version === TLS_1_3) &&
-      findCipherSuite(hello.cipherSuite!) && !this.#isCipherUnavailable;
+      findCipherSuite(hello.cipherSuite!);
     if (!isSupported) return "unsupported";
+    if (this.#isCipherUnavailable) return "no-crypto";
     const failed = [client, this.#server].filter(({ failures }) => failures > 0);
     if (failed.length === 0) return client.holeCause === "snaplen" ? "no-handshake" : "no-data";
     if (!keys.hasKeyLog) return "no-key-log";

@@ -2,7 +2,7 @@
 
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import type { CipherSuite } from "./cipher_suites.ts";
-import type { TlsCrypto } from "./crypto.ts";
+import type { TlsCrypto } from "../../platform/tls_crypto.ts";
 import { ContentType, RECORD_HEADER_BYTES, type RecordContent } from "./record.ts";
 
 const TAG_BYTES = 16;

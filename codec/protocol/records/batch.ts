@@ -27,9 +27,6 @@ export type Decompress = (
  */
 export type Compress = (bytes: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
-/** Returns the CRC-32C (Castagnoli) of `bytes` as a 32-bit integer. It must be synchronous. */
-export type Crc32c = (bytes: Uint8Array) => number;
-
 /**
  * A record batch from a `records` field, a log segment or a snapshot. Only its header is decoded;
  * use `openBatch` to read the records.

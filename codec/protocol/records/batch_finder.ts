@@ -1,6 +1,6 @@
 // Finds the next batch after a corrupt region of a log.
 
-import type { Batch, Crc32c } from "./batch.ts";
+import type { Batch } from "./batch.ts";
 import {
   computeChecksum,
   LOG_OVERHEAD,
@@ -21,16 +21,14 @@ const MAX_OFFSET_JUMP = 2n ** 32n;
  */
 export class BatchFinder {
   readonly #maxBytes: number;
-  readonly #crc32c: Crc32c | undefined;
   #wastedBytes = 0;
   /** The lowest offset that the next batch can have. */
   #minOffset = 0n;
   /** The lowest magic that the next batch can have. Logs do not return to an older format. */
   #minMagic: number | undefined;
 
-  constructor(maxBytes: number, crc32c: Crc32c | undefined) {
+  constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
-    this.#crc32c = crc32c;
   }
 
   /** Whether the search budget is used up. */
@@ -82,7 +80,7 @@ export class BatchFinder {
   hasValidChecksum(bytes: Uint8Array, at = 0): boolean {
     const size = LOG_OVERHEAD + toDataView(bytes).getInt32(at + 8);
     const batch = bytes.subarray(at, at + size);
-    const isValid = computeChecksum(batch, this.#crc32c) === readChecksum(toDataView(batch));
+    const isValid = computeChecksum(batch) === readChecksum(toDataView(batch));
     if (!isValid) this.#wastedBytes += size;
     return isValid;
   }

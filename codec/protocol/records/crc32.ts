@@ -1,6 +1,8 @@
 // CRC-32 (gzip and legacy message sets) and CRC-32C (record batches), computed with the
 // slicing-by-16 algorithm, or slicing-by-8 for short inputs.
 
+import { reduceCrc32cInput } from "../../platform/crc32c.ts";
+
 /** A `DataView` loads words faster, but creating it takes as long as a few hundred bytes do. */
 const MIN_VIEW_SIZE = 512;
 
@@ -29,6 +31,12 @@ export function crc32c(
   previous = 0,
 ): number {
   return update(crc32cTable ??= buildTable(0x82f63b78), previous, bytes, start, end);
+}
+
+/** Like {@linkcode crc32c}, but WebAssembly does most of the work where the runtime allows it. */
+export function fastCrc32c(bytes: Uint8Array): number {
+  const reduced = reduceCrc32cInput(bytes);
+  return reduced ? crc32c(reduced, 0, reduced.length, 0xffff_ffff) : crc32c(bytes);
 }
 
 /** Builds 16 tables. Entry `256 * k + b` is the CRC of byte `b` followed by `k` zero bytes. */

@@ -1,11 +1,13 @@
+import { validateOptions } from "../options/validate.ts";
 import { type Bytes, EncodeError, isBytes, runEncode, type Writer } from "../wire/mod.ts";
 import { byteCount } from "../wire/writer.ts";
 import type { BatchInit, Codec, Compress } from "./batch.ts";
 import { compressGzip } from "./compression/gzip.ts";
 import { compressLz4 } from "./compression/lz4.ts";
+import { findNativeCompressor, ZSTD_RUNTIMES } from "./compression/native.ts";
 import { compressSnappy } from "./compression/snappy.ts";
 import { V2_HEADER_SIZE } from "./layout.ts";
-import { checkEncodeOptions, type EncodeBatchOptions } from "./options.ts";
+import { codecFunctions, type EncodeBatchOptions } from "./options.ts";
 import { fieldError, finishBatch, writeBatch } from "./write_batch.ts";
 import { finishWrapper, writeEmptyWrapper, writeMessageSet } from "./write_legacy.ts";
 
@@ -20,7 +22,7 @@ const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
  *
  * @throws {EncodeError} If a value is invalid for the magic, or the codec has no compressor.
  * @throws {OptionsError} If an option is unknown or invalid.
- * @throws {TypeError} If a compressor does not return a `Uint8Array`, or `crc32c` a number.
+ * @throws {TypeError} If a compressor does not return a `Uint8Array`.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -32,21 +34,15 @@ const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
  * ```
  */
 export async function encodeBatch(init: BatchInit, options?: EncodeBatchOptions): Promise<Bytes> {
-  return await writeAndCompress(init, checkEncodeOptions(options));
-}
-
-/** Like {@linkcode encodeBatch}, for callers that have already validated the options. */
-export async function writeAndCompress(
-  init: BatchInit,
-  options: EncodeBatchOptions,
-): Promise<Bytes> {
+  if (options !== undefined) validateOptions(options, { compressors: codecFunctions });
   const plain = encodeUncompressed(init);
   const { codec = "none", magic = 2, records } = init;
-  if (codec === "none" || magic === 2 && records.length === 0) return finish(plain, init, options);
+  if (codec === "none" || magic === 2 && records.length === 0) return finish(plain, init);
 
-  const compress = options.compressors?.[codec] ?? BUILT_IN[codec];
+  const compress = options?.compressors?.[codec] ?? findNativeCompressor(codec) ?? BUILT_IN[codec];
   if (compress === undefined) {
-    const problem = `no compressor for "${codec}". Pass one in the \`compressors\` option.`;
+    const problem = `no compressor for "${codec}". Use ${ZSTD_RUNTIMES}, or pass one in the ` +
+      "`compressors` option.";
     throw new EncodeError("Batch", ["codec"], problem);
   }
   // The header is taken first. While the compressor runs, the caller may change `init`, and the
@@ -62,7 +58,7 @@ export async function writeAndCompress(
   const batch = new Uint8Array(header.length + block.length);
   batch.set(header);
   batch.set(block, header.length);
-  return magic === 2 ? finishBatch(batch, options.crc32c) : finishWrapper(batch, header.length);
+  return magic === 2 ? finishBatch(batch) : finishWrapper(batch, header.length);
 }
 
 /**
@@ -70,19 +66,10 @@ export async function writeAndCompress(
  * the compression codecs to a bundle.
  *
  * @throws {EncodeError} If a value is invalid for the magic, or `codec` is not `"none"`.
- * @throws {OptionsError} If an option is unknown or invalid.
  */
-export function encodePlainBatch(
-  init: BatchInit,
-  options?: Pick<EncodeBatchOptions, "crc32c">,
-): Bytes {
-  return writePlainBatch(init, checkEncodeOptions(options));
-}
-
-/** Like {@linkcode encodePlainBatch}, for callers that have already validated the options. */
-export function writePlainBatch(init: BatchInit, options: EncodeBatchOptions): Bytes {
+export function encodePlainBatch(init: BatchInit): Bytes {
   const plain = encodeUncompressed(init);
-  if ((init.codec ?? "none") === "none") return finish(plain, init, options);
+  if ((init.codec ?? "none") === "none") return finish(plain, init);
   throw new EncodeError(
     "Batch",
     ["codec"],
@@ -102,8 +89,8 @@ function encodeUncompressed(init: BatchInit): Bytes {
 }
 
 /** Adds the length and checksum of magic 2. The messages of a legacy set have theirs already. */
-function finish(plain: Bytes, init: BatchInit, options: EncodeBatchOptions): Bytes {
-  return (init.magic ?? 2) === 2 ? finishBatch(plain, options.crc32c) : plain;
+function finish(plain: Bytes, init: BatchInit): Bytes {
+  return (init.magic ?? 2) === 2 ? finishBatch(plain) : plain;
 }
 
 function encode(init: BatchInit, write: (w: Writer, init: BatchInit) => void): Bytes {

@@ -1,8 +1,8 @@
 // Sizes, positions and attribute bits of the batch formats. Every format starts with an int64
 // offset and an int32 length, and has its magic at byte 16.
 
-import type { Codec, Crc32c } from "./batch.ts";
-import { crc32, crc32c as portableCrc32c } from "./crc32.ts";
+import type { Codec } from "./batch.ts";
+import { crc32, fastCrc32c } from "./crc32.ts";
 
 /** The size of the offset and length fields, which the length does not include. */
 export const LOG_OVERHEAD = 12;
@@ -32,11 +32,8 @@ export function readChecksum(batch: DataView): number {
 }
 
 /** Computes the checksum of a batch, which covers everything after the checksum field. */
-export function computeChecksum(batch: Uint8Array, crc32c: Crc32c = portableCrc32c): number {
-  if (batch[MAGIC_OFFSET] !== 2) return crc32(batch, 16);
-  const checksum = crc32c(batch.subarray(21));
-  if (typeof checksum !== "number") throw new TypeError("The crc32c function must return a number");
-  return checksum >>> 0;
+export function computeChecksum(batch: Uint8Array): number {
+  return batch[MAGIC_OFFSET] === 2 ? fastCrc32c(batch.subarray(21)) : crc32(batch, 16);
 }
 
 export function toDataView(bytes: Uint8Array): DataView {

@@ -8,7 +8,6 @@ export type {
   BatchInit,
   Codec,
   Compress,
-  Crc32c,
   Decompress,
   LogRecord,
   RecordHeader,

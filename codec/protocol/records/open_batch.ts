@@ -3,6 +3,7 @@ import type { Batch, Codec, Decompress, LogRecord } from "./batch.ts";
 import { batchError, missingDecompressorError } from "./batch_error.ts";
 import { decompressGzip } from "./compression/gzip.ts";
 import { decompressLz4 } from "./compression/lz4.ts";
+import { findNativeDecompressor, ZSTD_RUNTIMES } from "./compression/native.ts";
 import { clampOutputLimit, describeOutputLimit } from "./compression/output.ts";
 import { decompressSnappy, detectSnappyFraming } from "./compression/snappy.ts";
 import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
@@ -16,7 +17,7 @@ const BUILT_IN: { readonly [codec in Codec]?: Decompress } = {
 
 /**
  * Returns the records of a batch, decompressing them if necessary. gzip, snappy and lz4 are built
- * in; zstd needs an entry in `options.decompressors`.
+ * in. zstd comes from the runtime (Node.js 22.15 or later, Deno and Bun) or `options.decompressors`.
  *
  * @throws {DecodeError} `corrupt`, `missing-decompressor`, `limit`, `limit-memory` or
  *   `invalid-utf8`, or `truncated` if a legacy message set ends in the middle of a message.
@@ -63,9 +64,12 @@ export async function decompressBatch(
   const { block, codec, count } = batch;
   if (codec === "none") return batch.bytes;
   if (count === 0 && block.length === 0) return block;
-  const decompress = options.decompressors?.[codec] ?? BUILT_IN[codec];
+  const decompress = options.decompressors?.[codec] ?? findNativeDecompressor(codec) ??
+    BUILT_IN[codec];
   if (decompress === undefined) {
-    throw missingDecompressorError(codec, "Pass one in the `decompressors` option.");
+    const advice = `Use ${ZSTD_RUNTIMES}, or pass one in the \`decompressors\` option. ` +
+      "createZstdDecompressor() makes one from a package such as fzstd.";
+    throw missingDecompressorError(codec, advice);
   }
   const maxBytes = clampOutputLimit(options.limits?.decompressedBytes);
   const framing = codec === "snappy" ? detectSnappyFraming(block) : "frame";

@@ -8,7 +8,7 @@ import {
   oneOf,
   validateOptions,
 } from "../options/validate.ts";
-import type { Codec, Compress, Crc32c, Decompress } from "./batch.ts";
+import type { Codec, Compress, Decompress } from "./batch.ts";
 
 /** Options for `openBatch`. `readBatches` and `readRecords` use those that apply to them. */
 export interface OpenBatchOptions {
@@ -18,9 +18,7 @@ export interface OpenBatchOptions {
    * the messages inside a compressed message set of magic 0 or 1.
    */
   readonly crc?: "throw" | "report" | "skip";
-  /** Replaces the built-in implementation of the checksum of magic 2, such as with a native one. */
-  readonly crc32c?: Crc32c | undefined;
-  /** Adds to or replaces the default decompressors. `kafka-wire/records` has none for zstd. */
+  /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
   readonly decompressors?: { readonly [codec in Codec]?: Decompress } | undefined;
   /** Limits for one batch. */
   readonly limits?: {
@@ -38,9 +36,9 @@ export interface OpenBatchOptions {
   readonly replaceInvalidUtf8?: boolean;
 }
 
-/** Options for `encodeBatch`. `encodePlainBatch` uses `crc32c`. */
-export interface EncodeBatchOptions extends Pick<OpenBatchOptions, "crc32c"> {
-  /** Adds to or replaces the default compressors. `kafka-wire/records` has none for zstd. */
+/** Options for `encodeBatch`. */
+export interface EncodeBatchOptions {
+  /** Adds to or replaces the default compressors. zstd has one only if the runtime does. */
   readonly compressors?: { readonly [codec in Codec]?: Compress } | undefined;
 }
 
@@ -60,7 +58,6 @@ export const LIMIT_CHECKS: Checks<NonNullable<OpenBatchOptions["limits"]>> = {
 
 const CHECKS: Checks<OpenBatchOptions> = {
   crc: oneOf("throw", "report", "skip"),
-  crc32c: aFunction,
   decompressors: codecFunctions,
   limits: anObject(LIMIT_CHECKS),
   replaceInvalidUtf8: aBoolean,
@@ -70,12 +67,5 @@ const CHECKS: Checks<OpenBatchOptions> = {
 export function checkBatchOptions(options: OpenBatchOptions | undefined): OpenBatchOptions {
   if (options === undefined) return {};
   validateOptions(options, CHECKS);
-  return options;
-}
-
-/** Like {@linkcode checkBatchOptions}, for encoding. */
-export function checkEncodeOptions(options: EncodeBatchOptions | undefined): EncodeBatchOptions {
-  if (options === undefined) return {};
-  validateOptions(options, { compressors: codecFunctions, crc32c: aFunction });
   return options;
 }

@@ -21,7 +21,7 @@ import {
 } from "./layout.ts";
 import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
 
-type ChecksumOptions = Pick<OpenBatchOptions, "crc" | "crc32c">;
+type ChecksumOptions = Pick<OpenBatchOptions, "crc">;
 
 /**
  * Returns the batches in a `records` field, a log segment or a snapshot. It decodes only their
@@ -47,7 +47,7 @@ type ChecksumOptions = Pick<OpenBatchOptions, "crc" | "crc32c">;
  */
 export function readBatches(
   records: Uint8Array | null,
-  options?: Pick<OpenBatchOptions, "crc" | "crc32c">,
+  options?: Pick<OpenBatchOptions, "crc">,
 ): Iterable<Batch> & { readonly partial: number } {
   return new BatchReader(records, checkBatchOptions(options));
 }
@@ -110,9 +110,9 @@ function isAllZeros(view: DataView, start: number): boolean {
 
 /** Decodes and validates the header of one complete batch, found at `offset` in the input. */
 export function parseBatch(bytes: Uint8Array, offset: number, options: ChecksumOptions): Batch {
-  const { crc = "throw", crc32c } = options;
+  const { crc = "throw" } = options;
   const view = toDataView(bytes);
-  const crcValid = crc === "skip" ? null : computeChecksum(bytes, crc32c) === readChecksum(view);
+  const crcValid = crc === "skip" ? null : computeChecksum(bytes) === readChecksum(view);
   const isV2 = bytes[MAGIC_OFFSET] === 2;
   const batch = isV2
     ? parseV2Header(bytes, view, offset, crcValid)

@@ -1,6 +1,5 @@
 import {
   aBoolean,
-  aFunction,
   anObject,
   aNumber,
   aString,
@@ -34,7 +33,7 @@ import { type InvalidRegion, SegmentScanner } from "./segment_scanner.ts";
 
 /** Options for {@linkcode readSegment}. */
 export interface ReadSegmentOptions
-  extends Pick<OpenBatchOptions, "crc32c" | "decompressors" | "replaceInvalidUtf8"> {
+  extends Pick<OpenBatchOptions, "decompressors" | "replaceInvalidUtf8"> {
   /** Enables decoding of control records and of the records of Kafka's internal topics. */
   readonly registry?: Registry;
   /**
@@ -59,7 +58,6 @@ const DEFAULT_BATCH_BYTES = 104_857_600;
 const MAX_WARNINGS_PER_CODE = 10;
 
 const CHECKS: Checks<ReadSegmentOptions> = {
-  crc32c: aFunction,
   decompressors: codecFunctions,
   replaceInvalidUtf8: aBoolean,
   registry: anObject(),
@@ -93,7 +91,7 @@ export async function* readSegment(
   validateOptions(options, CHECKS);
   const window = new ByteWindow(source);
   const maxBytes = options.limits?.batchBytes ?? DEFAULT_BATCH_BYTES;
-  const scanner = new SegmentScanner(window, maxBytes, options.crc32c);
+  const scanner = new SegmentScanner(window, maxBytes);
   const builder = new EventBuilder(options);
   try {
     for (let item = await scanner.next(); item; item = await scanner.next()) {

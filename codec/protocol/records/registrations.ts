@@ -43,7 +43,7 @@ const RECORD_TYPES: { readonly [type: number]: string } = {
 export async function readRegistrations(
   source: ByteSource,
   registry: Registry,
-  options: Pick<ReadSegmentOptions, "crc32c" | "decompressors" | "limits"> = {},
+  options: Pick<ReadSegmentOptions, "decompressors" | "limits"> = {},
 ): Promise<readonly BrokerHistory[]> {
   for (const [type, name] of Object.entries(RECORD_TYPES)) {
     if (registry.record(Number(type))) continue;

@@ -1,7 +1,7 @@
 // Splits a log of any size into batches and the invalid regions between them.
 
 import { DecodeError, formatByteCount } from "../wire/mod.ts";
-import type { Batch, Crc32c } from "./batch.ts";
+import type { Batch } from "./batch.ts";
 import { checksumError, headerError } from "./batch_error.ts";
 import { BatchFinder } from "./batch_finder.ts";
 import type { ByteWindow } from "./byte_source.ts";
@@ -16,15 +16,13 @@ export type InvalidRegion = Omit<SegmentWarningEvent, "kind" | "id" | "count">;
 export class SegmentScanner {
   readonly #window: ByteWindow;
   readonly #maxBytes: number;
-  readonly #crc32c: Crc32c | undefined;
   readonly #finder: BatchFinder;
 
   /** Batches larger than `maxBytes` are treated as corrupt. */
-  constructor(window: ByteWindow, maxBytes: number, crc32c: Crc32c | undefined) {
+  constructor(window: ByteWindow, maxBytes: number) {
     this.#window = window;
     this.#maxBytes = maxBytes;
-    this.#crc32c = crc32c;
-    this.#finder = new BatchFinder(maxBytes, crc32c);
+    this.#finder = new BatchFinder(maxBytes);
   }
 
   /** Returns the next batch or invalid region, or `undefined` at the end of the log. */
@@ -57,7 +55,7 @@ export class SegmentScanner {
   async #readBatch(size: number): Promise<Batch | InvalidRegion> {
     const window = this.#window;
     const bytes = window.bytes.subarray(0, size);
-    const options = { crc: "report", crc32c: this.#crc32c } as const;
+    const options = { crc: "report" } as const;
     const batch = this.#finder.charge(size, () => parseBatch(bytes, window.offset, options));
     if (!batch.crcValid) {
       const error = checksumError(batch);

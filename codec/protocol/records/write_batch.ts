@@ -12,7 +12,7 @@ import {
   writeInt64,
   type Writer,
 } from "../wire/mod.ts";
-import type { BatchInit, Crc32c, RecordHeader, RecordInit } from "./batch.ts";
+import type { BatchInit, RecordHeader, RecordInit } from "./batch.ts";
 import {
   CODECS,
   computeChecksum,
@@ -57,10 +57,10 @@ export function writeBatch(w: Writer, init: BatchInit): void {
 }
 
 /** Fills in the length and checksum of an otherwise complete batch. */
-export function finishBatch<T extends Uint8Array>(batch: T, crc32c?: Crc32c): T {
+export function finishBatch<T extends Uint8Array>(batch: T): T {
   const view = toDataView(batch);
   view.setInt32(8, batch.length - LOG_OVERHEAD);
-  view.setUint32(17, computeChecksum(batch, crc32c));
+  view.setUint32(17, computeChecksum(batch));
   return batch;
 }
 

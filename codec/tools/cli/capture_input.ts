@@ -8,8 +8,6 @@ import { detectCaptureFormat } from "../../capture/files/capture_format.ts";
 import { type CaptureOptions, LIMIT_NAMES } from "../../capture/options.ts";
 import { isKindEvident, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { containsSecret } from "../../capture/tls/key_log.ts";
-import { crc32c } from "../../platform/crc32c.ts";
-import { tlsCrypto } from "../../platform/tls_crypto.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import { parseLimits } from "../limits.ts";
 import type { Arguments, Option } from "./arguments.ts";
@@ -49,7 +47,7 @@ export const MAX_CAPTURE_FILES = Infinity;
 export function parseCaptureOptions(args: Arguments): CaptureOptions {
   try {
     const limits = parseLimits(args.getAll("limit"));
-    return { ...parseBrokerHints(args), limits, crc32c, decompressors, tlsCrypto };
+    return { ...parseBrokerHints(args), limits, decompressors };
   } catch (error) {
     throw error instanceof RangeError ? args.usageError(error.message) : error;
   }

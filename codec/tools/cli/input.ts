@@ -4,8 +4,8 @@ import type { CaptureEvent } from "../../capture/event.ts";
 import { UNRECOGNIZED } from "../../capture/files/capture_format.ts";
 import { formatNumber } from "../../capture/format.ts";
 import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
-import { decompressors as nativeDecompressors } from "../../platform/compression.ts";
 import { readChunks } from "../../protocol/records/byte_source.ts";
+import { findNativeDecompressor } from "../../protocol/records/compression/native.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
 import { createZstdDecompressor } from "../../protocol/records/mod.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
@@ -15,8 +15,8 @@ import type { Output } from "./output.ts";
 
 /** The CLI bundles fzstd for the runtimes that have no zstd. */
 export const decompressors = {
-  zstd: createZstdDecompressor((ondata) => new Decompress(ondata)),
-  ...nativeDecompressors,
+  zstd: findNativeDecompressor("zstd") ??
+    createZstdDecompressor((ondata) => new Decompress(ondata)),
 };
 
 const MAX_WARNINGS_PER_CODE = 10;

@@ -41,6 +41,7 @@ import {
   response,
 } from "../support/frames.ts";
 import { countKind, createCaptureOnOtherPort, OTHER_PORT } from "../support/scenarios.ts";
+import { withoutBuiltins } from "../../support/builtins.ts";
 
 /** Yields the packets of a little-endian pcap file with microsecond timestamps. */
 function* pcapPackets(bytes: Uint8Array): Generator<Captured> {
@@ -222,7 +223,7 @@ describe("Protocol detection reports other protocols", () => {
     ]);
   });
 
-  it("TLS, with advice on using the key log in the file", async () => {
+  it("TLS, with advice if the file has a key log and the runtime no ciphers", async () => {
     const packets = [...pcapPackets(await recordingBytes("tls.pcap"))];
     const source = pcapngFile(
       section(),
@@ -230,12 +231,14 @@ describe("Protocol detection reports other protocols", () => {
       secretsBlock("CLIENT_HANDSHAKE_TRAFFIC_SECRET 00 00\n"),
       ...packets.map((packet) => enhancedPacket(packet)),
     );
-    const events = (await decodeAll(source)).filter((event) => "tls" in event);
+    const events = (await withoutBuiltins(() => decodeAll(source))).filter((event) =>
+      "tls" in event
+    );
     expect(events.length).toBe(4);
     for (const event of events) {
       expect(event).toMatchObject({ state: "tls", tls: { version: "1.3", reason: "no-crypto" } });
       expect((event as { advice: string }).advice).toMatch(
-        /^The capture contains a TLS key log.*tlsCrypto/,
+        /^This runtime lacks.*tlsCrypto/,
       );
     }
   });

@@ -64,6 +64,7 @@ import {
   topicId,
 } from "../support/frames.ts";
 import { countKind, createCaptureOnOtherPort } from "../support/scenarios.ts";
+import { withoutBuiltins } from "../../support/builtins.ts";
 
 /** Encodes raw snappy, without xerial framing, as a single literal. */
 function rawSnappy(bytes: Uint8Array): Uint8Array {
@@ -420,7 +421,9 @@ describe("Record batches in messages", () => {
     const compressors = { zstd: (bytes: Uint8Array) => concat(fromHex("28b52ffd"), bytes) };
     const batch = await encodeBatch({ codec: "zstd", records }, { compressors });
     const source = createCapture({ requests: [produceRecordsRequest(1, 9, batch)] });
-    const [requestEvent] = selectMessages(await decodeAll(source, { redact: false }));
+    const [requestEvent] = selectMessages(
+      await withoutBuiltins(() => decodeAll(source, { redact: false })),
+    );
     const [shown] = requestEvent!.records![0]!.batches;
     expect(shown).toMatchObject({ codec: "zstd", count: 1, attributes: 4, crcOk: true });
     expect(shown!.block).toEqual(batch.subarray(61));

@@ -7,7 +7,6 @@ import {
 } from "../../../codec/capture/mod.ts";
 import type { Packet } from "../../../codec/capture/packet.ts";
 import { PacketTracker } from "../../../codec/capture/packet_tracker.ts";
-import { tlsCrypto } from "../../../codec/node.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { nobleCrypto } from "../../../codec/tools/inspector/worker/tls.ts";
 import {
@@ -32,11 +31,11 @@ import { decodePackets, readPackets } from "../support/invariants.ts";
 import { EXPECTED_FRAMES, readTlsRecording } from "./recordings.ts";
 import { encryptMessages, SYNTHETIC_KEY_LOG } from "./tls_writer.ts";
 
-const SYNTHETIC = { keyLog: SYNTHETIC_KEY_LOG, tlsCrypto };
+const SYNTHETIC = { keyLog: SYNTHETIC_KEY_LOG };
 
 async function decodeRecording(name: string, options: CaptureOptions = {}) {
   const { capture, keyLog } = await readTlsRecording(name);
-  return await decodeAll(capture, { keyLog, tlsCrypto, ...options });
+  return await decodeAll(capture, { keyLog, ...options });
 }
 
 async function readRecordedPackets(name: string) {
@@ -70,11 +69,16 @@ function createHeartbeats(count: number) {
   };
 }
 
-for (const [library, crypto] of Object.entries({ "node:crypto": tlsCrypto, noble: nobleCrypto })) {
+for (
+  const [library, crypto] of Object.entries({
+    "node:crypto": {},
+    noble: { tlsCrypto: nobleCrypto },
+  })
+) {
   describe(`decodeCapture with ${library}`, () => {
     for (const [name, expected] of Object.entries(EXPECTED_FRAMES)) {
       it(`decrypts every frame of ${name}`, async () => {
-        const options = { tlsCrypto: crypto, redact: false, keepRaw: "always" } as const;
+        const options = { ...crypto, redact: false, keepRaw: "always" } as const;
         const events = await decodeRecording(name, options);
         const frames = selectFrames(events).sort((a, b) =>
           a.connection - b.connection || a.direction.localeCompare(b.direction)
@@ -163,7 +167,7 @@ describe("A decrypted connection", () => {
 
   it("needs no handshake secrets", async () => {
     const { capture, keyLog } = await readTlsRecording("tls13-client-certificate.pcap");
-    const options = { keyLog: keyLog.replace(/.*HANDSHAKE.*/g, ""), tlsCrypto };
+    const options = { keyLog: keyLog.replace(/.*HANDSHAKE.*/g, "") };
     const events = await decodeAll(capture, options);
     expect([listOutcomes(events), selectMessages(events).length]).toEqual([["decrypted"], 4]);
   });
@@ -189,14 +193,14 @@ describe("A TLS connection that is not decrypted", () => {
     });
   });
 
-  it("reports a cipher that the cryptography lacks as unsupported", async () => {
+  it("reports a cipher that the cryptography lacks", async () => {
     const decrypt = () => {
       throw new Error("Unknown cipher");
     };
     const events = await decodeRecording("tls13-node.pcap", {
-      tlsCrypto: { ...tlsCrypto, decrypt },
+      tlsCrypto: { ...nobleCrypto, decrypt },
     });
-    expect(listOutcomes(events)).toEqual(["unsupported"]);
+    expect(listOutcomes(events)).toEqual(["no-crypto"]);
   });
 
   for (const name of ["tls13-java.pcap", "tls12-java.pcap"]) {
@@ -206,7 +210,7 @@ describe("A TLS connection that is not decrypted", () => {
       const wrong = keyLog.replace(new RegExp(`(${first}.*)[0-9A-F]{8}$`, "gm"), "$100000000");
       const missing = keyLog.replaceAll(first, "0".repeat(64));
       for (const [text, reason] of [[wrong, "wrong-key"], [missing, "no-key"]] as const) {
-        const events = await decodeAll(capture, { keyLog: text, tlsCrypto });
+        const events = await decodeAll(capture, { keyLog: text });
         expect(listOutcomes(events).sort()).toEqual(["decrypted", reason]);
         expect(selectMessages(events).map(({ connection }) => connection)).toEqual([1, 1, 1, 1]);
       }
@@ -228,15 +232,15 @@ describe("A TLS connection that is not decrypted", () => {
 
   it("reports a resumed TLS 1.2 session whose full handshake is missing", async () => {
     const { packets, keyLog } = await readRecordedPackets("tls12-session-id.pcap");
-    const resumed = selectMessages(decodePackets(packets, { keyLog, tlsCrypto }))[1]!.packets[0]!;
-    const events = decodePackets(packets.slice(resumed), { keyLog, tlsCrypto });
+    const resumed = selectMessages(decodePackets(packets, { keyLog }))[1]!.packets[0]!;
+    const events = decodePackets(packets.slice(resumed), { keyLog });
     expect(listOutcomes(events).at(-1)).toBe("no-key");
     expect(selectMessages(events)).toEqual([]);
   });
 
   it("does not blame the broker if only the client's secrets are known", async () => {
     const { capture, keyLog } = await readTlsRecording("tls13-hello-retry.pcap");
-    const events = await decodeAll(capture, { keyLog: keyLog.replace(/SERVER.*/g, ""), tlsCrypto });
+    const events = await decodeAll(capture, { keyLog: keyLog.replace(/SERVER.*/g, "") });
     expect(listOutcomes(events)).toEqual([
       "decrypted",
       "gap response encrypted",
@@ -259,7 +263,7 @@ describe("Failed TLS connections", () => {
 
   it("include a Java client that rejects the certificate, with or without its keys", async () => {
     const { capture, keyLog } = await readTlsRecording("java-untrusted.pcap");
-    expect(listOutcomes(await decodeAll(capture, { keyLog, tlsCrypto })))
+    expect(listOutcomes(await decodeAll(capture, { keyLog })))
       .toEqual(["handshake-failed", "tls-alert client certificate_unknown"]);
     expect(listOutcomes(await decodeAll(capture)))
       .toEqual(["handshake-failed", "tls-alert client encrypted"]);
@@ -270,12 +274,12 @@ describe("Decryption after a lost packet", () => {
   for (const name of ["tls13-key-update.pcap", "tls12-client-certificate.pcap"]) {
     it(`loses only the frames of that packet in ${name}`, async () => {
       const { packets, keyLog } = await readRecordedPackets(name);
-      const all = selectMessages(decodePackets(packets, { keyLog, tlsCrypto }));
+      const all = selectMessages(decodePackets(packets, { keyLog }));
       const key = (frame: typeof all[0]) => `${frame.direction} ${frame.header.correlationId}`;
       let withoutHello = 0;
       for (const { number } of packets) {
         const rest = packets.filter((packet) => packet.number !== number);
-        const events = decodePackets(rest, { keyLog, tlsCrypto });
+        const events = decodePackets(rest, { keyLog });
         const outcomes = listOutcomes(events);
         if (outcomes.join() === "no-handshake") {
           withoutHello++;
@@ -341,7 +345,7 @@ describe("Decryption after a lost packet", () => {
   it("does not call the key wrong if the snapshot length truncates the packets", async () => {
     const { packets, keyLog } = await readRecordedPackets("tls13-node.pcap");
     const truncated = packets.map((packet) => ({ ...packet, data: packet.data.subarray(0, 96) }));
-    expect(listOutcomes(decodePackets(truncated, { keyLog, tlsCrypto }))).toContain("no-handshake");
+    expect(listOutcomes(decodePackets(truncated, { keyLog }))).toContain("no-handshake");
   });
 });
 
@@ -349,9 +353,9 @@ describe("Keys that arrive late", () => {
   for (const name of ["tls13-hello-retry.pcap", "tls12-client-certificate.pcap"]) {
     it(`decrypt the rest of ${name}`, async () => {
       const { packets, keyLog: text } = await readRecordedPackets(name);
-      const frames = selectMessages(decodePackets(packets, { keyLog: text, tlsCrypto }));
+      const frames = selectMessages(decodePackets(packets, { keyLog: text }));
       const keyLog = new KeyLog();
-      const options = { keyLog, tlsCrypto };
+      const options = { keyLog };
       const tracker = new PacketTracker(new KafkaTracker(registry, options), options);
       const events = packets.flatMap((packet) => {
         if (packet.number === frames[2]!.packets[0]) keyLog.push(text);
@@ -367,9 +371,9 @@ describe("Keys that arrive late", () => {
     const { packets, keyLog } = await readRecordedPackets("tls13-java.pcap");
     const blocks = packets.map(({ data }) => enhancedPacket({ data }));
     const file = pcapngFile(interfaceBlock(), ...blocks, secretsBlock(keyLog));
-    expect(listOutcomes(await decodeAll(file, { tlsCrypto })))
+    expect(listOutcomes(await decodeAll(file)))
       .toEqual(["no-key-log", "no-key-log", "tls-late-keys"]);
-    const events = await decodeAll(file, { keyLog: file, tlsCrypto });
+    const events = await decodeAll(file, { keyLog: file });
     expect(listOutcomes(events)).toEqual(["decrypted", "decrypted"]);
     expect(selectMessages(events).length).toBe(8);
   });

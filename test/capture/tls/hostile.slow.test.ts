@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { formatEventAsJson } from "../../../codec/analysis/mod.ts";
 import { KeyLog } from "../../../codec/capture/mod.ts";
 import type { Packet } from "../../../codec/capture/packet.ts";
-import { tlsCrypto } from "../../../codec/node.ts";
+import { findTlsCrypto } from "../../../codec/platform/tls_crypto.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { hashSeed, Random } from "../../support/random.ts";
 import { mutateBytes, mutateText } from "../support/corruption.ts";
@@ -44,7 +44,6 @@ describe("Mutated TLS records and key logs", () => {
       for (let run = 0; run < RUNS; run++) {
         const options = {
           keyLog: random.chance(50) ? mutateText(keyLog, random) : keyLog,
-          tlsCrypto,
           redact: false,
           keepRaw: "always",
           ...(random.chance(10) && { limits: { totalPendingBytes: random.below(200) } }),
@@ -62,6 +61,7 @@ describe("A wrong key", () => {
     const requests = encryptMessages("client", Array(2_000).fill(heartbeatRequest(1)));
     const capture = pcapFile(conversation({ requests, responses: encryptMessages("server", []) }));
     let attempts = 0;
+    const tlsCrypto = findTlsCrypto()!;
     const decrypt: typeof tlsCrypto.decrypt = (...args) => (attempts++, tlsCrypto.decrypt(...args));
     const keyLog = SYNTHETIC_KEY_LOG.replace(/..$/gm, "00");
     const [event] = await decodeAll(capture, { keyLog, tlsCrypto: { ...tlsCrypto, decrypt } });
@@ -79,10 +79,10 @@ describe("A key log with more than a million secrets", () => {
     for (let i = 0; i < 1_000_000; i++) {
       keyLog.push(`CLIENT_TRAFFIC_SECRET_0 ${`${i}`.padStart(64, "0")} ${secret}\n`);
     }
-    const [event] = await decodeAll(capture, { keyLog, tlsCrypto });
+    const [event] = await decodeAll(capture, { keyLog });
     expect(event).toMatchObject({ tls: { reason: "key-log-full" } });
     keyLog.push(text);
     expect(keyLog.size).toBe(1_000_000);
-    expect(selectMessages(await decodeAll(capture, { keyLog, tlsCrypto })).length).toBe(4);
+    expect(selectMessages(await decodeAll(capture, { keyLog })).length).toBe(4);
   });
 });

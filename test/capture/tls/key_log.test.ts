@@ -4,6 +4,7 @@ import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { ascii } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
 import { decodeAll } from "../support/events.ts";
+import { withoutBuiltins } from "../../support/builtins.ts";
 import { findLeakedSecrets, readTlsRecording } from "./recordings.ts";
 
 const RANDOM = "ab".repeat(32);
@@ -66,9 +67,10 @@ describe("A misplaced key log", () => {
     }
   });
 
-  it("is not quoted in an OptionsError", () => {
+  it("is not quoted in an OptionsError", async () => {
     const decode = (options: object) => () => decodeCapture("", registry, options);
-    expect(decode({ keyLog: LINE })).toThrow(/tlsCrypto.*kafka-wire\/node.*found undefined/);
+    await expect(withoutBuiltins(decode({ keyLog: LINE })))
+      .rejects.toThrow(/tlsCrypto.*without node:crypto.*found undefined/);
     expect(decode({ tlsCrypto: LINE })).toThrow(/found a string$/);
   });
 });

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { xxhash32 } from "../../../codec/protocol/records/compression/lz4.ts";
-import { crc32, crc32c } from "../../../codec/protocol/records/crc32.ts";
-import { crc32c as platformCrc32c } from "../../../codec/platform/crc32c.ts";
+import { crc32, crc32c, fastCrc32c } from "../../../codec/protocol/records/crc32.ts";
 import { Random } from "../../support/random.ts";
 
 const ascii = (text: string) => new TextEncoder().encode(text);
@@ -25,7 +24,7 @@ describe("crc32c()", () => {
 });
 
 /** Each implementation, with the number of bytes that it loads at a time. */
-const IMPLEMENTATIONS = [["portable", crc32c, 4], ["WebAssembly", platformCrc32c, 16]] as const;
+const IMPLEMENTATIONS = [["portable", crc32c, 4], ["WebAssembly", fastCrc32c, 16]] as const;
 
 for (const [name, checksum, wordSize] of IMPLEMENTATIONS) {
   describe(`the ${name} CRC-32C`, () => {

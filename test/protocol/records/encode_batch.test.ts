@@ -11,6 +11,7 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
+import { withoutBuiltins } from "../../support/builtins.ts";
 import {
   outcome,
   readSingleBatch,
@@ -379,11 +380,11 @@ describe("encodeBatch()", () => {
 
   it("rejects a codec that has no compressor", async () => {
     const error = await settled(
-      encodeBatch({ codec: "zstd", records: one }),
+      withoutBuiltins(() => encodeBatch({ codec: "zstd", records: one })),
     );
     expect(error).toBeInstanceOf(EncodeError);
     expect(String(error)).toBe(
-      'EncodeError: Cannot encode Batch.codec: no compressor for "zstd". Pass one in the `compressors` option.',
+      'EncodeError: Cannot encode Batch.codec: no compressor for "zstd". Use Node.js 22.15 or later, Deno or Bun, or pass one in the `compressors` option.',
     );
   });
   for (const magic of [1, 2] as const) {

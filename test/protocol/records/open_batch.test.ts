@@ -10,6 +10,7 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { fromHex } from "../../support/hex.ts";
+import { withoutBuiltins } from "../../support/builtins.ts";
 import { decompressors } from "./decompressors.ts";
 import {
   patch,
@@ -34,12 +35,12 @@ describe("openBatch()", () => {
   });
   it("rejects zstd without a decompressor and leaves the batch readable", async () => {
     const batch = compressed("zstd", twoRecords);
-    const error = await settled(openBatch(batch));
+    const error = await settled(withoutBuiltins(() => openBatch(batch)));
     expect(error).toBeInstanceOf(DecodeError);
     expect(error).toMatchObject({
       reason: "missing-decompressor",
       found: "zstd",
-      problem: 'no decompressor for "zstd". Pass one in the `decompressors` option.',
+      problem: expect.stringMatching(/Node.js 22.15.*`decompressors`.*createZstdDecompressor/),
     });
     expect(batch).toMatchObject({ codec: "zstd", baseOffset: 1n, lastOffset: 2n, count: 2 });
     expect(batch.block).toEqual(twoRecords.subarray(61));

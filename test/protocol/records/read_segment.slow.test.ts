@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { crc32c } from "../../../codec/protocol/records/crc32.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
 import {
@@ -19,12 +18,16 @@ const SCAN_LIMIT = 2 ** 28;
 /** Reads a log and counts the bytes that it checksums. */
 async function readAndCount(log: Uint8Array) {
   let checksummed = 0;
-  const events = await readEvents(log, {
-    crc32c(bytes) {
-      checksummed += bytes.length;
-      return crc32c(bytes);
-    },
+  // Every checksum is computed over `batch.subarray(21)`.
+  const { subarray } = Uint8Array.prototype;
+  Uint8Array.prototype.subarray = function (start, end) {
+    if (start === 21 && end === undefined) checksummed += this.length - start;
+    return subarray.call(this, start, end) as Uint8Array<ArrayBuffer>;
+  };
+  const events = await readEvents(log).finally(() => {
+    Reflect.deleteProperty(Uint8Array.prototype, "subarray");
   });
+  expect(checksummed).toBeGreaterThan(0);
   return { events, checksummed };
 }
 

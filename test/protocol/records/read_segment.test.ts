@@ -10,6 +10,7 @@ import {
 import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../support/capture_writer.ts";
 import { Random } from "../../support/random.ts";
+import { withoutBuiltins } from "../../support/builtins.ts";
 import { logFile } from "./files.ts";
 import {
   batchAt,
@@ -54,7 +55,7 @@ describe("readSegment()", () => {
     const records = [{ timestamp: 0n, value: new Uint8Array(100) }];
     const zstd = (bytes: Uint8Array) => bytes;
     const log = await encodeBatch({ codec: "zstd", records }, { compressors: { zstd } });
-    const events = await readEvents(log);
+    const events = await withoutBuiltins(() => readEvents(log));
     expect(recordsIn(events)).toEqual([]);
     expect(batchesIn(events)[0]!.issues).toMatchObject([
       { path: ["block"], offset: 0, what: expect.stringContaining("zstd") },

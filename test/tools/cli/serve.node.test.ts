@@ -4,7 +4,7 @@ import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connectBroker } from "../../../codec/node.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { startCluster } from "../../../codec/testing/node/mod.ts";
+import { startCluster } from "../../../codec/testing/mod.ts";
 import { eventually } from "../../interop/eventually.ts";
 import { runCli, systemError } from "./run_cli.ts";
 

@@ -9,7 +9,6 @@ import {
   planReassignment,
   type PodFinding,
 } from "../../../proposals/pods/mod.ts";
-import { crc32c } from "../../../platform/crc32c.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import type { Arguments } from "../arguments.ts";
 import { CAPTURE_OPTIONS, parseCaptureOptions } from "../capture_input.ts";
@@ -125,7 +124,7 @@ function readClusters(input: Input, hints: CaptureOptions): Promise<KnownCluster
     if (isJsonFile(first)) {
       await readJsonResponses(all, input.name, collector);
     } else if (isLogFile(first)) {
-      return [{ clusterId: null, ...await readClusterFromLog(all, { crc32c, decompressors }) }];
+      return [{ clusterId: null, ...await readClusterFromLog(all, { decompressors }) }];
     } else {
       const options = { decode: describesCluster, records: "batches", keepRaw: "never" } as const;
       for await (

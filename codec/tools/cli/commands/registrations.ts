@@ -1,9 +1,8 @@
 import { formatTimestamp } from "../../../analysis/text/records.ts";
 import { escapeControls, formatCount, formatString } from "../../../analysis/text/strings.ts";
-import { readRegistrations } from "../../../platform/records.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import type { RegisterBrokerRecord } from "../../../protocol/messages/register-broker-record.ts";
-import type { BrokerHistory } from "../../../protocol/records/mod.ts";
+import { type BrokerHistory, readRegistrations } from "../../../protocol/records/mod.ts";
 import type { Command } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import { decompressors, Input, isLogFile, readError } from "../input.ts";

@@ -50,7 +50,7 @@ type PartitionState = Pick<PartitionRecord, "replicas" | "removingReplicas" | "i
  */
 export async function readClusterFromLog(
   source: ByteSource,
-  options: Pick<ReadSegmentOptions, "crc32c" | "decompressors">,
+  options: Pick<ReadSegmentOptions, "decompressors">,
 ): Promise<PodCluster> {
   const events = readSegment(source, { ...options, registry, topic: "__cluster_metadata" });
   const types = new Set<number>(Object.values(RecordType));

@@ -1,7 +1,6 @@
 import { formatString } from "../../../analysis/text/strings.ts";
 import { MAX_PORT, splitHostPort } from "../../../client/redirect/host.ts";
-import type { FakeNodeOptions, FakeTopicInit } from "../../../testing/mod.ts";
-import type { StartClusterOptions } from "../../../testing/node/mod.ts";
+import type { FakeNodeOptions, FakeTopicInit, StartClusterOptions } from "../../../testing/mod.ts";
 import type { Arguments } from "../arguments.ts";
 
 /** The controller has the next ID. */

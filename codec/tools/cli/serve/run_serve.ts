@@ -1,7 +1,7 @@
 import { formatCount } from "../../../analysis/text/strings.ts";
 import { ClientConfigStore } from "../../../proposals/dynamic_config/client_config_store.ts";
 import { enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
-import { startObservedCluster } from "../../../testing/node/start_cluster.ts";
+import { startObservedCluster } from "../../../testing/tcp/start_cluster.ts";
 import type { Arguments } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import type { CliIo } from "../io.ts";

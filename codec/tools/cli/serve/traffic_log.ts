@@ -1,4 +1,3 @@
-import type { Socket } from "node:net";
 import { EventFormatter, type EventFormatterOptions } from "../../../analysis/mod.ts";
 import {
   type CaptureEvent,
@@ -7,6 +6,7 @@ import {
   KafkaTracker,
 } from "../../../capture/mod.ts";
 import { registry } from "../../../protocol/catalog/mod.ts";
+import type { AcceptedSocket } from "../../../platform/tcp_server.ts";
 
 /** Formats the traffic of live connections as `kafka-wire decode` formats a capture. */
 export class TrafficLog {
@@ -25,7 +25,7 @@ export class TrafficLog {
   }
 
   /** Logs that a socket opens and closes, and returns the function that logs its bytes. */
-  follow(socket: Socket): (direction: Direction, bytes: Uint8Array) => void {
+  follow(socket: AcceptedSocket): (direction: Direction, bytes: Uint8Array) => void {
     const id = ++this.#connectionCount;
     this.#log(this.#tracker.open(id, now(), {
       client: { address: socket.remoteAddress ?? "?", port: socket.remotePort ?? 0 },

@@ -4,7 +4,7 @@ import { gcm } from "@noble/ciphers/aes.js";
 import { chacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256, sha384 } from "@noble/hashes/sha2.js";
-import type { TlsCrypto } from "../../../capture/tls/crypto.ts";
+import type { TlsCrypto } from "../../../capture/mod.ts";
 import { concatBytes } from "../../../protocol/records/concat_bytes.ts";
 
 /** Web Crypto is asynchronous and has no ChaCha20, so the inspector bundles these libraries. */

@@ -2,8 +2,9 @@
 
 const { DecodeError } = require("kafka-wire");
 const { decodeMetadataResponse, Metadata } = require("kafka-wire/messages/metadata");
-const { connectCluster, encodeBatch, openBatch, readBatches } = require("kafka-wire/node");
-const { startCluster } = require("kafka-wire/testing/node");
+const { connectCluster } = require("kafka-wire/node");
+const { encodeBatch, openBatch, readBatches } = require("kafka-wire/records");
+const { startCluster } = require("kafka-wire/testing");
 
 test("entry points share their error classes", () => {
   expect(() => decodeMetadataResponse(Buffer.alloc(3), 12)).toThrow(DecodeError);

@@ -1,14 +1,14 @@
-// gzip and zstd from `node:zlib`, which Node.js, Deno and Bun provide.
+// gzip and zstd from `node:zlib`, where the runtime has it.
 //
 // Decompression is synchronous: it takes a few milliseconds per megabyte, and `maxBytes` bounds it.
 // Compressing with gzip is several times slower, so large inputs go to the thread pool.
 
-import zlib from "node:zlib";
-import type { Codec, Compress, Decompress } from "../protocol/records/batch.ts";
-import { decompressGzip, estimateGzipSize } from "../protocol/records/compression/gzip.ts";
-import { describeOutputLimit, OutputBuffer } from "../protocol/records/compression/output.ts";
-import { decompressZstd, type ZstdFrame } from "../protocol/records/compression/zstd.ts";
-import { DecodeError } from "../protocol/wire/errors.ts";
+import { type AsyncCodec, findZlib, type SyncCodec } from "../../../platform/zlib.ts";
+import { DecodeError } from "../../wire/errors.ts";
+import type { Codec, Compress, Decompress } from "../batch.ts";
+import { decompressGzip, estimateGzipSize } from "./gzip.ts";
+import { describeOutputLimit, OutputBuffer } from "./output.ts";
+import { decompressZstd } from "./zstd.ts";
 
 /** gzip takes a millisecond or two for this much, and a trip to the thread pool about 0.1 ms. */
 const MAX_SYNC_INPUT = 65_536;
@@ -16,43 +16,31 @@ const MAX_SYNC_INPUT = 65_536;
 const MAX_ZSTD_WINDOW = 134_217_728;
 /** The smallest output chunk when the decompressed size is unknown. It is zlib's default. */
 const MIN_CHUNK_SIZE = 16_384;
+/** The smallest output chunk that zlib accepts (`Z_MIN_CHUNK`). */
+const Z_MIN_CHUNK = 64;
 
-type SyncCodec = (bytes: Uint8Array, options: zlib.ZlibOptions) => Uint8Array;
-type AsyncCodec = (
-  bytes: Uint8Array,
-  options: zlib.ZlibOptions,
-  callback: (error: Error | null, result: Uint8Array) => void,
-) => void;
+/** The runtimes that have zstd, for error messages. */
+export const ZSTD_RUNTIMES = "Node.js 22.15 or later, Deno or Bun";
 
-/** Node.js has these functions since version 22.15. */
-const { zstdCompress, zstdCompressSync, zstdDecompressSync } = zlib as {
-  zstdCompress?: AsyncCodec;
-  zstdCompressSync?: SyncCodec;
-  zstdDecompressSync?: SyncCodec;
-};
-
-/**
- * The runtime's native compressors, for the `compressors` option: gzip, and zstd if `node:zlib` has
- * it (Node.js 22.15 or later, Deno and Bun). They use the same default levels as the Java producer.
- */
-export const compressors: { readonly [codec in Codec]?: Compress } = {
-  gzip: (bytes) => compress(bytes, zlib.gzipSync, zlib.gzip),
-  ...zstdCompress && zstdCompressSync &&
-    { zstd: (bytes) => compress(bytes, zstdCompressSync, zstdCompress) },
-};
+/** Returns the runtime's compressor, if it has one. Its level is the Java producer's default. */
+export function findNativeCompressor(codec: Codec): Compress | undefined {
+  if (codec !== "gzip" && codec !== "zstd") return undefined;
+  const zlib = findZlib();
+  const compressSync = zlib?.[codec === "gzip" ? "gzipSync" : "zstdCompressSync"];
+  const compressAsync = zlib?.[codec === "gzip" ? "gzip" : "zstdCompress"];
+  return compressSync && compressAsync && ((bytes) => compress(bytes, compressSync, compressAsync));
+}
 
 /**
- * The runtime's native decompressors, for the `decompressors` option: gzip, and zstd if `node:zlib`
- * has it (Node.js 22.15 or later, Deno and Bun). They throw a `DecodeError` with the reason
+ * Returns the runtime's decompressor, if it has one. It throws a `DecodeError` with the reason
  * `corrupt`, or `limit` as soon as the output exceeds `maxBytes`.
  */
-export const decompressors: { readonly [codec in Codec]?: Decompress } = {
-  gzip: (block, { maxBytes }) => gunzip(block, maxBytes),
-  ...zstdDecompressSync && {
-    zstd: (block, { maxBytes }) =>
-      decompressZstd(block, { maxBytes, maxWindow: MAX_ZSTD_WINDOW }, readZstdFrame),
-  },
-};
+export function findNativeDecompressor(codec: Codec): Decompress | undefined {
+  if (codec !== "gzip" && codec !== "zstd") return undefined;
+  const decompress = findZlib()?.[codec === "gzip" ? "gunzipSync" : "zstdDecompressSync"];
+  const read = codec === "gzip" ? readGzip : readZstd;
+  return decompress && ((block, { maxBytes }) => read(block, maxBytes, decompress));
+}
 
 function compress(
   bytes: Uint8Array,
@@ -69,13 +57,13 @@ function compress(
   });
 }
 
-function gunzip(block: Uint8Array, maxBytes: number): Uint8Array {
+function readGzip(block: Uint8Array, maxBytes: number, decompress: SyncCodec): Uint8Array {
   const out = new OutputBuffer("gzip block", maxBytes);
   // The trailer has the size of the last member only, which may be small.
   const size = estimateGzipSize(block);
   const chunkSize = size >= block.length ? size : Math.max(block.length, MIN_CHUNK_SIZE);
   try {
-    decompressInto(out, zlib.gunzipSync, block, chunkSize, 0);
+    decompressInto(out, decompress, block, chunkSize, 0);
     return out.finish();
   } catch (error) {
     if (error instanceof DecodeError) throw error;
@@ -85,9 +73,11 @@ function gunzip(block: Uint8Array, maxBytes: number): Uint8Array {
   }
 }
 
-function readZstdFrame({ bytes, offset, contentSize }: ZstdFrame, out: OutputBuffer): void {
-  const chunkSize = contentSize ?? Math.max(4 * bytes.length, MIN_CHUNK_SIZE);
-  decompressInto(out, zstdDecompressSync!, bytes, chunkSize, offset);
+function readZstd(block: Uint8Array, maxBytes: number, decompress: SyncCodec): Uint8Array {
+  return decompressZstd(block, { maxBytes, maxWindow: MAX_ZSTD_WINDOW }, (frame, out) => {
+    const chunkSize = frame.contentSize ?? Math.max(4 * frame.bytes.length, MIN_CHUNK_SIZE);
+    decompressInto(out, decompress, frame.bytes, chunkSize, frame.offset);
+  });
 }
 
 /** Appends to `out`. If `chunkSize` is the exact size of a large output, it is never copied. */
@@ -101,7 +91,7 @@ function decompressInto(
   const remaining = out.maxBytes - out.length;
   try {
     const bytes = decompress(block, {
-      chunkSize: Math.max(Math.min(chunkSize, remaining), zlib.constants.Z_MIN_CHUNK),
+      chunkSize: Math.max(Math.min(chunkSize, remaining), Z_MIN_CHUNK),
       maxOutputLength: Math.max(remaining, 1), // 0 is not allowed.
     });
     out.adopt(toOwnedBytes(bytes), offset);

@@ -1,5 +1,4 @@
-import { once } from "node:events";
-import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
+import { type AcceptedSocket, createTcpServer, type TcpServer } from "../../platform/tcp_server.ts";
 import { FakeBrokerError } from "../fake_broker_error.ts";
 
 const LISTEN_PROBLEMS: { readonly [code: string]: string } = {
@@ -18,9 +17,9 @@ export interface Address {
 /** The listening sockets of a cluster, and the connections that they have accepted. */
 export class TcpListeners {
   /** Receives each new connection, with the address that it arrived at. */
-  onConnection: (socket: Socket, address: Address) => void = (socket) => socket.destroy();
-  readonly #servers = new Map<string, Server>();
-  readonly #sockets = new Set<Socket>();
+  onConnection: (socket: AcceptedSocket, address: Address) => void = (socket) => socket.destroy();
+  readonly #servers = new Map<string, TcpServer>();
+  readonly #sockets = new Set<AcceptedSocket>();
 
   /**
    * Listens on an address, and returns it with the selected port in place of 0.
@@ -28,16 +27,24 @@ export class TcpListeners {
    * @throws {FakeBrokerError} If the address cannot be used.
    */
   async open({ host, port }: Address): Promise<Address> {
-    const server = createServer({ noDelay: true });
+    const server = createTcpServer();
+    if (server === undefined) {
+      throw new FakeBrokerError(
+        "Cannot listen on a TCP port: this runtime has no node:net. Use Node.js 20.16, 22.3 or " +
+          "later, Deno or Bun, or connect to a FakeCluster with memoryDial().",
+      );
+    }
     try {
       // Without `exclusive`, the workers of a node:cluster would all get the same port.
-      await once(server.listen({ host, port, exclusive: true }), "listening");
+      await new Promise<void>((resolve, reject) => {
+        server.once("error", reject).listen({ host, port, exclusive: true }, resolve);
+      });
     } catch (cause) {
       const { code, message } = Object(cause);
       const problem = LISTEN_PROBLEMS[code] ?? message;
       throw new FakeBrokerError(`Cannot listen on ${host}:${port}: ${problem}.`, { cause });
     }
-    const address = { host, port: (server.address() as AddressInfo).port };
+    const address = { host, port: server.address().port };
     this.#servers.set(toKey(address), server);
     server.on("connection", (socket) => {
       this.#sockets.add(socket);

@@ -1,6 +1,5 @@
-import type { Socket } from "node:net";
 import type { AsyncDisposal } from "../../client/promises/client.ts";
-import { decompressors } from "../../platform/compression.ts";
+import type { AcceptedSocket } from "../../platform/tcp_server.ts";
 import {
   aFunction,
   anInteger,
@@ -8,7 +7,6 @@ import {
   type Checks,
   validateOptions,
 } from "../../protocol/options/validate.ts";
-import type { OpenBatchOptions } from "../../protocol/records/options.ts";
 import type { FakeBroker } from "../fake_broker.ts";
 import {
   CLUSTER_CHECKS,
@@ -18,7 +16,6 @@ import {
 } from "../fake_cluster.ts";
 import type { FakeSession } from "../fake_session.ts";
 import { type FakeNodeOptions, NODE_CHECKS } from "../node_options.ts";
-import type { FakeRecord } from "../topic_records.ts";
 import { serveSocket, type TrafficObserver } from "./serve_socket.ts";
 import { type Address, TcpListeners } from "./tcp_listeners.ts";
 
@@ -61,11 +58,12 @@ const START_CHECKS: Checks<StartClusterOptions> = {
  *
  * @throws {OptionsError} If an option is unknown or invalid.
  * @throws {RangeError} If two brokers have the same ID or a topic cannot be created.
- * @throws {FakeBrokerError} If a port is in use or the host is not an address of this machine.
+ * @throws {FakeBrokerError} If a port is in use, the host is not an address of this machine, or the
+ *   runtime cannot listen on TCP ports, as in a browser.
  * @example
  * ```ts ignore
  * import { Kafka } from "kafkajs";
- * import { startCluster } from "kafka-wire/testing/node";
+ * import { startCluster } from "kafka-wire/testing";
  *
  * await using kafka = await startCluster({ brokers: 3, topics: [{ name: "orders" }] });
  * const client = new Kafka({ brokers: kafka.bootstrapServers.split(",") });
@@ -78,7 +76,11 @@ export function startCluster(options: StartClusterOptions = {}): Promise<Running
 /** Like {@linkcode startCluster}, but calls `observe` for each new connection. */
 export async function startObservedCluster(
   options: StartClusterOptions,
-  observe: (socket: Socket, session: FakeSession, nodeId: number) => TrafficObserver | undefined,
+  observe: (
+    socket: AcceptedSocket,
+    session: FakeSession,
+    nodeId: number,
+  ) => TrafficObserver | undefined,
 ): Promise<RunningCluster> {
   validateOptions(options, START_CHECKS);
   const { host = "127.0.0.1", port = 0, advertisedHost, onError = rethrow, ...rest } = options;
@@ -166,10 +168,6 @@ class TcpCluster extends FakeCluster {
     super.start(nodeId, changes);
     this.#stoppedIds.delete(nodeId);
     this.#updateListeners();
-  }
-
-  override readRecords(topic: string, options?: OpenBatchOptions): Promise<FakeRecord[]> {
-    return super.readRecords(topic, { decompressors, ...options });
   }
 
   async close(): Promise<void> {

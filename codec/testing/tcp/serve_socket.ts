@@ -1,4 +1,5 @@
-import type { Socket } from "node:net";
+import type { AcceptedSocket } from "../../platform/tcp_server.ts";
+import { toDataView } from "../../protocol/records/layout.ts";
 import type { FakeSession } from "../fake_session.ts";
 import { serve } from "../serve.ts";
 
@@ -10,7 +11,7 @@ export type TrafficObserver = (direction: "request" | "response", bytes: Uint8Ar
 /** Connects a broker's session to a socket. */
 export function serveSocket(
   session: FakeSession,
-  socket: Socket,
+  socket: AcceptedSocket,
   onError: (error: unknown) => void,
   observe: TrafficObserver | undefined,
 ): void {
@@ -35,7 +36,7 @@ export function serveSocket(
       const size = isPrefix ? SIZE_PREFIX_BYTES : Math.min(missingBytes, socket.readableLength);
       const chunk = socket.read(size);
       if (chunk === null) return;
-      if (isPrefix && chunk.length === size) missingBytes = chunk.readInt32BE(0);
+      if (isPrefix && chunk.length === size) missingBytes = toDataView(chunk).getInt32(0);
       else missingBytes -= chunk.length;
       // The decoders rely on `slice()` making a copy, which `Buffer.slice()` does not.
       const bytes = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
