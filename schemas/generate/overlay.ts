@@ -1,10 +1,12 @@
 import { readDefault } from "./defaults.ts";
 import { type Location, quote, SchemaError } from "./errors.ts";
 import { type JsonObject, type JsonValue, parseJson } from "./json.ts";
+import { buildStructModels } from "./model.ts";
 import { describe, SchemaObject } from "./schema_object.ts";
 import { type RawField, type RawMessage, readFields } from "./raw.ts";
 import type { Default, FieldSpec, MessageSpec, StructSpec } from "./spec.ts";
 import { formatType, getElementType, structName } from "./types.ts";
+import { contains, isEmpty } from "./versions.ts";
 
 /** A file in `schemas/overlays`, which extends Kafka's schemas without modifying them. */
 export interface Overlay {
@@ -182,7 +184,13 @@ export function markFields(spec: MessageSpec, overlays: readonly Overlay[]): Mes
   resolveMarks(spec, overlays.flatMap((overlay) => overlay.optional), (mark, field) => {
     if (field.hasDefault) throw createMarkError(mark, "the schema already has a default for it");
     const { source } = mark;
-    whenOmitted.set(field, readDefault({ ...field, default: source.text("default"), source }));
+    const text = source.text("default");
+    if (text !== null && !field.ignorable && !isInAllVersions(spec, field)) {
+      throw createMarkError(mark, "the versions that lack the field could not encode this default");
+    }
+    // Null need not be valid in every version. In the others, the field remains required.
+    const versions = isEmpty(field.nullableVersions) ? field.versions : field.nullableVersions;
+    whenOmitted.set(field, readDefault({ ...field, versions, default: text, source }));
   });
   if (secret.size + repeating.size + whenOmitted.size === 0) return spec;
   const mark = (field: FieldSpec): FieldSpec => ({
@@ -196,6 +204,11 @@ export function markFields(spec: MessageSpec, overlays: readonly Overlay[]): Mes
     { ...struct, fields: struct.fields.map(mark) },
   ]);
   return { ...spec, fields: spec.fields.map(mark), structs: new Map(structs) };
+}
+
+function isInAllVersions(spec: MessageSpec, field: FieldSpec): boolean {
+  const struct = buildStructModels(spec).find(({ spec }) => spec.fields.includes(field))!;
+  return contains(field.versions, struct.context);
 }
 
 function resolveMarks<M extends Mark>(

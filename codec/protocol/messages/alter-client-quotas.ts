@@ -166,8 +166,8 @@ export interface AlterClientQuotasRequestOpData {
 export interface AlterClientQuotasRequestOpDataInit {
   /** See {@linkcode AlterClientQuotasRequestOpData.key}. */
   key: string;
-  /** See {@linkcode AlterClientQuotasRequestOpData.value}. */
-  value: number;
+  /** See {@linkcode AlterClientQuotasRequestOpData.value}. Default: 0. */
+  value?: number | undefined;
   /** See {@linkcode AlterClientQuotasRequestOpData.remove}. Default: false. */
   remove?: boolean | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
@@ -344,7 +344,7 @@ function writeAlterClientQuotasRequestOpDataList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { key: key_, value, remove = false, unknownTaggedFields } = m;
+    const { key: key_, value = 0, remove = false, unknownTaggedFields } = m;
     writeString(w, "key", key_, flexible);
     const atValue = w.reserve(9);
     putFloat64(w, atValue, "value", value);
@@ -725,7 +725,7 @@ const alterClientQuotasRequestEntityDataShape: StructShape = {
 const alterClientQuotasRequestOpDataShape: StructShape = {
   fields: [
     { name: "key", type: "string", versions: [0, 32767], required: true },
-    { name: "value", type: "float64", versions: [0, 32767], required: true },
+    { name: "value", type: "float64", versions: [0, 32767] },
     { name: "remove", type: "bool", versions: [0, 32767] },
   ],
 };

@@ -119,8 +119,10 @@ export interface DeleteTopicsRequestDeleteTopicState {
 export interface DeleteTopicsRequestDeleteTopicStateInit {
   /** See {@linkcode DeleteTopicsRequestDeleteTopicState.name}. */
   name?: string | null | undefined;
-  /** See {@linkcode DeleteTopicsRequestDeleteTopicState.topicId}. */
-  topicId: string;
+  /**
+   * See {@linkcode DeleteTopicsRequestDeleteTopicState.topicId}. Default: "AAAAAAAAAAAAAAAAAAAAAA".
+   */
+  topicId?: string | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -208,8 +210,8 @@ function writeDeleteTopicsRequestDeleteTopicStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.enterElement(i, m);
-    const { name = null, topicId, unknownTaggedFields } = m;
+    w.enterStruct(i, m);
+    const { name = null, topicId = ZERO_UUID, unknownTaggedFields } = m;
     writeNullableString(w, "name", name, COMPACT);
     writeUuid(w, "topicId", topicId);
     writeUnknownTags(w, unknownTaggedFields);
@@ -466,7 +468,7 @@ export const DeleteTopicsServer: ServerApi<DeleteTopicsRequest, DeleteTopicsResp
 const deleteTopicsRequestDeleteTopicStateShape: StructShape = {
   fields: [
     { name: "name", type: "string", versions: [6, 32767], nullable: [6, 32767], default: null },
-    { name: "topicId", type: "uuid", versions: [6, 32767], required: true },
+    { name: "topicId", type: "uuid", versions: [6, 32767] },
   ],
 };
 

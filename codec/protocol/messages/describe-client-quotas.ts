@@ -143,8 +143,8 @@ export interface DescribeClientQuotasRequestComponentDataInit {
   entityType: string;
   /** See {@linkcode DescribeClientQuotasRequestComponentData.matchType}. */
   matchType: number;
-  /** See {@linkcode DescribeClientQuotasRequestComponentData.match}. */
-  match: string | null;
+  /** See {@linkcode DescribeClientQuotasRequestComponentData.match}. Default: null. */
+  match?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -226,7 +226,7 @@ function writeDescribeClientQuotasRequestComponentDataList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { entityType, matchType, match, unknownTaggedFields } = m;
+    const { entityType, matchType, match = null, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, flexible);
     writeInt8(w, "matchType", matchType);
     writeNullableString(w, "match", match, flexible);
@@ -664,7 +664,7 @@ const describeClientQuotasRequestComponentDataShape: StructShape = {
   fields: [
     { name: "entityType", type: "string", versions: [0, 32767], required: true },
     { name: "matchType", type: "int8", versions: [0, 32767], required: true },
-    { name: "match", type: "string", versions: [0, 32767], nullable: [0, 32767], required: true },
+    { name: "match", type: "string", versions: [0, 32767], nullable: [0, 32767] },
   ],
 };
 

@@ -137,8 +137,8 @@ export interface IncrementalAlterConfigsRequestAlterableConfigInit {
   name: string;
   /** See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.configOperation}. */
   configOperation: number;
-  /** See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.value}. */
-  value: string | null;
+  /** See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.value}. Default: null. */
+  value?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -286,7 +286,7 @@ function writeIncrementalAlterConfigsRequestAlterableConfigList(
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
     w.enterElement(i, m);
-    const { name, configOperation, value, unknownTaggedFields } = m;
+    const { name, configOperation, value = null, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt8(w, "configOperation", configOperation);
     writeNullableString(w, "value", value, flexible);
@@ -599,7 +599,7 @@ const incrementalAlterConfigsRequestAlterableConfigShape: StructShape = {
   fields: [
     { name: "name", type: "string", versions: [0, 32767], required: true },
     { name: "configOperation", type: "int8", versions: [0, 32767], required: true },
-    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767], required: true },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
   ],
 };
 

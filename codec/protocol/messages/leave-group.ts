@@ -111,8 +111,8 @@ export interface LeaveGroupRequestMemberIdentity {
  * The input for encoding LeaveGroupRequestMemberIdentity. Omitted fields get their default value.
  */
 export interface LeaveGroupRequestMemberIdentityInit {
-  /** See {@linkcode LeaveGroupRequestMemberIdentity.memberId}. */
-  memberId: string;
+  /** See {@linkcode LeaveGroupRequestMemberIdentity.memberId}. Default: "". */
+  memberId?: string | undefined;
   /** See {@linkcode LeaveGroupRequestMemberIdentity.groupInstanceId}. */
   groupInstanceId?: string | null | undefined;
   /** See {@linkcode LeaveGroupRequestMemberIdentity.reason}. */
@@ -205,8 +205,8 @@ function writeLeaveGroupRequestMemberIdentityList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.enterElement(i, m);
-    const { memberId, groupInstanceId = null, reason = null, unknownTaggedFields } = m;
+    w.enterStruct(i, m);
+    const { memberId = "", groupInstanceId = null, reason = null, unknownTaggedFields } = m;
     writeString(w, "memberId", memberId, flexible);
     writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     if (version >= 5) writeNullableString(w, "reason", reason, flexible);
@@ -455,7 +455,7 @@ export const LeaveGroupServer: ServerApi<LeaveGroupRequest, LeaveGroupResponseIn
 
 const leaveGroupRequestMemberIdentityShape: StructShape = {
   fields: [
-    { name: "memberId", type: "string", versions: [3, 32767], required: true },
+    { name: "memberId", type: "string", versions: [3, 32767] },
     {
       name: "groupInstanceId",
       type: "string",

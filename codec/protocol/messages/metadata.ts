@@ -126,8 +126,8 @@ export interface MetadataRequestTopic {
 export interface MetadataRequestTopicInit {
   /** See {@linkcode MetadataRequestTopic.topicId}. */
   topicId?: string | undefined;
-  /** See {@linkcode MetadataRequestTopic.name}. */
-  name: string | null;
+  /** See {@linkcode MetadataRequestTopic.name}. Default: null. */
+  name?: string | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -238,8 +238,8 @@ function writeMetadataRequestTopicList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.enterElement(i, m);
-    const { topicId = ZERO_UUID, name, unknownTaggedFields } = m;
+    w.enterStruct(i, m);
+    const { topicId = ZERO_UUID, name = null, unknownTaggedFields } = m;
     if (version >= 10) writeUuid(w, "topicId", topicId);
     if (version >= 10) writeNullableString(w, "name", name, flexible);
     else writeString(w, "name", name, flexible);
@@ -952,7 +952,7 @@ export const MetadataServer: ServerApi<MetadataRequest, MetadataResponseInit> = 
 const metadataRequestTopicShape: StructShape = {
   fields: [
     { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
-    { name: "name", type: "string", versions: [0, 32767], nullable: [10, 32767], required: true },
+    { name: "name", type: "string", versions: [0, 32767], nullable: [10, 32767] },
   ],
 };
 

@@ -229,12 +229,18 @@ export interface StreamsGroupHeartbeatRequestCopartitionGroup {
  * The input for encoding StreamsGroupHeartbeatRequestCopartitionGroup. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestCopartitionGroupInit {
-  /** See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.sourceTopics}. */
-  sourceTopics: readonly number[];
-  /** See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.sourceTopicRegex}. */
-  sourceTopicRegex: readonly number[];
-  /** See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.repartitionSourceTopics}. */
-  repartitionSourceTopics: readonly number[];
+  /**
+   * See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.sourceTopics}. Default: empty.
+   */
+  sourceTopics?: readonly number[] | undefined;
+  /**
+   * See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.sourceTopicRegex}. Default: empty.
+   */
+  sourceTopicRegex?: readonly number[] | undefined;
+  /**
+   * See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.repartitionSourceTopics}. Default: empty.
+   */
+  repartitionSourceTopics?: readonly number[] | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
@@ -293,8 +299,8 @@ export interface StreamsGroupHeartbeatRequestSubtopology {
 export interface StreamsGroupHeartbeatRequestSubtopologyInit {
   /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.subtopologyId}. */
   subtopologyId: string;
-  /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopics}. */
-  sourceTopics: readonly string[];
+  /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopics}. Default: empty. */
+  sourceTopics?: readonly string[] | undefined;
   /**
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopicRegex}. Default: empty.
    */
@@ -868,8 +874,13 @@ function writeStreamsGroupHeartbeatRequestCopartitionGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.enterElement(i, m);
-    const { sourceTopics, sourceTopicRegex, repartitionSourceTopics, unknownTaggedFields } = m;
+    w.enterStruct(i, m);
+    const {
+      sourceTopics = EMPTY,
+      sourceTopicRegex = EMPTY,
+      repartitionSourceTopics = EMPTY,
+      unknownTaggedFields,
+    } = m;
     writeList(w, sourceTopics, writeCount(w, "sourceTopics", sourceTopics, COMPACT), writeInt16);
     writeList(
       w,
@@ -898,7 +909,7 @@ function writeStreamsGroupHeartbeatRequestSubtopologyList(
     w.enterElement(i, m);
     const {
       subtopologyId,
-      sourceTopics,
+      sourceTopics = EMPTY,
       sourceTopicRegex = EMPTY,
       stateChangelogTopics = EMPTY,
       repartitionSinkTopics = EMPTY,
@@ -1791,22 +1802,16 @@ const streamsGroupHeartbeatRequestTopicInfoShape: StructShape = {
 
 const streamsGroupHeartbeatRequestCopartitionGroupShape: StructShape = {
   fields: [
-    { name: "sourceTopics", type: "int16", array: true, versions: [0, 32767], required: true },
-    { name: "sourceTopicRegex", type: "int16", array: true, versions: [0, 32767], required: true },
-    {
-      name: "repartitionSourceTopics",
-      type: "int16",
-      array: true,
-      versions: [0, 32767],
-      required: true,
-    },
+    { name: "sourceTopics", type: "int16", array: true, versions: [0, 32767] },
+    { name: "sourceTopicRegex", type: "int16", array: true, versions: [0, 32767] },
+    { name: "repartitionSourceTopics", type: "int16", array: true, versions: [0, 32767] },
   ],
 };
 
 const streamsGroupHeartbeatRequestSubtopologyShape: StructShape = {
   fields: [
     { name: "subtopologyId", type: "string", versions: [0, 32767], required: true },
-    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767], required: true },
+    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767] },
     { name: "sourceTopicRegex", type: "string", array: true, versions: [0, 32767] },
     {
       name: "stateChangelogTopics",

@@ -96,17 +96,15 @@ describe("Init types", () => {
       .toThrow("BeginQuorumEpochRequest.leaderEndpoints[0].host");
   });
 
-  it("require the topic name in a Metadata request but not the topic ID", () => {
+  it("take either the name or the ID of a topic in a Metadata request", () => {
     const request: MetadataRequestInit = {
-      topics: [{ name: "t" }, { topicId: "AAECAwQFBgcICQoLDA0ODw", name: null }],
+      topics: [{ name: "t" }, { topicId: "AAECAwQFBgcICQoLDA0ODw" }],
     };
-    // @ts-expect-error: name is required
-    const nameless: MetadataRequestInit = { topics: [{ topicId: "AAECAwQFBgcICQoLDA0ODw" }] };
     expect(MetadataServer.decodeRequest(Metadata.encodeRequest(request, 12), 12).topics).toEqual([
       { topicId: "AAAAAAAAAAAAAAAAAAAAAA", name: "t" },
       { topicId: "AAECAwQFBgcICQoLDA0ODw", name: null },
     ]);
-    expect(() => Metadata.encodeRequest(nameless, 12)).toThrow("MetadataRequest.topics[0].name");
+    expect(() => Metadata.encodeRequest(request, 9)).toThrow("MetadataRequest.topics[1].name");
   });
 
   it("reject unknown fields and values of the wrong type", () => {

@@ -233,7 +233,7 @@ describe("kafka-wire call", () => {
     expect(splitLines(out).slice(1, 4).map((line) => line.split(/ {2,}/))).toEqual([
       ["topics", "object[] or null", "0-13", "required"],
       ["", "topicId", "uuid", "10-13"],
-      ["", "name", "string or null", "0-13", "required"],
+      ["", "name", "string or null", "0-13"],
     ]);
     const names = splitLines((await runCli(["call", "--fields"])).out).slice(1)
       .map((line) => line.split(" ")[0]!);
