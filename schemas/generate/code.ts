@@ -66,15 +66,20 @@ const RUNTIME_FUNCTION =
   /^(read|write)(Nullable)?(Bool|Bytes|Count|Float64|Int|List|String|Tag|Presence|U|Records)|^put(Bool|Float64|Int|U)/;
 
 /** Returns the name of the local variable that holds a field in a generated function. */
-export function localName(field: FieldSpec): string {
+export function localName({ spec, message }: StructModel, field: FieldSpec): string {
   const name = fieldName(field.name);
-  return RESERVED_NAMES.has(name) || RUNTIME_FUNCTION.test(name) ? `${name}_` : name;
+  // Writers call functions such as `writeFetchRequestTopic`, and declare `hasRack` and `atPort`.
+  const type = /^(?:write|new|isDefault)(.+)/.exec(name)?.[1];
+  const sibling = /^(?:has|at)(.+)/.exec(name)?.[1];
+  const isTaken = RESERVED_NAMES.has(name) || RUNTIME_FUNCTION.test(name) ||
+    type?.startsWith(message.name) || spec.fields.some((other) => other.name === sibling);
+  return isTaken ? `${name}_` : name; // No name in a schema has an underscore.
 }
 
 /** Returns the destructuring pattern that binds a field to its local variable. */
-export function bind(field: FieldSpec): string {
+export function bind(struct: StructModel, field: FieldSpec): string {
   const name = fieldName(field.name);
-  const local = localName(field);
+  const local = localName(struct, field);
   return local === name ? name : `${name}: ${local}`;
 }
 

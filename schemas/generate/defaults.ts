@@ -6,6 +6,9 @@ import { contains, formatVersions, trimLikeJava } from "./versions.ts";
 
 type Field = Pick<RawField, "type" | "default" | "versions" | "nullableVersions" | "source">;
 
+/** The generated code repeats a default several times, and a string must fit in 32,767 bytes. */
+const MAX_LENGTH = 1000;
+
 /**
  * Parses the default of a field, following `FieldSpec.fieldDefault` in Kafka's generator.
  *
@@ -16,12 +19,16 @@ export function readDefault(field: Field): Default {
   if (field.type.kind === "records") return { kind: "null" };
   if (field.default === "null" && canBeNull(field.type)) return readNull(field);
   const text = field.default ?? "";
+  if (text.length > MAX_LENGTH) {
+    throw createDefaultError(field, `at most ${MAX_LENGTH} characters long`, text);
+  }
   switch (field.type.kind) {
     case "bytes":
     case "array":
     case "struct":
       return readEmpty(field, text);
     case "string":
+      if (/\p{Surrogate}/u.test(text)) throw createDefaultError(field, "valid Unicode", text);
       return { kind: "value", value: text };
     case "bool":
       return { kind: "value", value: readBool(field, text || "false") };

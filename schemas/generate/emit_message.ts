@@ -94,13 +94,7 @@ export function emitMessageFile(
   for (const message of messages) emitMessage(body, message, imports, secrets);
   if (isApi) emitApiConstants(body, file, imports);
   for (const message of messages) emitShapes(body, message, imports);
-
-  // For example, a message named "List" would declare its own `readList`.
-  const declarations = `${body}`.matchAll(/^(?:export )?(function|const|interface) (\w+)/gm);
-  for (const [, kind, declared] of declarations) {
-    if (!imports.has(declared!) && declared !== "Uint8Array") continue;
-    throw createMessageError(first, `its ${kind} ${declared} would clash with the runtime's`);
-  }
+  checkDeclarations(first, `${body}`, imports);
 
   const source = isApi
     ? first.file.replace(/[^/]*$/, `${name}{Request,Response}.json`)
@@ -110,6 +104,29 @@ export function emitMessageFile(
   head.doc(`${title}, versions ${formatVersions(first.validVersions)}.`, "", "@module");
   head.add(imports.format(runtime), "");
   return `${head}${body}`.trimEnd() + "\n";
+}
+
+/** The globals that generated code uses. */
+const GLOBALS = ["Infinity", "NaN", "Object", "Uint8Array"];
+
+/**
+ * Rejects a file that declares a name twice, or hides an import or a global. For example, a message
+ * named `List` would declare its own `readList`, and an array of `X` and a struct named `XList`
+ * would have the same reader.
+ */
+function checkDeclarations(message: MessageSpec, code: string, imports: Imports): void {
+  const values = new Set<string>(); // `checkNames` covers the types.
+  const declarations = code.matchAll(/^(?:export )?(function|const|interface) (\w+)/gm);
+  for (const [, kind, name = ""] of declarations) {
+    if (imports.has(name) || GLOBALS.includes(name)) {
+      throw createMessageError(message, `its ${kind} ${name} would clash with the runtime's`);
+    }
+    if (kind === "interface") continue;
+    if (values.has(name)) {
+      throw createMessageError(message, `it would declare ${name} twice; rename a struct`);
+    }
+    values.add(name);
+  }
 }
 
 function emitMessage(
@@ -126,7 +143,7 @@ function emitMessage(
   emitReaders(code, structs, imports);
   emitWriters(code, structs, imports);
   emitUsedFactories(code, structs, imports);
-  out.add(...`${code}`.trimEnd().split("\n"), "");
+  out.append(code).add("");
 }
 
 /** Emits each `newX()` that the code calls. A factory can call others, so this repeats until done. */

@@ -12,6 +12,7 @@ import {
 } from "./code.ts";
 import { Lines } from "./lines.ts";
 import {
+  cacheByLayout,
   elementCost,
   findRange,
   flexibleTest,
@@ -114,11 +115,9 @@ function emitFields(ctx: Context, known: Tags): void {
 function formatFieldValue(ctx: Context, field: FieldSpec): string {
   const { context } = ctx.struct;
   const mandatory = findRange(context, (v) => isMandatory(field, v));
-  return formatConditional(
-    context,
-    (v) =>
-      isMandatory(field, v) ? formatRead(ctx, field, v, mandatory) : formatAbsentValue(ctx, field),
-  );
+  const render = (v: number) =>
+    isMandatory(field, v) ? formatRead(ctx, field, v, mandatory) : formatAbsentValue(ctx, field);
+  return formatConditional(context, cacheByLayout(field, render));
 }
 
 /**
@@ -160,7 +159,7 @@ function readList(
   }
   const n = formatConditional(
     versions,
-    (v) => readCount(ctx, field, isNullable(field, v), versions),
+    cacheByLayout(field, (v) => readCount(ctx, field, isNullable(field, v), versions)),
   );
   if (!versionsIn(versions).some((v) => isNullable(field, v))) {
     return readElements(ctx, field, element, n);
@@ -215,7 +214,7 @@ function emitTagReader(ctx: Context): boolean {
   const version = usesVersion ? ", version: number" : "";
   const open = `function read${type}Tag(r: Reader, m: ${type}, tag: number${version}): boolean {`;
   out.block(open, "}", () => {
-    out.block("switch (tag) {", "}", () => out.add(...`${cases}`.trimEnd().split("\n")));
+    out.block("switch (tag) {", "}", () => out.append(cases));
     out.add("return false;");
   });
   out.add("");
@@ -230,7 +229,8 @@ function emitTagCase(ctx: Context, field: FieldSpec): void {
   out.add(`case ${field.tag}:`);
   out.indented(() => {
     if (otherwise !== null) out.add(`if (${otherwise}) return false;`);
-    const value = formatConditional(known, (v) => formatRead(ctx, field, v, known));
+    const render = cacheByLayout(field, (v) => formatRead(ctx, field, v, known));
+    const value = formatConditional(known, render);
     out.add(`m.${fieldName(field.name)} = ${value};`);
     out.add("return true;");
   });

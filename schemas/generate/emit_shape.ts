@@ -78,6 +78,6 @@ function formatExplicitDefault({ type, default: given }: FieldSpec): string | nu
   if (type.kind === "records" || given.kind === "empty") return null;
   if (given.kind === "null") return "null";
   const { value } = given;
-  const typeDefaults = [false, 0, 0n, "", ZERO_UUID];
+  const typeDefaults = type.kind === "uuid" ? [ZERO_UUID] : [false, 0, 0n, ""];
   return typeDefaults.some((known) => Object.is(known, value)) ? null : literal(value);
 }

@@ -1,4 +1,4 @@
-import { bind, formatDefault, formatTsType, type Imports, mapTypeNames } from "./code.ts";
+import { bind, formatDefault, formatTsType, type Imports, literal, mapTypeNames } from "./code.ts";
 import type { Lines } from "./lines.ts";
 import { isFlexible, type StructModel, versionsIn } from "./model.ts";
 import { fieldName } from "./names.ts";
@@ -112,8 +112,8 @@ export function formatBindings(
   const names = mapTypeNames(structs);
   const fields = struct.spec.fields.map((field) =>
     isRequired(struct, field)
-      ? bind(field)
-      : `${bind(field)} = ${
+      ? bind(struct, field)
+      : `${bind(struct, field)} = ${
         formatDefault({ ...field, default: field.whenOmitted ?? field.default }, names, imports)
       }`
   );
@@ -179,8 +179,8 @@ function formatFieldDetails(field: FieldSpec): string {
 }
 
 function describeDefault(given: Default): string {
-  if (given.kind === "value") {
-    return typeof given.value === "string" ? JSON.stringify(given.value) : String(given.value);
-  }
-  return given.kind;
+  if (given.kind !== "value") return given.kind;
+  const { value } = given;
+  if (typeof value === "string") return JSON.stringify(value);
+  return typeof value === "bigint" ? String(value) : literal(value);
 }

@@ -14,6 +14,7 @@ import {
 import { formatBindings, hasTags, isRequired } from "./emit_types.ts";
 import type { Lines } from "./lines.ts";
 import {
+  cacheByLayout,
   type Case,
   findRange,
   fixedSize,
@@ -156,7 +157,7 @@ function emitRun(ctx: Context, run: readonly FieldSpec[]): void {
   for (const field of run) {
     const put = imports.value(functionName("put", field.type.kind));
     const p = offset === 0 ? start : `${start} + ${offset}`;
-    out.add(`${put}(w, ${p}, ${formatKey(field)}, ${localName(field)});`);
+    out.add(`${put}(w, ${p}, ${formatKey(field)}, ${localName(ctx.struct, field)});`);
     offset += fixedSize(field)!;
   }
 }
@@ -164,7 +165,8 @@ function emitRun(ctx: Context, run: readonly FieldSpec[]): void {
 function emitField(ctx: Context, field: FieldSpec): void {
   const { out, struct: { context } } = ctx;
   const mandatory = findRange(context, (v) => isMandatory(field, v));
-  emitCases(out, splitIntoStatements(context, (v) => formatStatement(ctx, field, v, mandatory)));
+  const render = cacheByLayout(field, (v) => formatStatement(ctx, field, v, mandatory));
+  emitCases(out, splitIntoStatements(context, render));
 }
 
 /** Emits an `if`/`else` chain over versions. */
@@ -189,10 +191,14 @@ function formatStatement(ctx: Context, field: FieldSpec, v: number, mandatory: V
 function formatDefaultTest(ctx: Context, field: FieldSpec): string {
   const { imports, names } = ctx;
   const { type } = field;
-  const local = localName(field);
+  const local = localName(ctx.struct, field);
   const given = field.default;
   if (given.kind === "null" || type.kind === "records") return `${local} === null`;
-  if (given.kind === "value") return `${local} === ${formatDefault(field, names, imports)}`;
+  if (given.kind === "value") {
+    const value = formatDefault(field, names, imports);
+    const isNaNOrMinusZero = Number.isNaN(given.value) || Object.is(given.value, -0);
+    return isNaNOrMinusZero ? `Object.is(${local}, ${value})` : `${local} === ${value}`;
+  }
   if (type.kind === "struct") return `isDefault${names.get(type.name)}(${local})`;
   return `${imports.value(type.kind === "array" ? "isEmptyList" : "isEmptyBytes")}(${local})`;
 }
@@ -209,7 +215,7 @@ function formatNonDefaultTest(ctx: Context, field: FieldSpec): string {
  */
 function formatWrite(ctx: Context, field: FieldSpec, v: number, versions: Versions): string {
   const { type } = field;
-  const local = localName(field);
+  const local = localName(ctx.struct, field);
   if (type.kind === "array") return `${writeList(ctx, field, type.element, versions)};`;
   if (type.kind !== "struct") {
     return `${writePrimitive(ctx, field, type, isNullable(field, v), formatKey(field), local)};`;
@@ -229,7 +235,7 @@ function writeList(
   versions: Versions,
 ): string {
   const { struct, imports, names } = ctx;
-  const local = localName(field);
+  const local = localName(ctx.struct, field);
   const call = (name: string) =>
     `${imports.value(name)}(w, ${formatKey(field)}, ${local}, ${
       formatCompactFlag(struct, field, imports)
@@ -237,7 +243,7 @@ function writeList(
   if (isInt32Array(field)) return call("writeInt32s");
   const n = formatConditional(
     versions,
-    (v) => call(functionName("write", "count", isNullable(field, v))),
+    cacheByLayout(field, (v) => call(functionName("write", "count", isNullable(field, v)))),
   );
   if (element.kind === "struct") {
     const passed = versionArgument(ctx, element.name);
@@ -311,7 +317,8 @@ function emitKnownTags(ctx: Context): void {
         `const p = ${imports.value("startTag")}(w, ${field.tag});`,
       );
       const tagged = intersect(flexible, field.taggedVersions);
-      emitCases(out, splitIntoStatements(tagged, (v) => formatWrite(ctx, field, v, tagged)));
+      const render = cacheByLayout(field, (v) => formatWrite(ctx, field, v, tagged));
+      emitCases(out, splitIntoStatements(tagged, render));
       out.add(`${imports.value("endTag")}(w, p);`);
     });
   }

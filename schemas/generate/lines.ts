@@ -14,6 +14,12 @@ export class Lines {
     return this;
   }
 
+  /** Adds the lines of another builder, which may be too many to pass as arguments. */
+  append(other: Lines): this {
+    for (const line of `${other}`.trimEnd().split("\n")) this.add(line);
+    return this;
+  }
+
   /** Adds `open`, the indented output of `body`, and `close`. */
   block(open: string, close: string, body: () => void): this {
     return this.add(open).indented(body).add(close);

@@ -1,6 +1,7 @@
 // Analysis for the emitters: the versions in which each struct occurs, the conditions that
 // distinguish those versions, and the sizes of structs on the wire and on the heap.
 
+import { createMessageError } from "./errors.ts";
 import { nestedTypeName } from "./names.ts";
 import type { FieldSpec, MessageSpec, StructSpec, Versions } from "./spec.ts";
 import { structName } from "./types.ts";
@@ -27,7 +28,12 @@ export interface StructModel {
   readonly isField: boolean;
 }
 
-/** Returns the structs of a message in dependency order, ending with the message itself. */
+/**
+ * Returns the structs of a message in dependency order, ending with the message itself.
+ *
+ * @throws {SchemaError} If a common struct is used, but never in a version that has one of its
+ *   nested structs.
+ */
 export function buildStructModels(message: MessageSpec): readonly StructModel[] {
   const valid = message.validVersions;
   const contexts = findStructVersions(message, valid);
@@ -39,17 +45,20 @@ export function buildStructModels(message: MessageSpec): readonly StructModel[] 
   const visit = (spec: StructSpec): void => {
     for (const field of spec.fields) {
       const name = structName(field.type);
-      if (name !== null && !ordered.has(name)) visit(message.structs.get(name)!);
+      if (name === null || ordered.has(name)) continue;
+      if (!contexts.has(name)) {
+        const problem = `${spec.name} is not used in any version of its field ${field.name}`;
+        throw createMessageError(message, problem);
+      }
+      visit(message.structs.get(name)!);
     }
-    const context = contexts.get(spec.name);
-    if (context === undefined) return; // No valid version uses the struct.
     const type = spec === message ? message.name : nestedTypeName(message.name, spec.name);
     const uses = types.filter((used) => structName(used) === spec.name).map(({ kind }) => kind);
     ordered.set(spec.name, {
       spec,
       message,
       type,
-      context,
+      context: contexts.get(spec.name)!,
       lifetime: lifetimes.get(spec.name)!,
       isElement: uses.includes("array"),
       isField: uses.includes("struct"),
@@ -120,6 +129,22 @@ export function versionedStructs(structs: readonly StructModel[]): ReadonlySet<s
 
 function layout(field: FieldSpec, v: number): string {
   return [isPresent, isTagged, isNullable, isCompact].map((is) => is(field, v)).join();
+}
+
+/**
+ * Calls `render` only once for all versions that encode a field alike. The code for one version of
+ * an array depends on all the others, so without this the time is cubic in the number of versions.
+ */
+export function cacheByLayout(
+  field: FieldSpec,
+  render: (version: number) => string,
+): (version: number) => string {
+  const texts = new Map<string, string>();
+  return (version) => {
+    const key = layout(field, version);
+    if (!texts.has(key)) texts.set(key, render(version));
+    return texts.get(key)!;
+  };
 }
 
 /** Returns whether the struct defines a tagged field in any version. */

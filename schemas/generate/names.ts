@@ -1,6 +1,5 @@
 import { createMessageError } from "./errors.ts";
 import type { MessageSpec } from "./spec.ts";
-import { structName } from "./types.ts";
 
 /** Returns a field's name in code and JSON, which is Kafka's with a lowercase first letter. */
 export function fieldName(name: string): string {
@@ -46,17 +45,17 @@ function startsWithWord(name: string, prefix: string): boolean {
 }
 
 /**
- * Returns whether a field cannot have this property name, because decoders use it or because every
- * object inherits it.
+ * Returns whether a field cannot have this property name, because decoders use it, every object
+ * inherits it, or encoders would take the struct for a promise.
  */
 export function isReservedProperty(name: string): boolean {
-  return name === "unknownTaggedFields" || name === "invalidText" || name in Object.prototype;
+  return ["unknownTaggedFields", "invalidText", "then"].includes(name) || name in Object.prototype;
 }
 
 /**
  * Checks that distinct names in the schemas remain distinct in the generated code.
  *
- * @throws {SchemaError} If two types, functions or modules would have the same name.
+ * @throws {SchemaError} If two types or modules would have the same name.
  */
 export function checkNames(specs: readonly MessageSpec[]): void {
   const owners = new Map<string, string>();
@@ -73,14 +72,6 @@ export function checkNames(specs: readonly MessageSpec[]): void {
       const owner = struct === spec ? spec.name : `${spec.name}.${struct.name}`;
       claim(`type ${type}`, owner);
       claim(`type ${type}Init`, owner);
-      for (const field of struct.fields) {
-        // An array of `X` and a struct named `XList` would both be read by `readXList`.
-        const inner = structName(field.type);
-        if (inner === null) continue;
-        const suffix = field.type.kind === "array" ? "List" : "";
-        const reader = `read${nestedTypeName(spec.name, inner)}${suffix}`;
-        claim(`function ${reader} in ${moduleName(spec)}.ts`, `${spec.name}.${inner}`);
-      }
     }
     claim(`${moduleName(spec)}.ts`, isApiMessage(spec) ? `API ${apiName(spec.name)}` : spec.name);
   }

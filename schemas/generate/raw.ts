@@ -2,7 +2,7 @@ import { type Location, quote, SchemaError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
 import { describe, SchemaObject, toInteger } from "./schema_object.ts";
 import { type FieldType, MESSAGE_TYPES, type MessageType, type Versions } from "./spec.ts";
-import { isFieldName, isStructName, parseType } from "./types.ts";
+import { isFieldName, isStructName, parseType, structName } from "./types.ts";
 import { NONE, OPEN, parseVersions, trimLikeJava } from "./versions.ts";
 
 /** A message whose keys have been read and type-checked, but not yet validated together. */
@@ -109,6 +109,9 @@ const ENTITY_TYPES = [
 
 const HIGHEST_TAG = 2 ** 31 - 1;
 
+/** Kafka's longest name has 45 characters. The code for every field repeats its message's name. */
+const MAX_NAME_LENGTH = 100;
+
 /** Reads a message with its fields and structs. */
 export function readMessage(file: string, object: JsonObject): RawMessage {
   const source = new SchemaObject(file, "message", object, MESSAGE_KEYS);
@@ -169,13 +172,13 @@ function readField(file: string, value: JsonValue, overlay: string): RawField {
 }
 
 function readStructName(source: SchemaObject): string {
-  const name = source.requiredText("name");
+  const name = checkNameLength(source, "name", source.requiredText("name"));
   if (isStructName(name)) return name;
   throw source.mismatch("name", "alphanumeric and start with a capital", quote(name));
 }
 
 function readFieldName(source: SchemaObject): string {
-  const name = source.requiredText("name");
+  const name = checkNameLength(source, "name", source.requiredText("name"));
   if (isFieldName(name)) return name;
   throw source.mismatch("name", "alphanumeric and start with a letter", quote(name));
 }
@@ -184,7 +187,13 @@ function readType(source: SchemaObject): FieldType {
   const text = source.requiredText("type");
   const type = parseType(trimLikeJava(text));
   if (type === null) throw source.error("type", `unknown type ${quote(text)}`);
+  checkNameLength(source, "type", structName(type) ?? "");
   return type;
+}
+
+function checkNameLength(source: SchemaObject, key: string, name: string): string {
+  if (name.length <= MAX_NAME_LENGTH) return name;
+  throw source.mismatch(key, `at most ${MAX_NAME_LENGTH} characters long`, quote(name));
 }
 
 function readFieldVersions(source: SchemaObject, taggedVersions: Versions): Versions {

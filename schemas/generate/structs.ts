@@ -6,6 +6,9 @@ import { contains, formatVersions, intersect, isEmpty } from "./versions.ts";
 /** Kafka's schemas nest five levels deep. The limit keeps generated code from overflowing the stack. */
 const MAX_DEPTH = 16;
 
+/** Kafka's largest message has 100 fields. */
+const MAX_FIELDS = 1000;
+
 /** The structs of one message. They share a namespace, however deeply they are nested. */
 export interface Structs {
   /** All structs in order of first use, followed by the unused ones. */
@@ -27,6 +30,7 @@ export function collectStructs(message: RawMessage): Structs {
     common.set(struct.name, struct);
   }
   checkNesting(message, common);
+  checkFieldCount(message, common);
 
   const byName = new Map<string, RawStruct>();
   const addStruct = (struct: RawStruct): void => {
@@ -96,6 +100,26 @@ function checkNesting(message: RawMessage, common: Structs["common"]): void {
   };
   visit(message.fields, [message.name]);
   for (const { name, fields } of common.values()) visit(fields, [message.name, name]);
+}
+
+/**
+ * Limits the fields of a message, counting those of a common struct at each use. A few structs that
+ * each use the next several times would otherwise describe billions of fields.
+ */
+function checkFieldCount(message: RawMessage, common: Structs["common"]): void {
+  let count = 0;
+  const visit = (fields: readonly RawField[]): void => {
+    count += fields.length;
+    if (count > MAX_FIELDS) {
+      const problem = `it has more than ${MAX_FIELDS} fields, counting each use of a common struct`;
+      throw message.source.error("fields", problem);
+    }
+    for (const { type, fields: inlineFields } of fields) {
+      const name = structName(type);
+      if (name !== null) visit(common.get(name)?.fields ?? inlineFields ?? []);
+    }
+  };
+  visit(message.fields);
 }
 
 /** Checks that each struct is used in at least one version, and only in versions that it has. */

@@ -16,6 +16,9 @@ import {
   versions,
 } from "./versions.ts";
 
+/** Fetch has 19 versions. The emitters examine every field in every version. */
+const MAX_VERSIONS = 128;
+
 const ENTITY_FIELD_TYPES = {
   transactionalId: "string",
   producerId: "int64",
@@ -52,6 +55,9 @@ function validateTopLevel(message: RawMessage): void {
   const { source, type, validVersions, flexibleVersions } = message;
   const [valid, flexible] = [formatVersions(validVersions), formatVersions(flexibleVersions)];
   if (isOpen(validVersions)) throw source.mismatch("validVersions", "a closed range", valid);
+  if (validVersions.highest - validVersions.lowest >= MAX_VERSIONS) {
+    throw source.mismatch("validVersions", `a range of at most ${MAX_VERSIONS} versions`, valid);
+  }
   if (!isEmpty(flexibleVersions) && !isOpen(flexibleVersions)) {
     throw source.mismatch("flexibleVersions", "none or open-ended", flexible);
   }
@@ -156,7 +162,9 @@ function validateSiblings(fields: readonly RawField[], contiguousTags: boolean):
   const names = new Map<string, string>();
   const tags = new Map<number, string>();
   for (const { source, name, tag } of fields) {
-    if (isReservedProperty(fieldName(name))) throw source.error("name", "the name is reserved");
+    if (isReservedProperty(fieldName(name))) {
+      throw source.error("name", "the name is reserved; another name has the same encoding");
+    }
     // Stricter than Kafka, because `Name` and `name` would be the same property.
     const sameName = names.get(fieldName(name));
     if (sameName) throw source.error("name", `the name is already used by ${sameName}`);

@@ -67,5 +67,5 @@ export function hasVersion({ lowest, highest }: Versions, version: number): bool
  * Trims characters up to U+0020 like Java's `String.trim`. JavaScript's also trims Unicode spaces.
  */
 export function trimLikeJava(text: string): string {
-  return text.replace(/^[^!-\uffff]+|[^!-\uffff]+$/g, "");
+  return /[!-\uffff](?:.*[!-\uffff])?/s.exec(text)?.[0] ?? "";
 }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { emitMessageFile, groupIntoFiles } from "../../schemas/generate/emit_message.ts";
 import { emitApis } from "../../schemas/generate/emit_catalog.ts";
-import { checkNames } from "../../schemas/generate/names.ts";
 import { parseMessage } from "../../schemas/generate/parse.ts";
 import type { MessageSpec, Module } from "../../schemas/generate/spec.ts";
 import { wrap } from "../../schemas/generate/wrap.ts";
@@ -87,16 +86,6 @@ describe("emitMessageFile()", () => {
     expect(emitCode({ ...DATA, flexibleVersions: "0+", name: "M", fields })).toContain(
       "readTags(r, m, readMTag);",
     );
-  });
-  it("relies on checkNames() to reject an array of X next to a struct named XList", () => {
-    const inner = [{ name: "A", type: "int8", versions: "0+" }];
-    const fields = ["[]X", "XList"].map((type, i) => ({
-      name: `F${i}`,
-      type,
-      versions: "0+",
-      fields: inner,
-    }));
-    expect(() => checkNames([message({ ...DATA, name: "M", fields })])).toThrow("readMXList");
   });
   it("adds braces around a nullable struct to avoid a dangling else", () => {
     const code = emitCode({

@@ -118,7 +118,7 @@ describe("checkNames()", () => {
     const text = `{ "name": "A", "type": "data", "validVersions": "0", "flexibleVersions": "none",
       "fields": [{ "name": "UnknownTaggedFields", "type": "int8", "versions": "0" }] }`;
     expect(errorFor(text)).toBe(
-      'schemas/clients/A.json:2: Invalid field "UnknownTaggedFields": the name is reserved',
+      'schemas/clients/A.json:2: Invalid field "UnknownTaggedFields": the name is reserved; another name has the same encoding',
     );
   });
 

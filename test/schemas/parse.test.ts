@@ -231,7 +231,9 @@ describe("parseMessage()", () => {
   it("handles names that exist on Object.prototype", () => {
     for (const name of ["constructor", "ToString", "hasOwnProperty"]) {
       expect(parseError(dataText(`{ "name": "${name}", "type": "int8", "versions": "0+" }`)))
-        .toBe(`line 2: Invalid field "${name}": the name is reserved`);
+        .toBe(
+          `line 2: Invalid field "${name}": the name is reserved; another name has the same encoding`,
+        );
     }
     const prefix = 'line 1: Invalid message "M": unknown key';
     for (const key of ["__proto__", "constructor", "toString"]) {

@@ -164,7 +164,8 @@ describe("collectStructs()", () => {
         const uses = Array.from({ length: 8 }, (_, use) => field(`X${use}`, next));
         return struct(`S${i}`, i + 1 < length ? uses.join() : "");
       });
-    expect(parseError(withCommon(chain(16), [field("F", "S0")]))).toBe("valid");
+    expect(parseError(withCommon(chain(16), [field("F", "S0")]))).toContain("1000 fields");
+    expect(parseError(withCommon(chain(16)))).toBe("valid");
     expect(parseError(withCommon(chain(17), [field("F", "S0")]))).toContain("more than 16 levels");
     // Leaves first, so that no single descent is long.
     expect(parseError(withCommon(chain(5000).reverse()))).toContain("more than 16 levels");

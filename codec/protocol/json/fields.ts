@@ -64,7 +64,7 @@ export function createDefault(field: FieldShape): unknown {
 
 /**
  * Returns whether a value equals the field's default, so that it can be omitted. `undefined` counts
- * as the default, -0 equals 0, and NaN equals nothing.
+ * as the default. As in Kafka, -0 counts as a default of 0.
  */
 export function isDefault(field: FieldShape, value: unknown): boolean {
   if (value === undefined) return true;
@@ -73,7 +73,10 @@ export function isDefault(field: FieldShape, value: unknown): boolean {
   }
   if (field.array) return Array.isArray(value) && value.length === 0;
   if (field.type === "bytes") return isBytes(value) && value.length === 0;
-  if (field.type !== "struct") return value === createDefault(field);
+  if (field.type !== "struct") {
+    const expected = createDefault(field);
+    return Object.is(expected, 0) ? value === 0 : Object.is(value, expected);
+  }
   const struct = value as Struct;
   return isStruct(struct) && hasNoTags(struct["unknownTaggedFields"]) &&
     field.struct!.fields.every((f) => isDefault(f, struct[f.name]));

@@ -44,9 +44,9 @@ describe("field defaults", () => {
       for (const other of others) expect(isDefault(f, other)).toBe(false);
     });
   }
-  it("isDefault() treats -0 as 0, and never matches NaN", () => {
+  it("isDefault() treats -0 as 0, and matches NaN", () => {
     expect(isDefault(field({ type: "float64" }), -0)).toBe(true);
-    expect(isDefault(field({ type: "float64", default: NaN }), NaN)).toBe(false);
+    expect(isDefault(field({ type: "float64", default: NaN }), NaN)).toBe(true);
   });
   it("createDefault() returns no shared mutable value", () => {
     const f = field({ type: "struct", struct: { fields: [field({ array: true })] } });
