@@ -208,13 +208,13 @@ class SourceDecoder {
   async *#decodeLog(chunks: AsyncIterable<Uint8Array>): EventBatches {
     const registry = this.#registry;
     const { decompressors, topic } = this.#options;
-    const { messageRecords: elements, decompressedBytes, batchBytes, budget } = captureLimits(
+    const { messageRecords: elements, decompressedBytes, frameBytes, budget } = captureLimits(
       this.#options.limits,
     );
     const limits = {
       elements,
       decompressedBytes,
-      batchBytes,
+      batchBytes: frameBytes,
       ...(budget !== undefined && { budget }),
     };
     const options = {

@@ -88,10 +88,45 @@ export interface FrameEventBase extends ConnectionEventBase {
   readonly enclosedBy?: number;
   /** For a response, the milliseconds from the end of the request to the end of the response. */
   readonly latencyMs?: number;
-  /** For a response, what its request was about, if the request names a topic, group or transaction. */
-  readonly request?: RequestSubject;
-  /** Anything unusual about the frame. */
-  readonly flags: readonly FrameFlag[];
+  /**
+   * For a response, what its request was about, if the request names a topic, group or transaction.
+   * Many responses, such as Heartbeat, do not repeat it. The decoder keeps about 16 MiB of subjects
+   * for requests in flight, and forgets the oldest ones beyond that.
+   */
+  readonly request?: {
+    /** The topics, each by its name if that is known, and otherwise by its ID. */
+    readonly topics: readonly string[];
+    /** The group IDs. */
+    readonly groups: readonly string[];
+    /** The generation of a classic group or, in an offset commit, possibly the member epoch. */
+    readonly generation?: number;
+    /** The protocol type of a classic group, such as `consumer` or `connect`. */
+    readonly protocolType?: string;
+    /** The transactional ID. */
+    readonly transactionalId?: string;
+  };
+  /**
+   * Anything unusual about the frame.
+   *
+   * - `truncated`: some bytes were not captured, or were discarded (`limits.totalPendingBytes`).
+   * - `fallback`: the broker rejected an ApiVersions request with a version 0 response.
+   * - `inferred`: the request is not in the capture, and the API was inferred from the response.
+   * - `trailing-bytes`: there are bytes after the last field.
+   * - `late-pair`: the request was captured after the response.
+   * - `ambiguous`: the response may belong to another request, whose response would hold a secret.
+   * - `deprecated-version`: Kafka 4.0 removed this version (KIP-896).
+   * - `retransmitted`: some bytes were captured more than once.
+   */
+  readonly flags: readonly (
+    | "truncated"
+    | "fallback"
+    | "inferred"
+    | "trailing-bytes"
+    | "late-pair"
+    | "ambiguous"
+    | "deprecated-version"
+    | "retransmitted"
+  )[];
   /**
    * Set if more than the secret fields is masked, because the frame did not decode exactly as the
    * presumed message and so could have a secret anywhere. `"text"` means every string, UUID and
@@ -102,44 +137,11 @@ export interface FrameEventBase extends ConnectionEventBase {
   readonly rawBytes?: Uint8Array;
 }
 
-/**
- * What a request was about. Many responses, such as Heartbeat, do not repeat it. The decoder keeps
- * about 16 MiB of subjects for requests in flight, and forgets the oldest ones beyond that.
- */
-export interface RequestSubject {
-  /** The topics, each by its name if that is known, and otherwise by its ID. */
-  readonly topics: readonly string[];
-  /** The group IDs. */
-  readonly groups: readonly string[];
-  /** The generation of a classic group or, in an offset commit, possibly the member epoch. */
-  readonly generation?: number;
-  /** The protocol type of a classic group, such as `consumer` or `connect`. */
-  readonly protocolType?: string;
-  /** The transactional ID. */
-  readonly transactionalId?: string;
-}
+/** What a request was about. */
+export type RequestSubject = NonNullable<FrameEventBase["request"]>;
 
-/**
- * Something unusual about a frame.
- *
- * - `truncated`: some bytes were not captured, or were discarded (`limits.totalPendingBytes`).
- * - `fallback`: the broker rejected an ApiVersions request with a version 0 response.
- * - `inferred`: the request is not in the capture, and the API was inferred from the response.
- * - `trailing-bytes`: there are bytes after the last field.
- * - `late-pair`: the request was captured after the response.
- * - `ambiguous`: the response may belong to another request, whose response would hold a secret.
- * - `deprecated-version`: Kafka 4.0 removed this version (KIP-896).
- * - `retransmitted`: some bytes were captured more than once.
- */
-export type FrameFlag =
-  | "truncated"
-  | "fallback"
-  | "inferred"
-  | "trailing-bytes"
-  | "late-pair"
-  | "ambiguous"
-  | "deprecated-version"
-  | "retransmitted";
+/** Something unusual about a frame. */
+export type FrameFlag = FrameEventBase["flags"][number];
 
 /** A request or response that was decoded, or whose body the `decode` option skipped. */
 export interface MessageEvent extends FrameEventBase {
@@ -241,24 +243,24 @@ export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
   /** For a malformed or incomplete body, the fields before the error. See also `masked`. */
   readonly partial?: object;
   /** For a malformed body, the location and cause of the error. */
-  readonly failedAt?: DecodeFailure;
+  readonly failedAt?: {
+    /** The machine-readable cause. */
+    readonly reason: DecodeReason;
+    /** The field that could not be decoded. */
+    readonly path: Path;
+    /** The position of the error, in bytes from the start of the body. */
+    readonly offset: number;
+    /** What the decoder expected, or `""` if there is nothing to compare. */
+    readonly expected: string;
+    /** What the decoder found, or `""` if there is nothing to compare. */
+    readonly found: string;
+    /** A description to show instead of "expected …, found …", if the error has one. */
+    readonly problem?: string;
+  };
 }
 
 /** The fields of a `DecodeError`, as plain data. */
-export interface DecodeFailure {
-  /** The machine-readable cause. */
-  readonly reason: DecodeReason;
-  /** The field that could not be decoded. */
-  readonly path: Path;
-  /** The position of the error, in bytes from the start of the body. */
-  readonly offset: number;
-  /** What the decoder expected, or `""` if there is nothing to compare. */
-  readonly expected: string;
-  /** What the decoder found, or `""` if there is nothing to compare. */
-  readonly found: string;
-  /** A description to show instead of "expected …, found …", if the error has one. */
-  readonly problem?: string;
-}
+export type DecodeFailure = NonNullable<UndecodableEvent["failedAt"]>;
 
 /** A raw SASL token, as sent after SaslHandshake v0. Later versions use SaslAuthenticate instead. */
 export interface SaslEvent extends ConnectionEventBase {
@@ -356,53 +358,42 @@ export interface TlsInfo {
   readonly serverName?: string;
   /** Whether the application data is decrypted. If it is, its messages follow as ordinary events. */
   readonly decrypted: boolean;
-  /** Why the connection is not decrypted. */
-  readonly reason?: TlsFailure;
+  /**
+   * Why the connection is not decrypted. These two reasons are problems of the client or the broker:
+   *
+   * - `no-server-hello`: the server closed the connection after the ClientHello, without sending
+   *   anything. A plaintext listener does that.
+   * - `handshake-failed`: a fatal alert ended the handshake. A `tls-alert` warning follows.
+   *
+   * The others concern only the capture and the keys:
+   *
+   * - `no-key-log`: no key log was supplied, and the capture contains none.
+   * - `no-crypto`: there is a key log, but the runtime or the `tlsCrypto` option lacks the cipher.
+   * - `no-key`: the key log has no secrets for this connection.
+   * - `key-log-full`: like `no-key`, but the key log is so large that its start was dropped.
+   * - `wrong-key`: the secrets for this connection do not decrypt it.
+   * - `unsupported`: it does not use TLS 1.2 or 1.3 with AES-GCM or ChaCha20-Poly1305.
+   * - `no-handshake`: the ClientHello or the ServerHello was not captured.
+   * - `no-data`: the connection or the capture ended before any application data.
+   */
+  readonly reason?:
+    | "no-server-hello"
+    | "handshake-failed"
+    | "no-key-log"
+    | "no-crypto"
+    | "no-key"
+    | "key-log-full"
+    | "wrong-key"
+    | "unsupported"
+    | "no-handshake"
+    | "no-data";
 }
 
-/**
- * Why a TLS connection is not decrypted. These two reasons are problems of the client or the broker:
- *
- * - `no-server-hello`: the server closed the connection after the ClientHello, without sending
- *   anything. A plaintext listener does that.
- * - `handshake-failed`: a fatal alert ended the handshake. A `tls-alert` warning follows.
- *
- * The others concern only the capture and the keys:
- *
- * - `no-key-log`: no key log was supplied, and the capture contains none.
- * - `no-crypto`: there is a key log, but the runtime or the `tlsCrypto` option lacks the cipher.
- * - `no-key`: the key log has no secrets for this connection.
- * - `key-log-full`: like `no-key`, but the key log is so large that its start was dropped.
- * - `wrong-key`: the secrets for this connection do not decrypt it.
- * - `unsupported`: it does not use TLS 1.2 or 1.3 with AES-GCM or ChaCha20-Poly1305.
- * - `no-handshake`: the ClientHello or the ServerHello was not captured.
- * - `no-data`: the connection or the capture ended before any application data.
- */
-export type TlsFailure =
-  | "no-server-hello"
-  | "handshake-failed"
-  | "no-key-log"
-  | "no-crypto"
-  | "no-key"
-  | "key-log-full"
-  | "wrong-key"
-  | "unsupported"
-  | "no-handshake"
-  | "no-data";
+/** Why a TLS connection is not decrypted. */
+export type TlsFailure = NonNullable<TlsInfo["reason"]>;
 
 /** A TLS alert (RFC 8446, section 6). The alerts of a normal shutdown are not reported. */
-export interface TlsAlert {
-  /** The side that sent the alert. */
-  readonly sender: "client" | "server";
-  /**
-   * The name in the RFC, such as `unknown_ca`, `certificate_required` or `handshake_failure`. It is
-   * `encrypted` if a client without a key log ended a TLS 1.3 handshake, which nearly always means
-   * that it rejected the server's certificate.
-   */
-  readonly name: string;
-  /** Whether the alert ends the connection. */
-  readonly fatal: boolean;
-}
+export type TlsAlert = NonNullable<WarningEvent["alert"]>;
 
 /** Bytes of a Kafka connection that are not part of any frame that could be found. */
 export interface GapEvent extends ConnectionEventBase {
@@ -461,7 +452,18 @@ export interface WarningEvent {
    * For `tls-alert`, an alert on a TLS connection. For `tls-required`, the alert with which a TLS
    * listener responded to a plaintext Kafka client.
    */
-  readonly alert?: TlsAlert;
+  readonly alert?: {
+    /** The side that sent the alert. */
+    readonly sender: "client" | "server";
+    /**
+     * The name in the RFC, such as `unknown_ca`, `certificate_required` or `handshake_failure`. It is
+     * `encrypted` if a client without a key log ended a TLS 1.3 handshake, which nearly always means
+     * that it rejected the server's certificate.
+     */
+    readonly name: string;
+    /** Whether the alert ends the connection. */
+    readonly fatal: boolean;
+  };
   /** For `responses-missing`, the requests whose responses may be in a gap, by API and version. */
   readonly requests?: readonly {
     /** The API key. */

@@ -6,8 +6,28 @@
  */
 export type { TlsCrypto } from "../platform/tls_crypto.ts";
 export { type CaptureReading, decodeCapture, decodeStreams } from "./decode_capture.ts";
-export type * from "./event.ts";
-export { type ConnectionInfo, KafkaTracker } from "./kafka/kafka_tracker.ts";
+export type {
+  ByteRange,
+  CaptureEvent,
+  CaptureStatistics,
+  ConnectionEventBase,
+  Direction,
+  FrameEventBase,
+  FrameHeader,
+  GapEvent,
+  LogBatchEvent,
+  LogRecordEvent,
+  MessageEvent,
+  RecordBatch,
+  RecordSet,
+  SaslEvent,
+  SkippedCounts,
+  TcpConnectionEvent,
+  TlsInfo,
+  UndecodableEvent,
+  WarningEvent,
+} from "./event.ts";
+export { KafkaTracker } from "./kafka/kafka_tracker.ts";
 export { openBatches } from "./kafka/record_sets.ts";
 export type { CaptureLimits, CaptureOptions } from "./options.ts";
 export type { CaptureTime, TcpEndpoint } from "./packet.ts";

@@ -21,21 +21,15 @@ import type { FrameHeader } from "./event.ts";
 import { KeyLog } from "./tls/key_log.ts";
 
 /**
- * Limits on memory and waiting. Durations are in capture time, as given by packet timestamps. The
- * limits of `DecodeLimits` apply to each message.
+ * The limits that valid traffic can reach. `elements` and `budget` apply to each message, as in
+ * `DecodeLimits`.
  */
-export interface CaptureLimits extends Partial<DecodeLimits> {
-  /** The maximum size of a Kafka frame, excluding its size prefix. Defaults to 100 MiB. */
-  readonly frameBytes: number;
+export interface CaptureLimits extends Partial<Pick<DecodeLimits, "elements" | "budget">> {
   /**
-   * The maximum bytes that one direction buffers while it waits for a missing TCP segment or
-   * searches for the next frame. Defaults to 4 MiB.
+   * The maximum size of a Kafka frame without its size prefix, or of a batch in a log segment.
+   * Defaults to 100 MiB, like `socket.request.max.bytes`.
    */
-  readonly pendingBytes: number;
-  /** The maximum number of out-of-order segments that one direction buffers. Defaults to 1,024. */
-  readonly pendingSegments: number;
-  /** How long to wait for a missing TCP segment. Defaults to 2,000 ms. */
-  readonly pendingMs: number;
+  readonly frameBytes: number;
   /**
    * The maximum bytes buffered across all connections. It applies once to out-of-order segments,
    * and once more to incomplete frames and undetected connections, where the largest frame is
@@ -47,20 +41,6 @@ export interface CaptureLimits extends Partial<DecodeLimits> {
    * has been idle longest is closed, and continues as a new connection. Defaults to 20,000.
    */
   readonly connections: number;
-  /** How long a connection may be idle before it is considered closed. Defaults to 600,000 ms. */
-  readonly idleMs: number;
-  /** The maximum size of a reassembled IP datagram. Defaults to 65,536 bytes. */
-  readonly fragmentBytes: number;
-  /** The maximum number of IP datagrams being reassembled at once. Defaults to 64. */
-  readonly fragments: number;
-  /** How long to wait for the remaining fragments of a datagram. Defaults to 30,000 ms. */
-  readonly fragmentMs: number;
-  /** The maximum captured size of one packet. Defaults to 256 MiB. */
-  readonly packetBytes: number;
-  /** How long a response waits for a request that was captured late. Defaults to 2,000 ms. */
-  readonly unpairedMs: number;
-  /** Like `unpairedMs`, but counted in frames on the response's connection. Defaults to 1,000. */
-  readonly unpairedFrames: number;
   /**
    * How often the same decode error is reported per connection. Further frames with that error are
    * suppressed, and counted in a `folded` warning. Defaults to 10.
@@ -77,8 +57,6 @@ export interface CaptureLimits extends Partial<DecodeLimits> {
    * segment. Defaults to 64 MiB.
    */
   readonly decompressedBytes: number;
-  /** The size above which a batch in a log segment is treated as corrupt. Defaults to 100 MiB. */
-  readonly batchBytes: number;
 }
 
 /** Options for {@linkcode decodeCapture}, {@linkcode decodeStreams} and {@linkcode KafkaTracker}. */
@@ -136,41 +114,51 @@ export interface CaptureOptions {
 
 const DEFAULT_LIMITS: CaptureLimits = {
   frameBytes: 104_857_600,
-  pendingBytes: 4_194_304,
-  pendingSegments: 1_024,
-  pendingMs: 2_000,
   totalPendingBytes: 67_108_864,
   connections: 20_000,
-  idleMs: 600_000,
-  fragmentBytes: 65_536,
-  fragments: 64,
-  fragmentMs: 30_000,
-  packetBytes: 268_435_456,
-  unpairedMs: 2_000,
-  unpairedFrames: 1_000,
   eventsPerError: 10,
   messageRecords: 100_000,
   decompressedBytes: 67_108_864,
-  batchBytes: 104_857_600,
 };
 
-/** The names of all limits. Those of `DecodeLimits` get their defaults from the codecs. */
+/** The names of the limits that a user can set. The last two get their defaults from the codecs. */
 export const LIMIT_NAMES: readonly string[] = [
   ...Object.keys(DEFAULT_LIMITS),
-  ...[
-    "budget",
-    "elements",
-    "unknownTags",
-    "unknownTagsPerStruct",
-    "unknownTagSize",
-    "unknownTagBytes",
-  ] satisfies (keyof DecodeLimits)[],
+  "elements",
+  "budget",
 ];
 
+/** The limits that are not options. Durations are in capture time, as packet timestamps give it. */
+const FIXED_LIMITS = {
+  /** The captured size of one packet. */
+  packetBytes: 268_435_456,
+  /** The size of a reassembled IP datagram. */
+  fragmentBytes: 65_536,
+  /** The IP datagrams being reassembled at once. */
+  fragments: 64,
+  /** How long to wait for the remaining fragments of a datagram. */
+  fragmentMs: 30_000,
+  /** What one direction buffers while it waits for a TCP segment or searches for the next frame. */
+  pendingBytes: 4_194_304,
+  /** The out-of-order segments that one direction buffers. */
+  pendingSegments: 1_024,
+  /** How long to wait for a missing TCP segment. */
+  pendingMs: 2_000,
+  /** How long a connection may be idle. It is the default of `connections.max.idle.ms`. */
+  idleMs: 600_000,
+  /** How long a response waits for a request that was captured late. */
+  unpairedMs: 2_000,
+  /** Like `unpairedMs`, but counted in frames on the response's connection. */
+  unpairedFrames: 1_000,
+};
+
+/** All limits of the decoder. Tests pass smaller fixed limits to its inner stages. */
+export type DecoderLimits = CaptureLimits & Readonly<typeof FIXED_LIMITS>;
+
 /** Returns the limits with the defaults filled in. */
-export function captureLimits(overrides: Partial<CaptureLimits> = {}): CaptureLimits {
+export function captureLimits(overrides: Partial<DecoderLimits> = {}): DecoderLimits {
   const defined = Object.entries(overrides).filter(([, limit]) => limit !== undefined);
-  return { ...DEFAULT_LIMITS, ...Object.fromEntries(defined) };
+  return { ...FIXED_LIMITS, ...DEFAULT_LIMITS, ...Object.fromEntries(defined) };
 }
 
 const CHECKS: Checks<CaptureOptions> = {

@@ -175,7 +175,7 @@ export type TcpChunk =
     /**
      * - `fin`: one side sent a FIN, whatever happened afterwards.
      * - `reset`: one side sent an RST.
-     * - `idle`: it exceeded `limits.idleMs`.
+     * - `idle`: it had no packet for ten minutes.
      * - `reused`: a new connection has the same endpoints.
      * - `end`: the file ended.
      * - `evicted`: there were more than `limits.connections`.

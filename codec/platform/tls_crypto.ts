@@ -50,14 +50,15 @@ export function findTlsCrypto(): TlsCrypto | undefined {
       const decipher = crypto.createDecipheriv(cipher, key, nonce, { authTagLength: TAG_BYTES });
       decipher.setAAD(additionalData);
       decipher.setAuthTag(ciphertext.subarray(-TAG_BYTES));
-      const plaintext = decipher.update(ciphertext.subarray(0, -TAG_BYTES));
       try {
+        // If the tag is wrong, `final` throws. In workerd, `update` may do so already.
+        const plaintext = decipher.update(ciphertext.subarray(0, -TAG_BYTES));
         decipher.final();
+        // Decoded messages contain views of this array, and a Buffer's slice() does not copy.
+        return new Uint8Array(plaintext.buffer, plaintext.byteOffset, plaintext.length);
       } catch {
         return undefined;
       }
-      // Decoded messages contain views of this array, and a Buffer's slice() does not copy.
-      return new Uint8Array(plaintext.buffer, plaintext.byteOffset, plaintext.length);
     },
   };
 }

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent } from "../../codec/capture/event.ts";
-import { filterFields, filterKeywords, parseFilter } from "../../codec/analysis/mod.ts";
+import { filterFields, filterKeywords } from "../../codec/analysis/filter/fields.ts";
+import { parseFilter } from "../../codec/analysis/mod.ts";
 import { OptionsError } from "../../codec/protocol/options/options_error.ts";
 import {
   batch,

@@ -32,8 +32,8 @@ describe("formatSummary", () => {
       bytes: 8_676,
       lostPackets: 2,
       skippedLinkTypes: [{ linkType: 105, packets: 3_412 }],
-      from: { seconds: 1_700_000_000, nanoseconds: 500_000_000 },
-      to: { seconds: 1_700_000_013, nanoseconds: 0 },
+      start: { seconds: 1_700_000_000, nanoseconds: 500_000_000 },
+      end: { seconds: 1_700_000_013, nanoseconds: 0 },
       connections: {
         total: 8,
         kafka: 6,

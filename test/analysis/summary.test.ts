@@ -169,8 +169,8 @@ describe("Summary", () => {
   it("finds the earliest and latest time in events that are out of order", () => {
     const recorder = new Recorder();
     for (const time of [timeAt(100, 5), timeAt(99, 7), timeAt(100, 6)]) recorder.add(gap({ time }));
-    const { from, to } = recorder.summary.read();
-    expect([from, to]).toEqual([timeAt(99, 7), timeAt(100, 6)]);
+    const { start, end } = recorder.summary.read();
+    expect([start, end]).toEqual([timeAt(99, 7), timeAt(100, 6)]);
   });
   it("counts batches and records in messages and logs", () => {
     const recorder = new Recorder();
@@ -178,8 +178,8 @@ describe("Summary", () => {
     recorder.add(request({}, { ...produce(9), records: [{ path: ["records"], batches }] }));
     recorder.add(batch({ count: 40 }));
     recorder.add(record());
-    const { batches: n, records, from } = recorder.summary.read();
-    expect([n, records, from]).toEqual([4, 48, request({}).time]);
+    const { batches: n, records, start } = recorder.summary.read();
+    expect([n, records, start]).toEqual([4, 48, request({}).time]);
   });
   it("counts warnings by code", () => {
     const recorder = new Recorder();

@@ -404,7 +404,7 @@ describe("EventFormatter with a log segment", () => {
     const zstd = batch({ codec: "zstd", maxTimestamp: -1n });
     const broken = batch({
       id: 2,
-      crcOk: false,
+      crcValid: false,
       issues: [{ ...issue, path: ["crc"], what: "wrong" }] as never,
     });
     expect(formatEvents([zstd, ...noOpBatch(3, 0n), broken])).toEqual([
@@ -421,7 +421,7 @@ describe("EventFormatter with a log segment", () => {
       lastOffset: 4n,
       count: null,
       magic: 1,
-      control: true,
+      isControl: true,
       isTransactional: true,
       producerId: 7n,
       producerEpoch: 2,

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
+import process from "node:process";
 import { encodeBatch, openBatch, type OpenBatchOptions, readBatches } from "kafka-wire/records";
 import {
   BASE_TIMESTAMP,
@@ -23,7 +24,8 @@ export const batches: Suite = {
   title: "Record batches",
   description: `CPU time per record. The values are JSON
     text. All libraries read the same bytes, which @platformatic/kafka wrote. **The peers never verify
-    checksums.** kafka-wire does by default, so it has a row for each setting. kafka-ts
+    checksums.** kafka-wire does by default, so it has a row for each setting. The _portable_ rows
+    verify checksums without WebAssembly and \`node:zlib\`, as a browser does. kafka-ts
     accepts and returns only strings, so its times include the conversion from and to UTF-8.`,
   cases: [createWriteCase, createReadCase].flatMap((createCase) =>
     BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createCase(shape, codec)))
@@ -69,12 +71,19 @@ function createReadCase(shape: BatchShape, codec: Codec): Case {
     assertSameRecords(await read(bytes), records);
     return { run: () => read(bytes) };
   };
+  const portable: Setup = (context) => {
+    Object.assign(process, { getBuiltinModule: undefined }); // This contender has its own process.
+    return verify(readWithKafkaWire())(context);
+  };
+  // The runtime helps with checksums and gzip, which matter most for large records.
+  const showsPortable = shape === BATCH_SHAPES[1] && (codec === "none" || codec === "gzip");
   return {
     name: `read ${shape.name}, ${codec}`,
     units: shape.count,
     own: {
       ", checksum skipped": verify(readWithKafkaWire({ crc: "skip" })),
       ", checksum verified": verify(readWithKafkaWire()),
+      ...showsPortable && { ", portable": portable },
     },
     peers: {
       "@platformatic/kafka": verify(readWithPlatformatic),

@@ -270,7 +270,10 @@ describe("decodeCapture with log segments", () => {
       "5 batch 3",
       "6 record 3",
     ]);
-    expect(events[3]).toMatchObject({ crcOk: false, issues: [{ error: { reason: "corrupt" } }] });
+    expect(events[3]).toMatchObject({
+      crcValid: false,
+      issues: [{ error: { reason: "corrupt" } }],
+    });
   });
 
   it("returns the type and version of an unknown metadata record, and masks its bytes", async () => {

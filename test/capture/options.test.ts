@@ -3,16 +3,7 @@ import { describe, expect, it } from "vitest";
 import { type CaptureLimits, decodeCapture } from "../../codec/capture/mod.ts";
 import { captureLimits } from "../../codec/capture/options.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import {
-  conversation,
-  ethernet,
-  exportedPdu,
-  ipv4Fragments,
-  later,
-  pcapFile,
-  tcp,
-  timeAt,
-} from "../support/capture_writer.ts";
+import { conversation, exportedPdu, pcapFile, timeAt } from "../support/capture_writer.ts";
 import { describeCapture } from "./support/events.ts";
 import { metadataRequest, metadataResponse } from "./support/frames.ts";
 
@@ -34,7 +25,6 @@ describe("Capture options", () => {
       unpairedFrames: 1_000,
       eventsPerError: 10,
       messageRecords: 100_000,
-      batchBytes: 104_857_600,
       decompressedBytes: 67_108_864,
     });
   });
@@ -54,8 +44,9 @@ describe("Capture options", () => {
 describe("decodeCapture validates its arguments", () => {
   const cases: readonly (readonly [options: object, name: string])[] = [
     [{ limits: { frameBytes: NaN } }, "limits.frameBytes"],
-    [{ limits: { pendingMs: -1 } }, "limits.pendingMs"],
-    [{ limits: { fragments: "9" } }, "limits.fragments"],
+    [{ limits: { messageRecords: -1 } }, "limits.messageRecords"],
+    [{ limits: { elements: "9" } }, "limits.elements"],
+    [{ limits: { pendingMs: 1 } }, "limits.pendingMs"],
     [{ limits: { connections: null } }, "limits.connections"],
     [{ limits: { frameByte: 1 } }, 'Did you mean "limits.frameBytes"?'],
     [{ limits: null }, "limits"],
@@ -106,30 +97,15 @@ describe("decodeCapture passes limits to the lower layers", () => {
   const [first] = late.splice(at, 1);
   late.splice(at + 2, 0, { ...first!, t: late[at + 1]!.t });
 
-  for (
-    const limits of [
-      { pendingBytes: 70 },
-      { pendingSegments: 1 },
-      { totalPendingBytes: 70 },
-    ]
-  ) {
-    it(`stops waiting for a missing segment at limits.${Object.keys(limits)[0]}`, async () => {
-      const [bounded, unbounded] = await decodeWithAndWithout(pcapFile(late), limits);
-      expect(bounded).toContain("gap lost-segment");
-      expect(unbounded).not.toContain("gap");
+  it("stops waiting for a missing segment at limits.totalPendingBytes", async () => {
+    const [bounded, unbounded] = await decodeWithAndWithout(pcapFile(late), {
+      totalPendingBytes: 70,
     });
-  }
-
-  it("stops waiting for a missing segment at limits.pendingMs", async () => {
-    const slow = late.map((packet, i) =>
-      i < at + 2 ? packet : { ...packet, t: later(packet.t, 5e4) }
-    );
-    const [bounded, unbounded] = await decodeWithAndWithout(pcapFile(slow), { pendingMs: 20 });
     expect(bounded).toContain("gap lost-segment");
     expect(unbounded).not.toContain("gap");
   });
 
-  it("closes connections at limits.connections and limits.idleMs", async () => {
+  it("closes connections at limits.connections", async () => {
     const other = conversation({
       ...twice,
       client: { address: "10.0.0.3", port: 50_000 },
@@ -142,10 +118,6 @@ describe("decodeCapture passes limits to the lower layers", () => {
     const [one, two] = await decodeWithAndWithout(pcapFile(all), { connections: 1 });
     expect(one).toContain("closed no longer followed");
     expect(two).not.toContain("too many");
-    const unfinished = all.filter(({ what }) => what !== "fin");
-    const [short, long] = await decodeWithAndWithout(pcapFile(unfinished), { idleMs: 300 });
-    expect(short).toMatch(/\d 0 closed idle/);
-    expect(long).not.toContain("idle");
   });
 
   it("applies limits.connections to exported PDUs", async () => {
@@ -167,41 +139,5 @@ describe("decodeCapture passes limits to the lower layers", () => {
       ]);
     expect(two.match(/> Metadata/g)!.length).toBe(5);
     expect(all).not.toContain("too many");
-  });
-
-  it("drops IP fragments at limits.fragmentBytes, fragments and fragmentMs", async () => {
-    const requestFrame = metadataRequest(1);
-    const datagram = (port: number) =>
-      ipv4Fragments(
-        "10.0.0.1",
-        "10.0.0.2",
-        tcp(port, 9092, { seq: 1, payload: requestFrame }),
-        24,
-        { id: port },
-      ).map((ip) => ({ data: ethernet(ip), t: timeAt(port) }));
-    const [[a, b], [c, d]] = [datagram(40_000), datagram(40_001)];
-    const source = pcapFile([a!, c!, d!, b!]);
-    const messages = (text: string) => text.match(/> Metadata/g)?.length ?? 0;
-    for (
-      const [limits, expected] of [
-        [{ fragmentBytes: 40 }, 0],
-        [{ fragments: 1 }, 1],
-        [{ fragmentMs: 0 }, 1],
-      ] as const
-    ) {
-      const [bounded, unbounded] = await decodeWithAndWithout(source, limits);
-      expect([messages(bounded), messages(unbounded)], JSON.stringify(limits)).toEqual([
-        expected,
-        2,
-      ]);
-    }
-  });
-
-  it("warns about a packet that exceeds limits.packetBytes", async () => {
-    const [bounded, unbounded] = await decodeWithAndWithout(pcapFile(packets), {
-      packetBytes: 100,
-    });
-    expect(bounded).toContain("warning");
-    expect(unbounded).not.toContain("warning");
   });
 });

@@ -215,8 +215,8 @@ function toExpectedBatch(batch: RecordBatch) {
     producerEpoch: batch.producerEpoch,
     baseSequence: batch.baseSequence,
     transactional: batch.isTransactional,
-    control: batch.control,
-    valid: batch.crcOk,
+    control: batch.isControl,
+    valid: batch.crcValid,
     records: undefined,
   };
 }

@@ -1,7 +1,7 @@
 // Builds TCP segments for TcpTracker and formats its output as short strings.
 
 import type { Flow, Segment, Side, TcpChunk } from "../../codec/capture/packet.ts";
-import type { CaptureLimits } from "../../codec/capture/options.ts";
+import type { DecoderLimits } from "../../codec/capture/options.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
 
 const FLAGS: Readonly<Record<string, number>> = { F: 1, S: 2, R: 4, P: 8, A: 16 };
@@ -59,7 +59,7 @@ export class Tracked {
   /** All chunks emitted so far. */
   readonly chunks: TcpChunk[] = [];
 
-  constructor(limits: Partial<CaptureLimits> = {}) {
+  constructor(limits: Partial<DecoderLimits> = {}) {
     this.tracker = new TcpTracker({ limits });
   }
 
@@ -86,7 +86,7 @@ export class Tracked {
 /** Pushes segments, ends the capture and returns all chunks as text. */
 export function track(
   inits: readonly SegmentInit[],
-  limits: Partial<CaptureLimits> = {},
+  limits: Partial<DecoderLimits> = {},
 ): string[] {
   const tracked = new Tracked(limits);
   return [...tracked.push(...inits), ...tracked.end()];

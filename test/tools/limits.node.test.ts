@@ -1,5 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { parseLimits } from "../../codec/tools/limits.ts";
 import { readRepoFile } from "../support/read_file.ts";
 import { readExample, runCli } from "./cli/run_cli.ts";
@@ -15,23 +17,19 @@ function findMentionedLimits(): Set<string> {
   );
   const code = sources.join("\n").replace(/^\s*(\/\/|\/?\*).*/gm, "");
   const strings = (code.match(/"[^"\n]*"|`[^`\n]*`/g) ?? []).join().replace(/\$\{[^}]*\}/g, "");
-  // The codecs build the name in their messages from a key of DecodeLimits.
-  const decodeLimits = readFileSync("codec/protocol/wire/limits.ts", "utf8");
-  const matches = [
-    ...strings.matchAll(/[ (]limits\.(\w+)/g),
-    ...decodeLimits.matchAll(/^ {2}readonly (\w+): number/gm),
-  ];
-  return new Set(matches.map(([, name]) => name!));
+  const names = new Set([...strings.matchAll(/[ (]limits\.(\w+)/g)].map(([, name]) => name!));
+  names.delete("batchBytes"); // The capture decoder renames it, as a test below shows.
+  return names;
 }
 
 it("the CLI and the inspector can set every limit that a message mentions", () => {
   const names = [...findMentionedLimits()];
-  expect(names).toEqual(expect.arrayContaining(["connections", "batchBytes", "unknownTags"]));
+  expect(names).toEqual(expect.arrayContaining(["connections", "frameBytes"]));
   expect(Object.keys(parseLimits(names.map((name) => `limits.${name}=1`)))).toEqual(names);
 });
 
 for (
-  const setting of ["frameBytes=100", "packetBytes=100", "connections=1", "elements=1", "budget=1"]
+  const setting of ["frameBytes=100", "connections=1", "elements=1", "budget=1"]
 ) {
   it(`--limit ${setting} takes effect, and the output names that limit`, async () => {
     const args = ["decode", "a", "--port", "19103", "--limit", setting];
@@ -44,10 +42,24 @@ it("--limit applies to log segments", async () => {
   const a = await readRepoFile(
     "test/fixtures/captures/logs/orders-gzip-0/00000000000000000000.log",
   );
-  for (const name of ["batchBytes", "decompressedBytes"]) {
+  for (const name of ["frameBytes", "decompressedBytes"]) {
     const { out } = await runCli(["decode", "a", "--limit", `${name}=20`], { a });
     expect(out).toContain(`limits.${name}`);
   }
+});
+
+it("a message with too many tagged fields names no limit, because none can be set", async () => {
+  const unknownTaggedFields = Array.from(
+    { length: 1_025 },
+    (_, tag) => ({ tag, data: new Uint8Array(0) }),
+  );
+  const header = { correlationId: 1, clientId: "shop" };
+  const frame = encodeRequestFrame(Metadata, header, { topics: [], unknownTaggedFields }, 12);
+  const valid = encodeRequestFrame(Metadata, header, { topics: [] }, 12);
+  const a = Uint8Array.of(...valid, ...valid, ...frame);
+  const { out } = await runCli(["decode", "a"], { a });
+  expect(out).toContain("unknown tagged fields");
+  expect(out).not.toContain("limits.");
 });
 
 it("--limit rejects an unknown name with a suggestion", async () => {

@@ -1,7 +1,34 @@
 /** Something that a capture shows to be wrong, or that limits what it can show. */
 export interface Finding {
-  /** The kind of problem. */
-  readonly kind: FindingKind;
+  /**
+   * The kind of problem.
+   *
+   * - `unreachable-advertised-listener`: clients cannot connect to an address that a broker advertises.
+   * - `protocol-mismatch`: a client and a listener disagree about TLS or SASL.
+   * - `authentication-failure`: a SASL exchange or a TLS certificate was rejected.
+   * - `broker-down`: a broker stopped accepting connections.
+   * - `unresponsive-broker`: a broker sent no responses although some were due.
+   * - `authorization-failure`: an ACL denied a request.
+   * - `message-too-large`: a broker rejected a record batch because of its size.
+   * - `throttled`: a quota delayed a client.
+   * - `rebalance-storm`: a group rebalances again and again.
+   * - `error-responses`: responses contain an error code that no other kind covers.
+   * - `hot-partition`: one partition receives most of a topic's records.
+   * - `incomplete-capture`: some traffic could not be examined. Its severity is always `info`.
+   */
+  readonly kind:
+    | "unreachable-advertised-listener"
+    | "protocol-mismatch"
+    | "authentication-failure"
+    | "broker-down"
+    | "unresponsive-broker"
+    | "authorization-failure"
+    | "message-too-large"
+    | "throttled"
+    | "rebalance-storm"
+    | "error-responses"
+    | "hot-partition"
+    | "incomplete-capture";
   /**
    * `error` if requests failed or could not be sent, `warning` if clients were slowed down or the
    * evidence is weaker, and `info` for what may well be normal.
@@ -20,36 +47,6 @@ export interface Finding {
   /** The `id`s of up to 20 events that show it, in ascending order. */
   readonly events: readonly number[];
 }
-
-/**
- * The kinds of findings.
- *
- * - `unreachable-advertised-listener`: clients cannot connect to an address that a broker advertises.
- * - `protocol-mismatch`: a client and a listener disagree about TLS or SASL.
- * - `authentication-failure`: a SASL exchange or a TLS certificate was rejected.
- * - `broker-down`: a broker stopped accepting connections.
- * - `unresponsive-broker`: a broker sent no responses although some were due.
- * - `authorization-failure`: an ACL denied a request.
- * - `message-too-large`: a broker rejected a record batch because of its size.
- * - `throttled`: a quota delayed a client.
- * - `rebalance-storm`: a group rebalances again and again.
- * - `error-responses`: responses contain an error code that no other kind covers.
- * - `hot-partition`: one partition receives most of a topic's records.
- * - `incomplete-capture`: some traffic could not be examined. Its severity is always `info`.
- */
-export type FindingKind =
-  | "unreachable-advertised-listener"
-  | "protocol-mismatch"
-  | "authentication-failure"
-  | "broker-down"
-  | "unresponsive-broker"
-  | "authorization-failure"
-  | "message-too-large"
-  | "throttled"
-  | "rebalance-storm"
-  | "error-responses"
-  | "hot-partition"
-  | "incomplete-capture";
 
 /** How much traffic a diagnosis is based on. */
 export interface ExaminedTraffic {

@@ -17,14 +17,7 @@ export interface ConnectionChunk {
 }
 
 /** Options for {@linkcode exportConnection}. */
-export interface ExportConnectionOptions {
-  /** The client's IP address and port. Defaults to 10.0.0.1:40000. */
-  readonly client?: TcpEndpoint;
-  /** The broker's IP address and port. Defaults to 10.0.0.2:9092. */
-  readonly server?: TcpEndpoint;
-  /** The maximum TCP payload of a packet, from 1 to 65,000 bytes. Defaults to 1,460. */
-  readonly segmentBytes?: number;
-}
+export type ExportConnectionOptions = NonNullable<Parameters<typeof exportConnection>[1]>;
 
 const BlockType = { SECTION_HEADER: 0x0a0d0d0a, INTERFACE: 1, ENHANCED_PACKET: 6 } as const;
 const OptionCode = { END: 0, COMMENT: 1, APPLICATION: 4, TIMESTAMP_RESOLUTION: 9 } as const;
@@ -61,7 +54,14 @@ const ENDPOINT = anObject({
  */
 export function exportConnection(
   chunks: Iterable<ConnectionChunk>,
-  options: ExportConnectionOptions = {},
+  options: {
+    /** The client's IP address and port. Defaults to 10.0.0.1:40000. */
+    readonly client?: TcpEndpoint;
+    /** The broker's IP address and port. Defaults to 10.0.0.2:9092. */
+    readonly server?: TcpEndpoint;
+    /** The maximum TCP payload of a packet, from 1 to 65,000 bytes. Defaults to 1,460. */
+    readonly segmentBytes?: number;
+  } = {},
 ): Uint8Array {
   validateOptions(options, {
     client: ENDPOINT,

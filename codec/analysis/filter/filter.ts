@@ -12,17 +12,6 @@ import {
 import { ConnectionTable } from "../connection_table.ts";
 import { FilterParser } from "./parser.ts";
 
-/** Options for {@linkcode parseFilter}. */
-export interface FilterOptions {
-  /**
-   * The `statistics` of the capture. `time` then counts from its first packet instead of from the
-   * first event.
-   */
-  readonly statistics?: Pick<CaptureStatistics, "start">;
-  /** The shapes of your own schemas, whose fields then become valid in paths. */
-  readonly shapes?: readonly StructShape[];
-}
-
 /**
  * Compiles a filter expression, such as `api==Metadata && error!=0 && client~"etl"`, into a
  * predicate for capture events.
@@ -37,7 +26,7 @@ export interface FilterOptions {
  * value    = number | "text" | 'text' | text without spaces or operators
  * ```
  *
- * {@linkcode filterFields} and {@linkcode filterKeywords} list the fields and keywords. A field
+ * `kafka-wire decode --help` lists the fields and keywords. A field
  * without an operator matches events that have the field, except that `error` and `throttled`
  * match only non-zero values. A path without an operator matches values other than `null`, `false`, 0 and empty
  * ones.
@@ -72,7 +61,15 @@ export interface FilterOptions {
  */
 export function parseFilter(
   expression: string,
-  options: FilterOptions = {},
+  options: {
+    /**
+     * The `statistics` of the capture. `time` then counts from its first packet instead of from the
+     * first event.
+     */
+    readonly statistics?: Pick<CaptureStatistics, "start">;
+    /** The shapes of your own schemas, whose fields then become valid in paths. */
+    readonly shapes?: readonly StructShape[];
+  } = {},
 ): (event: CaptureEvent) => boolean {
   validateOptions({ expression }, { expression: required(aString) });
   validateOptions(options, { statistics: anObject(), shapes: anArrayOf(anObject()) });

@@ -7,40 +7,57 @@ export interface GroupSummary {
   /** The group protocol: `classic`, `consumer` (KIP-848), `share` (KIP-932) or `streams` (KIP-1071). */
   readonly type: "classic" | "consumer" | "share" | "streams";
   /** The generations, in the order in which they appeared. The latest 1,000 are kept. */
-  readonly generations: readonly GroupGeneration[];
+  readonly generations: readonly {
+    /** The generation ID or member epoch. */
+    readonly generation: number;
+    /** The `id` of the first event that shows the generation. */
+    readonly event: number;
+    /** The time of that event. */
+    readonly time?: CaptureTime;
+    /** The assignor that a classic group selected, such as `range`. */
+    readonly assignor?: string;
+    /** The member ID of a classic group's leader. */
+    readonly leader?: string;
+    /**
+     * The members that were seen in this generation. Members on other hosts appear only if the
+     * capture contains the traffic of the coordinator, or of a classic group's leader.
+     */
+    readonly members: readonly (MemberIdentity & {
+      /**
+       * The partitions that the member was assigned, or absent if the capture does not show them.
+       * `topic` is the topic's name if the capture reveals it, and otherwise its ID.
+       */
+      readonly assignment?: readonly {
+        /** The topic's name or ID. */
+        readonly topic: string;
+        /** The partition indexes, in ascending order. */
+        readonly partitions: readonly number[];
+      }[];
+    })[];
+  }[];
   /** The changes of membership, in capture order. The latest 1,000 are kept. */
-  readonly changes: readonly MembershipChange[];
+  readonly changes: readonly (MemberIdentity & {
+    /**
+     * What happened.
+     *
+     * - `joined`: the member is new to the group.
+     * - `rejoined`: the member started a rebalance of a stable classic group, or changed its
+     *   subscription. Members that rejoin because of a rebalance in progress are not listed.
+     * - `left`: the member sent a request to leave.
+     * - `removed`: the coordinator removed or fenced the member.
+     */
+    readonly type: "joined" | "rejoined" | "left" | "removed";
+    /** The reason that the client sent (KIP-800), or else the evidence that the capture offers. */
+    readonly reason?: string;
+    /** The `id` of the event that shows the change. */
+    readonly event: number;
+    /** The time of that event. A removal happened at or before this time. */
+    readonly time?: CaptureTime;
+  })[];
 }
 
 /** A generation of a classic group, or an epoch of a group of another type. */
-export interface GroupGeneration {
-  /** The generation ID or member epoch. */
-  readonly generation: number;
-  /** The `id` of the first event that shows the generation. */
-  readonly event: number;
-  /** The time of that event. */
-  readonly time?: CaptureTime;
-  /** The assignor that a classic group selected, such as `range`. */
-  readonly assignor?: string;
-  /** The member ID of a classic group's leader. */
-  readonly leader?: string;
-  /**
-   * The members that were seen in this generation. Members on other hosts appear only if the
-   * capture contains the traffic of the coordinator, or of a classic group's leader.
-   */
-  readonly members: readonly (MemberIdentity & {
-    /**
-     * The partitions that the member was assigned, or absent if the capture does not show them.
-     * `topic` is the topic's name if the capture reveals it, and otherwise its ID.
-     */
-    readonly assignment?: readonly {
-      /** The topic's name or ID. */
-      readonly topic: string;
-      /** The partition indexes, in ascending order. */
-      readonly partitions: readonly number[];
-    }[];
-  })[];
-}
+export type GroupGeneration = GroupSummary["generations"][number];
 
 /** Identifies a member of a group. */
 export interface MemberIdentity {
@@ -53,21 +70,4 @@ export interface MemberIdentity {
 }
 
 /** Something that a member did, or that happened to it, that starts a rebalance. */
-export interface MembershipChange extends MemberIdentity {
-  /**
-   * What happened.
-   *
-   * - `joined`: the member is new to the group.
-   * - `rejoined`: the member started a rebalance of a stable classic group, or changed its
-   *   subscription. Members that rejoin because of a rebalance in progress are not listed.
-   * - `left`: the member sent a request to leave.
-   * - `removed`: the coordinator removed or fenced the member.
-   */
-  readonly type: "joined" | "rejoined" | "left" | "removed";
-  /** The reason that the client sent (KIP-800), or else the evidence that the capture offers. */
-  readonly reason?: string;
-  /** The `id` of the event that shows the change. */
-  readonly event: number;
-  /** The time of that event. A removal happened at or before this time. */
-  readonly time?: CaptureTime;
-}
+export type MembershipChange = GroupSummary["changes"][number];

@@ -71,13 +71,13 @@ export function formatSummary(summary: CaptureSummary): string[] {
 
 /** Returns the first lines of the report: packets, duration, connections, frames and records. */
 export function formatTotals(summary: CaptureSummary): string[] {
-  const { packets, bytes, from, to, lostPackets, connections, apis, otherFrames, batches } =
+  const { packets, bytes, start, end, lostPackets, connections, apis, otherFrames, batches } =
     summary;
   const sum = (field: "requests" | "responses" | "undecodable") =>
     apis.reduce((total, api) => total + api[field], 0);
   const lines: string[][] = [[
     ...packets > 0 ? [formatCount(packets, "packet"), formatCount(bytes, "byte")] : [],
-    ...from && to ? [`${formatDuration(elapsedMs(from, to))} from ${formatDate(from)}`] : [],
+    ...start && end ? [`${formatDuration(elapsedMs(start, end))} from ${formatDate(start)}`] : [],
   ]];
   if (lostPackets > 0) {
     lines.push([`${formatCount(lostPackets, "packet")} dropped by the capture tool`]);
@@ -228,7 +228,7 @@ function formatTopics({ topics }: CaptureSummary): string[] {
 }
 
 /** Returns one section for each group, starting with the group that changed most often. */
-function formatGroups({ groups, from }: CaptureSummary): string[][] {
+function formatGroups({ groups, start }: CaptureSummary): string[][] {
   const shown = [...groups].sort((a, b) => b.changes.length - a.changes.length).slice(
     0,
     MAX_GROUPS,
@@ -236,7 +236,7 @@ function formatGroups({ groups, from }: CaptureSummary): string[][] {
   const sections = shown.map((group) => {
     const entries = describeGroupHistory(group);
     const rows = entries.slice(-MAX_ENTRIES_PER_GROUP).flatMap(({ event, time, text, members }) => {
-      const seconds = from && time ? `${(elapsedMs(from, time) / 1000).toFixed(3)} s` : "";
+      const seconds = start && time ? `${(elapsedMs(start, time) / 1000).toFixed(3)} s` : "";
       const details = [
         ...formatTable(members.slice(0, MAX_MEMBERS_PER_GENERATION), "ll"),
         ...formatOmitted(members.length - MAX_MEMBERS_PER_GENERATION, "member"),

@@ -73,8 +73,8 @@ export class Summary {
   #otherFrames = 0;
   #batches = 0;
   #records = 0;
-  #from: CaptureTime | undefined;
-  #to: CaptureTime | undefined;
+  #start: CaptureTime | undefined;
+  #end: CaptureTime | undefined;
 
   /**
    * Creates a summary of `source`, which must not have been iterated yet. Without a source, pass
@@ -110,8 +110,8 @@ export class Summary {
       return;
     }
     const { time } = event;
-    if (time && (!this.#from || elapsedMs(time, this.#from) > 0)) this.#from = time;
-    if (time && (!this.#to || elapsedMs(this.#to, time) > 0)) this.#to = time;
+    if (time && (!this.#start || elapsedMs(time, this.#start) > 0)) this.#start = time;
+    if (time && (!this.#end || elapsedMs(this.#end, time) > 0)) this.#end = time;
     if (event.kind === "connection") {
       this.#connections.update(event);
       const hasFailed = event.state === "refused" || event.state === "unanswered";
@@ -126,7 +126,7 @@ export class Summary {
   /** Returns the statistics for the events so far. It can be called at any time. */
   read(): CaptureSummary {
     const { packets = 0, bytes = 0, lostPackets = 0, connections = 0 } = this.#statistics ?? {};
-    const { start: from = this.#from, end: to = this.#to } = this.#statistics ?? {};
+    const { start = this.#start, end = this.#end } = this.#statistics ?? {};
     const apis = [...this.#apis].sort(([a], [b]) => a - b).map(([, api]) => api.read());
     return {
       ...(this.#filter !== undefined && { filter: this.#filter }),
@@ -136,14 +136,14 @@ export class Summary {
       skipped: { ...this.#statistics?.skipped ?? createSkipCounters() },
       skippedLinkTypes: sortByCount(this.#skippedLinkTypes)
         .map(([linkType, packets]) => ({ linkType, packets })),
-      ...(from && { from }),
-      ...(to && { to }),
+      ...(start && { start }),
+      ...(end && { end }),
       connections: this.#connections.read(connections),
       apis,
       otherFrames: this.#otherFrames,
       unanswered: {
         requests: apis.reduce((sum, { unanswered }) => sum + unanswered, 0),
-        longest: this.#connections.readLongestWaits(to),
+        longest: this.#connections.readLongestWaits(end),
       },
       brokers: this.#brokers.read(),
       topics: this.#topics.read(),

@@ -47,8 +47,8 @@ export class TopicStatistics {
     const direction = message.apiKey === ApiKey.Produce ? "produced" : "fetched";
     for (const { topic, partition, batches } of message.records ?? []) {
       for (const { [direction]: counts } of this.#getCounters(topic, partition)) {
-        for (const { count, size, control } of batches) {
-          counts.records += control ? 0 : count ?? 1;
+        for (const { count, size, isControl } of batches) {
+          counts.records += isControl ? 0 : count ?? 1;
           counts.bytes += size;
         }
       }

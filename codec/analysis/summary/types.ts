@@ -20,9 +20,9 @@ export interface CaptureSummary {
   /** Packets that were skipped because their link type is not supported, most frequent first. */
   readonly skippedLinkTypes: readonly { readonly linkType: number; readonly packets: number }[];
   /** The time of the first packet, or without packets, of the earliest event. */
-  readonly from?: CaptureTime;
+  readonly start?: CaptureTime;
   /** The time of the latest packet or event. */
-  readonly to?: CaptureTime;
+  readonly end?: CaptureTime;
   /** Connection counts. */
   readonly connections: {
     /** All TCP connections. */
@@ -39,7 +39,20 @@ export interface CaptureSummary {
     readonly notKafka: readonly { readonly protocol: string; readonly connections: number }[];
   };
   /** One entry for each API and version, sorted by API key and version. There are at most 500. */
-  readonly apis: readonly ApiSummary[];
+  readonly apis: readonly (TrafficSummary & {
+    /** The API key. */
+    readonly apiKey: number;
+    /** The name of the API, if the key is known. */
+    readonly apiName?: string;
+    /** The version of the requests. */
+    readonly version: number;
+    /** The number of requests and responses that could not be decoded. */
+    readonly undecodable: number;
+    /** The number of requests without a response, except for `acks=0` and gaps in the capture. */
+    readonly unanswered: number;
+    /** Whether Kafka 4.0 removed this version (KIP-896). */
+    readonly removed: boolean;
+  })[];
   /** The number of frames that are not counted in `apis`, usually responses without a request. */
   readonly otherFrames: number;
   /** Requests that did not get a response. */
@@ -47,12 +60,48 @@ export interface CaptureSummary {
     /** The number of unanswered requests. */
     readonly requests: number;
     /** The ten requests that waited longest. At most 64 are tracked for each connection. */
-    readonly longest: readonly UnansweredRequest[];
+    readonly longest: readonly {
+      /** The `id` of the request's event. */
+      readonly id: number;
+      /** The connection number. */
+      readonly connection: number;
+      /** The API key. */
+      readonly apiKey: number;
+      /** The name of the API, if the key is known. */
+      readonly apiName?: string;
+      /** The version of the request. */
+      readonly version: number;
+      /** The correlation ID. Absent if the header is incomplete. */
+      readonly correlationId?: number;
+      /** The client ID. Absent if the header is incomplete. */
+      readonly clientId?: string | null;
+      /** When the request was sent. Absent if the source has no timestamps. */
+      readonly time?: CaptureTime;
+      /** Milliseconds from the request to the end of its connection or of the capture. */
+      readonly waitedMs?: number;
+      /** How the connection ended, such as `fin by client`. Absent if it is still open. */
+      readonly ended?: string;
+    }[];
   };
   /** One entry for each broker address, busiest first. There are at most 1,000. */
-  readonly brokers: readonly BrokerSummary[];
+  readonly brokers: readonly (TrafficSummary & {
+    /** The address that clients connected to, such as `10.0.0.2:9092` or `[::1]:9092`. */
+    readonly address: string;
+    /** The node ID, if the capture reveals it. */
+    readonly nodeId?: number;
+    /** The number of connection attempts that were refused or got no response. */
+    readonly failedConnections: number;
+  })[];
   /** The topics with records or errors, the one with the most bytes first. At most 10,000. */
-  readonly topics: readonly TopicSummary[];
+  readonly topics: readonly (RecordTraffic & {
+    /** The topic's name if the capture reveals it, and otherwise its ID. */
+    readonly topic: string;
+    /** The partitions with records or errors, in ascending order. */
+    readonly partitions: readonly (RecordTraffic & {
+      /** The partition index. */
+      readonly partition: number;
+    })[];
+  })[];
   /** The history of each group, in the order in which they appeared. There are at most 10,000. */
   readonly groups: readonly GroupSummary[];
   /** One entry for each client ID, busiest first. There are at most 10,000. */
@@ -111,30 +160,10 @@ export interface TrafficSummary {
 }
 
 /** Statistics for one version of one API. Undecodable frames are counted by their header. */
-export interface ApiSummary extends TrafficSummary {
-  /** The API key. */
-  readonly apiKey: number;
-  /** The name of the API, if the key is known. */
-  readonly apiName?: string;
-  /** The version of the requests. */
-  readonly version: number;
-  /** The number of requests and responses that could not be decoded. */
-  readonly undecodable: number;
-  /** The number of requests without a response, except for `acks=0` and gaps in the capture. */
-  readonly unanswered: number;
-  /** Whether Kafka 4.0 removed this version (KIP-896). */
-  readonly removed: boolean;
-}
+export type ApiSummary = CaptureSummary["apis"][number];
 
 /** Statistics for all connections to one address. */
-export interface BrokerSummary extends TrafficSummary {
-  /** The address that clients connected to, such as `10.0.0.2:9092` or `[::1]:9092`. */
-  readonly address: string;
-  /** The node ID, if the capture reveals it. */
-  readonly nodeId?: number;
-  /** The number of connection attempts that were refused or got no response. */
-  readonly failedConnections: number;
-}
+export type BrokerSummary = CaptureSummary["brokers"][number];
 
 /** The records and errors of a topic or a partition. */
 export interface RecordTraffic {
@@ -150,39 +179,10 @@ export interface RecordTraffic {
 }
 
 /** Statistics for one topic, in total and by partition. */
-export interface TopicSummary extends RecordTraffic {
-  /** The topic's name if the capture reveals it, and otherwise its ID. */
-  readonly topic: string;
-  /** The partitions with records or errors, in ascending order. */
-  readonly partitions: readonly (RecordTraffic & {
-    /** The partition index. */
-    readonly partition: number;
-  })[];
-}
+export type TopicSummary = CaptureSummary["topics"][number];
 
 /** A request that did not get a response. */
-export interface UnansweredRequest {
-  /** The `id` of the request's event. */
-  readonly id: number;
-  /** The connection number. */
-  readonly connection: number;
-  /** The API key. */
-  readonly apiKey: number;
-  /** The name of the API, if the key is known. */
-  readonly apiName?: string;
-  /** The version of the request. */
-  readonly version: number;
-  /** The correlation ID. Absent if the header is incomplete. */
-  readonly correlationId?: number;
-  /** The client ID. Absent if the header is incomplete. */
-  readonly clientId?: string | null;
-  /** When the request was sent. Absent if the source has no timestamps. */
-  readonly time?: CaptureTime;
-  /** Milliseconds from the request to the end of its connection or of the capture. */
-  readonly waitedMs?: number;
-  /** How the connection ended, such as `fin by client`. Absent if it is still open. */
-  readonly ended?: string;
-}
+export type UnansweredRequest = CaptureSummary["unanswered"]["longest"][number];
 
 /** Statistics for all connections that use one client ID. */
 export interface ClientSummary extends TrafficSummary {
@@ -193,21 +193,21 @@ export interface ClientSummary extends TrafficSummary {
   /** The first 10 software names and versions in its ApiVersions requests (KIP-511). */
   readonly software: readonly { readonly name: string; readonly version: string }[];
   /** The APIs that it used, sorted by key. */
-  readonly apis: readonly ClientApiUsage[];
+  readonly apis: readonly {
+    /** The API key. */
+    readonly apiKey: number;
+    /** The name of the API, if the key is known. */
+    readonly apiName?: string;
+    /** The versions that the client used. */
+    readonly versions: readonly number[];
+    /** The versions used that Kafka 4.0 removed (KIP-896). */
+    readonly removed: readonly number[];
+    /** The version ranges that its brokers support, according to their ApiVersions responses. */
+    readonly offered: readonly (readonly [min: number, max: number])[];
+    /** The versions used that are outside the range that the receiving broker had reported. */
+    readonly outside: readonly number[];
+  }[];
 }
 
 /** The versions of one API that a client used. All arrays are in ascending order. */
-export interface ClientApiUsage {
-  /** The API key. */
-  readonly apiKey: number;
-  /** The name of the API, if the key is known. */
-  readonly apiName?: string;
-  /** The versions that the client used. */
-  readonly versions: readonly number[];
-  /** The versions used that Kafka 4.0 removed (KIP-896). */
-  readonly removed: readonly number[];
-  /** The version ranges that its brokers support, according to their ApiVersions responses. */
-  readonly offered: readonly (readonly [min: number, max: number])[];
-  /** The versions used that are outside the range that the receiving broker had reported. */
-  readonly outside: readonly number[];
-}
+export type ClientApiUsage = ClientSummary["apis"][number];

@@ -28,7 +28,9 @@ export class LogFormatter {
   formatBatch(batch: LogBatchEvent): string[] {
     const lines = this.#finishBatch();
     this.#deferred = { batch, hasNoOps: false };
-    return batch.issues.length === 0 && batch.crcOk ? lines : [...lines, ...this.#takeDeferred()];
+    return batch.issues.length === 0 && batch.crcValid
+      ? lines
+      : [...lines, ...this.#takeDeferred()];
   }
 
   /** Returns the lines that are complete once this record arrives. */

@@ -50,12 +50,12 @@ export function formatBatchHeader(batch: RecordBatch): string {
     formatCount(size, "byte"),
     batch.magic !== 2 && `magic ${batch.magic}`,
     codec !== "none" && codec,
-    batch.control && "control",
+    batch.isControl && "control",
     batch.isTransactional && "transactional",
     producerId >= 0n && `producer ${producerId} epoch ${batch.producerEpoch}`,
     partitionLeaderEpoch >= 0 && `leader epoch ${partitionLeaderEpoch}`,
     formatTimestamp(batch.maxTimestamp),
-    !batch.crcOk && "✗ CRC mismatch",
+    !batch.crcValid && "✗ CRC mismatch",
   ];
   return `${formatOffsetRange(baseOffset, lastOffset)}  ${properties.filter(Boolean).join(", ")}`;
 }

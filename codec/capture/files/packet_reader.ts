@@ -1,7 +1,7 @@
 // Reads a pcap or pcapng file, gzipped or not.
 
 import { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
-import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
+import { captureLimits, type DecoderLimits } from "../options.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
 import {
   detectCaptureFormat,
@@ -22,7 +22,7 @@ import { PcapngParser } from "./pcapng.ts";
  * length field. Corrupt data is reported as a problem and does not affect earlier packets.
  */
 export class PacketReader {
-  readonly #limits: CaptureLimits;
+  readonly #limits: DecoderLimits;
   #queue: ChunkQueue = new ChunkQueue();
   #gunzip: Gunzip | undefined;
   #parser: PacketParser | undefined;
@@ -30,7 +30,7 @@ export class PacketReader {
   #finalProblems: CaptureProblem[] | undefined;
 
   /** Uses the limits `packetBytes` and `eventsPerError`. */
-  constructor(options: Pick<CaptureOptions, "limits"> = {}) {
+  constructor(options: { readonly limits?: Partial<DecoderLimits> } = {}) {
     this.#limits = captureLimits(options.limits);
   }
 

@@ -1,7 +1,7 @@
 // The pcap file format: https://datatracker.ietf.org/doc/draft-ietf-opsawg-pcap/
 
 import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
-import type { CaptureLimits } from "../options.ts";
+import type { DecoderLimits } from "../options.ts";
 import type { CaptureProblem, CaptureTime, Packet } from "../packet.ts";
 import type { DetectedFormat } from "./capture_format.ts";
 import {
@@ -33,7 +33,7 @@ export class PcapParser implements PacketParser {
     "the fraction exceeds one second and was carried over",
   );
 
-  constructor(queue: ChunkQueue, found: DetectedFormat, { packetBytes }: CaptureLimits) {
+  constructor(queue: ChunkQueue, found: DetectedFormat, { packetBytes }: DecoderLimits) {
     this.#queue = queue;
     this.#maxBytes = packetBytes;
     this.#littleEndian = !found.bigEndian;
@@ -50,7 +50,7 @@ export class PcapParser implements PacketParser {
     const captured = queue.view.getUint32(queue.at + 8, this.#littleEndian);
     if (captured > this.#maxBytes) {
       this.#isStopped = true;
-      const problem = `it is larger than ${this.#maxBytes} bytes (limits.packetBytes)`;
+      const problem = `it is larger than ${this.#maxBytes} bytes`;
       return corruptionProblem("the packet", queue.offset, problem);
     }
     return queue.has(this.#headerSize + captured) ? this.#readPacket(captured) : undefined;

@@ -1,7 +1,7 @@
 // The block structure of pcapng files: https://datatracker.ietf.org/doc/draft-ietf-opsawg-pcapng/
 
 import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
-import type { CaptureLimits } from "../options.ts";
+import type { DecoderLimits } from "../options.ts";
 import type { CaptureProblem } from "../packet.ts";
 import {
   corruptionProblem,
@@ -19,11 +19,11 @@ const BYTE_ORDER_MAGIC = 0x1a2b3c4d;
 const MAJOR_VERSION = 1;
 const MIN_SECTION_HEADER_SIZE = 28;
 const BLOCK_OVERHEAD = 12; // The type, the length, and the repeated length.
-// The space allowed for block options, in addition to `limits.packetBytes`.
+// The space allowed for block options, in addition to the largest packet.
 const MAX_OPTION_BYTES = 1_048_576;
 
 const TOO_SHORT = blockFault("the section header is too short");
-const TOO_LARGE = blockFault("it exceeds limits.packetBytes plus 1 MiB of options");
+const TOO_LARGE = blockFault("it is too large for a packet and its options");
 const UNSUPPORTED_VERSION = blockFault(`the section's major version is not ${MAJOR_VERSION}`);
 
 /** `undefined` means that the step made progress without producing an item. */
@@ -48,7 +48,7 @@ export class PcapngParser implements PacketParser {
   #length = 0;
   #bytesToSkip = 0; // Nonzero while a block is being skipped.
 
-  constructor(queue: ChunkQueue, { packetBytes, eventsPerError }: CaptureLimits) {
+  constructor(queue: ChunkQueue, { packetBytes, eventsPerError }: DecoderLimits) {
     this.#queue = queue;
     this.#maxPacket = packetBytes;
     this.#faults = new ProblemLimiter(eventsPerError);

@@ -33,7 +33,7 @@ const MAX_INTERFACES = 65_536;
 
 const TOO_SHORT = blockFault("the block is too short");
 const OVERFLOW = blockFault("the packet is longer than its block");
-const TOO_LARGE = blockFault("the packet exceeds limits.packetBytes");
+const TOO_LARGE = blockFault("the packet is too large");
 const NO_INTERFACE = blockFault("unknown interface ID");
 const TOO_MANY = blockFault(`the section has more than ${MAX_INTERFACES} interfaces`);
 

@@ -5,6 +5,7 @@ import { taggedFields } from "../../protocol/catalog/field_locations.ts";
 import { type ApiInfo, isRemoved } from "../../protocol/frame/mod.ts";
 import { traceMessage } from "../../protocol/inspect/mod.ts";
 import type { FieldIssue } from "../../protocol/records/mod.ts";
+import { omitTagLimit } from "../../protocol/records/record_content.ts";
 import {
   DecodeError,
   type MessageCodec,
@@ -242,7 +243,8 @@ export class FrameDecoder {
     const event = this.#createUndecodable(frame, info, frame.holeCause ?? "malformed");
     if (partial) event.partial = partial;
     const hasOwnWording = problem !== `expected ${expected}, found ${found}`;
-    const failedAt = { reason, path, offset, expected, found, ...(hasOwnWording && { problem }) };
+    const wording = hasOwnWording && { problem: omitTagLimit(problem) };
+    const failedAt = { reason, path, offset, expected, found, ...wording };
     if (!frame.holeCause) event.failedAt = failedAt;
     if (!this.#redact) return event;
     redactEvent(

@@ -32,16 +32,6 @@ import { FrameDecoder } from "./frame_decoder.ts";
 import type { Mutable } from "./header.ts";
 import { RequestHistory } from "./inference.ts";
 
-/** Describes a connection to {@linkcode KafkaTracker.open}. */
-export interface ConnectionInfo {
-  /** The client's address. */
-  readonly client?: TcpEndpoint;
-  /** The broker's address. */
-  readonly server?: TcpEndpoint;
-  /** Whether the first bytes may be in the middle of a frame. Defaults to `false`. */
-  readonly midstream?: boolean;
-}
-
 type Endpoints = readonly [TcpEndpoint | undefined, TcpEndpoint | undefined];
 
 interface Connection {
@@ -165,7 +155,14 @@ export class KafkaTracker {
   open(
     connection: number,
     t: CaptureTime | undefined,
-    { client, server, midstream = false }: ConnectionInfo,
+    { client, server, midstream = false }: {
+      /** The client's address. */
+      readonly client?: TcpEndpoint;
+      /** The broker's address. */
+      readonly server?: TcpEndpoint;
+      /** Whether the first bytes may be in the middle of a frame. Defaults to `false`. */
+      readonly midstream?: boolean;
+    },
   ): readonly CaptureEvent[] {
     this.#addConnection(connection, [client, server], 0, midstream);
     return this.#flush(t);

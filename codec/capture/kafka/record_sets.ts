@@ -141,8 +141,8 @@ function describeBatch(batch: Batch, redact: boolean): RecordBatch {
     count: batch.count,
     size: bytes.length,
     fileOffset: offset,
-    crcOk: crcValid === true,
-    control: batch.isControl,
+    crcValid: crcValid === true,
+    isControl: batch.isControl,
     issues,
   };
   return redact ? described : Object.assign(described, { bytes, block });
@@ -176,7 +176,7 @@ export async function openBatches(
     const batches = [...set.batches];
     for (const [i, batch] of batches.entries()) {
       if (!isSelected || opener.exceededLimit) break;
-      if (batch.crcOk) batches[i] = await opener.open(batch, original.bytes, original.content);
+      if (batch.crcValid) batches[i] = await opener.open(batch, original.bytes, original.content);
       if (!opener.exceededLimit) continue;
       const problem = `${opener.exceededLimit}, so this batch and those after it were not opened`;
       issues.push(createLimitIssue([...set.path, i], problem));
@@ -273,6 +273,12 @@ class BatchOpener {
   }
 }
 
+/** The segment reader has its own names for two limits. */
+function renameLimits(text: string): string {
+  return text.replace("(limits.elements)", "(limits.messageRecords)")
+    .replace("(limits.batchBytes)", "(limits.frameBytes)");
+}
+
 /** Converts an event of `readSegment` to a capture event, redacting it if requested. */
 export function fromSegmentEvent(
   event: SegmentEvent,
@@ -281,13 +287,13 @@ export function fromSegmentEvent(
 ): CaptureEvent {
   if (event.kind === "batch") {
     const { bytes, block, ...header } = event;
-    // The segment reader has its own name for this limit.
     const issues = header.issues.map((issue) => ({
       ...issue,
-      what: issue.what.replace("(limits.elements)", "(limits.messageRecords)"),
+      what: renameLimits(issue.what),
     }));
     return { ...header, issues, size: bytes.length, ...(!redact && { bytes, block }) };
   }
-  if (event.kind === "warning" || !redact) return event;
+  if (event.kind === "warning") return { ...event, text: renameLimits(event.text) };
+  if (!redact) return event;
   return { ...event, ...redactRecord(event, event, registry, showRecords) };
 }

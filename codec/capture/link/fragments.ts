@@ -2,7 +2,7 @@
 
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import type { Fault } from "../files/problem_limiter.ts";
-import type { CaptureLimits } from "../options.ts";
+import type { DecoderLimits } from "../options.ts";
 import type { CaptureTime, Packet } from "../packet.ts";
 import { findFirstDifference } from "../tcp/recent_bytes.ts";
 import { elapsedMs } from "../time.ts";
@@ -28,16 +28,16 @@ interface Reassembled {
 
 /** Groups fragments by source, destination, identification and protocol. */
 export class FragmentReassembler {
-  readonly #limits: CaptureLimits;
+  readonly #limits: DecoderLimits;
   readonly #tooLong: Fault;
   readonly #incomplete = new Map<string, Datagram>(); // Oldest first.
   readonly #reassembled = new Map<string, Reassembled>(); // Oldest first.
   #abandoned: Datagram[] = [];
 
-  constructor(limits: CaptureLimits) {
+  constructor(limits: DecoderLimits) {
     this.#limits = limits;
     this.#tooLong = packetFault(
-      `the datagram is larger than ${limits.fragmentBytes} bytes (limits.fragmentBytes)`,
+      `the datagram is larger than ${limits.fragmentBytes} bytes`,
     );
   }
 

@@ -1,7 +1,7 @@
 // Extracts TCP segments from packets.
 
 import { countItems, type Fault, ProblemLimiter } from "../files/problem_limiter.ts";
-import { captureLimits, type CaptureOptions } from "../options.ts";
+import { captureLimits, type CaptureOptions, type DecoderLimits } from "../options.ts";
 import type { CaptureProblem, Flow, Packet, Pdu, Segment, Unreachable } from "../packet.ts";
 import { createSkipCounters, type SkipCounters } from "../statistics.ts";
 import { FlowTable } from "./flow_table.ts";
@@ -31,7 +31,9 @@ const NO_BYTES = /* @__PURE__ */ new Uint8Array(0);
 type SegmentItem = Segment | Unreachable | Pdu | CaptureProblem;
 
 /** The capture options that apply to this layer. */
-export type SegmentOptions = Pick<CaptureOptions, "userLinkTypes" | "limits">;
+export type SegmentOptions = Pick<CaptureOptions, "userLinkTypes"> & {
+  readonly limits?: Partial<DecoderLimits>;
+};
 
 /**
  * Parses link-layer, IP and TCP headers and reassembles IP fragments. It counts packets without

@@ -1,6 +1,6 @@
 // Reassembles one direction of a TCP connection.
 
-import type { CaptureLimits } from "../options.ts";
+import type { DecoderLimits } from "../options.ts";
 import type { CaptureTime, Flow, Segment, Side, TcpChunk, TcpConnection } from "../packet.ts";
 import type { SkipCounters } from "../statistics.ts";
 import { type ByteRange, findFirstDifference, RecentBytes } from "./recent_bytes.ts";
@@ -390,7 +390,7 @@ const SPAN_COST = 256;
 
 /** The clock, the output and the memory budget that all streams of a tracker share. */
 export class ReassemblyContext {
-  readonly limits: CaptureLimits;
+  readonly limits: DecoderLimits;
   /** The output that has not been returned yet. */
   chunks: TcpChunk[] = [];
   /** The timestamp of the last packet that had one. */
@@ -409,7 +409,7 @@ export class ReassemblyContext {
   /** Whether any connection has got past its SYN. */
   hasEstablishedTraffic: boolean = false;
 
-  constructor(limits: CaptureLimits, skipped: SkipCounters) {
+  constructor(limits: DecoderLimits, skipped: SkipCounters) {
     this.limits = limits;
     this.skipped = skipped;
   }

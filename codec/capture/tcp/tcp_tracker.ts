@@ -1,6 +1,6 @@
 // TCP reassembly for all the connections of a capture.
 
-import { captureLimits, type CaptureOptions } from "../options.ts";
+import { captureLimits, type DecoderLimits } from "../options.ts";
 import type { CaptureTime, Flow, Segment, TcpChunk, Unreachable } from "../packet.ts";
 import { createSkipCounters, type SkipCounters } from "../statistics.ts";
 import { type CloseReason, TrackedConnection } from "./connection.ts";
@@ -51,7 +51,7 @@ export class TcpTracker {
   #count = 0;
 
   constructor(
-    options: Pick<CaptureOptions, "limits"> = {},
+    options: { readonly limits?: Partial<DecoderLimits> } = {},
     skipped: SkipCounters = createSkipCounters(),
   ) {
     this.#context = new ReassemblyContext(captureLimits(options.limits), skipped);

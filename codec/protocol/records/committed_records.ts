@@ -24,7 +24,7 @@ export async function readCommittedRecords(
       if (event.error) throw event.error;
     } else if (event.kind === "batch") {
       if (event.issues[0]) throw event.issues[0].error;
-      isControl = event.control;
+      isControl = event.isControl;
     } else if (!isControl) {
       const { metadata, issues, offset, time } = event;
       if (metadata && !isWanted(metadata.type)) continue;

@@ -7,7 +7,7 @@ import { compressLz4 } from "./compression/lz4.ts";
 import { findNativeCompressor, ZSTD_RUNTIMES } from "./compression/native.ts";
 import { compressSnappy } from "./compression/snappy.ts";
 import { V2_HEADER_SIZE } from "./layout.ts";
-import { codecFunctions, type EncodeBatchOptions } from "./options.ts";
+import { codecFunctions } from "./options.ts";
 import { fieldError, finishBatch, writeBatch } from "./write_batch.ts";
 import { finishWrapper, writeEmptyWrapper, writeMessageSet } from "./write_legacy.ts";
 
@@ -33,7 +33,10 @@ const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
  * assert.equal(batch?.codec, "lz4");
  * ```
  */
-export async function encodeBatch(init: BatchInit, options?: EncodeBatchOptions): Promise<Bytes> {
+export async function encodeBatch(init: BatchInit, options?: {
+  /** Adds to or replaces the default compressors. zstd has one only if the runtime does. */
+  readonly compressors?: { readonly [codec in Codec]?: Compress } | undefined;
+}): Promise<Bytes> {
   if (options !== undefined) validateOptions(options, { compressors: codecFunctions });
   const plain = encodeUncompressed(init);
   const { codec = "none", magic = 2, records } = init;

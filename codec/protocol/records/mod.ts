@@ -29,7 +29,7 @@ export {
   type MetadataRecord,
 } from "./metadata_record.ts";
 export { openBatch } from "./open_batch.ts";
-export type { EncodeBatchOptions, OpenBatchOptions } from "./options.ts";
+export type { OpenBatchOptions } from "./options.ts";
 export { readBatches } from "./read_batches.ts";
 export { readRecords } from "./read_records.ts";
 export { readSegment, type ReadSegmentOptions } from "./read_segment.ts";

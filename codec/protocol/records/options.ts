@@ -8,7 +8,7 @@ import {
   oneOf,
   validateOptions,
 } from "../options/validate.ts";
-import type { Codec, Compress, Decompress } from "./batch.ts";
+import type { Codec, Decompress } from "./batch.ts";
 
 /** Options for `openBatch`. `readBatches` and `readRecords` use those that apply to them. */
 export interface OpenBatchOptions {
@@ -34,12 +34,6 @@ export interface OpenBatchOptions {
    * default, such a key causes an `invalid-utf8` error.
    */
   readonly replaceInvalidUtf8?: boolean;
-}
-
-/** Options for `encodeBatch`. */
-export interface EncodeBatchOptions {
-  /** Adds to or replaces the default compressors. zstd has one only if the runtime does. */
-  readonly compressors?: { readonly [codec in Codec]?: Compress } | undefined;
 }
 
 /** Checks an object of compressors or decompressors. */

@@ -128,9 +128,9 @@ class EventBuilder {
     records: readonly LogRecord[],
     issues: readonly FieldIssue[],
   ): Generator<SegmentEvent> {
-    const { offset: fileOffset, crcValid, isControl: control, ...header } = batch;
+    const { offset: fileOffset, crcValid, ...header } = batch;
     const id = ++this.#id;
-    yield { kind: "batch", id, ...header, fileOffset, crcOk: crcValid === true, control, issues };
+    yield { kind: "batch", id, ...header, fileOffset, crcValid: crcValid === true, issues };
     for (const record of records) {
       const event = this.#toRecordEvent(record, batch, id);
       if (event) yield event;

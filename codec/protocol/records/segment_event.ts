@@ -22,7 +22,7 @@ export interface FieldIssue {
 }
 
 /** A record batch. If it could be read, the events of its records follow. */
-export interface BatchEvent extends Omit<Batch, "offset" | "crcValid" | "isControl"> {
+export interface BatchEvent extends Omit<Batch, "offset"> {
   /** Identifies the event type. */
   readonly kind: "batch";
   /** The event number, starting at 1. */
@@ -30,9 +30,7 @@ export interface BatchEvent extends Omit<Batch, "offset" | "crcValid" | "isContr
   /** The byte position of the batch in the file. */
   readonly fileOffset: number;
   /** Whether the checksum is correct. If it is not, the records are not read. */
-  readonly crcOk: boolean;
-  /** Whether the batch contains control records, such as transaction markers. */
-  readonly control: boolean;
+  readonly crcValid: boolean;
   /** Why the records could not be read. Empty if they could. */
   readonly issues: readonly FieldIssue[];
 }

@@ -3,21 +3,19 @@ import { escapeControls } from "../../analysis/text/strings.ts";
 import { formatMask } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 
-const TIME_KEYS = ["time", "from", "to"];
-
 /**
  * Returns a report as one line of JSON. Times and int64 values are written as in
  * `formatEventAsJson`, but bytes are replaced with their length.
  */
 export function formatJsonLine(data: object): string {
   return escapeControls(JSON.stringify(data, (key, value: unknown) => {
-    if (TIME_KEYS.includes(key) && typeof value === "object" && value !== null) {
+    if (typeof value === "object" && value !== null && "nanoseconds" in value) {
       return formatUnixTime(value as CaptureTime);
     }
     if (typeof value !== "bigint") {
       return value instanceof Uint8Array ? formatMask(value.length) : value;
     }
-    if (TIME_KEYS.includes(key)) return value < 0n ? null : formatUnixTime(value);
+    if (key === "time") return value < 0n ? null : formatUnixTime(value);
     return isSafeInteger(value) ? Number(value) : `${value}`;
   }));
 }

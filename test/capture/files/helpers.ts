@@ -3,7 +3,7 @@
 import type { PacketItem } from "../../../codec/capture/files/packet_parser.ts";
 import { PacketReader } from "../../../codec/capture/files/packet_reader.ts";
 import { type SegmentOptions, SegmentReader } from "../../../codec/capture/link/segment_reader.ts";
-import type { CaptureLimits } from "../../../codec/capture/options.ts";
+import type { DecoderLimits } from "../../../codec/capture/options.ts";
 import type { CaptureProblem, Packet, Pdu, Segment } from "../../../codec/capture/packet.ts";
 import { type Captured, pcapFile, type PcapOptions } from "../../support/capture_writer.ts";
 import { toHex } from "../../support/hex.ts";
@@ -11,7 +11,7 @@ import { toHex } from "../../support/hex.ts";
 /** Returns all items of a file that is pushed in chunks ending at `cuts`. */
 export function readItems(
   file: Uint8Array,
-  { cuts = [], limits = {} }: { cuts?: readonly number[]; limits?: Partial<CaptureLimits> } = {},
+  { cuts = [], limits = {} }: { cuts?: readonly number[]; limits?: Partial<DecoderLimits> } = {},
 ): PacketItem[] {
   const reader = new PacketReader({ limits });
   const items: PacketItem[] = [];

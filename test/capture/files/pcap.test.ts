@@ -99,7 +99,7 @@ describe("PacketReader with pcap", () => {
     const whole = selectPackets(readItems(announced(0x1000_0001)));
     expect(whole.map(({ data }) => data.length)).toEqual([5]);
     expect(formatProblems(readItems(announced(0x1000_0001)))).toEqual([
-      "capture-corrupt@45 ×1: Stopped reading at the packet at byte 45: it is larger than 268435456 bytes (limits.packetBytes)",
+      "capture-corrupt@45 ×1: Stopped reading at the packet at byte 45: it is larger than 268435456 bytes",
     ]);
     expect(formatProblems(readItems(announced(0x1000_0000)))).toEqual([
       "capture-truncated@45 ×1: The file is truncated 25 bytes into a packet",

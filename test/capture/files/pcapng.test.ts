@@ -333,8 +333,8 @@ describe("PacketReader with pcapng", () => {
       5,
     ]]);
     expect(formatProblems(items).map((text) => text.replace(/^.*: /, ""))).toEqual([
-      "it exceeds limits.packetBytes plus 1 MiB of options",
-      "it exceeds limits.packetBytes plus 1 MiB of options",
+      "it is too large for a packet and its options",
+      "it is too large for a packet and its options",
     ]);
   });
 

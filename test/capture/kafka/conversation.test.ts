@@ -128,8 +128,9 @@ describe("The warning about requests without a response", () => {
   function appendLatePacket(
     packets: readonly ConversationPacket[],
     client = { address: "10.0.0.9", port: 5 },
+    delaySeconds = 2_000,
   ): Uint8Array {
-    const start = { ...packets[0]!.t, seconds: packets[0]!.t.seconds + 2_000 };
+    const start = { ...packets[0]!.t, seconds: packets[0]!.t.seconds + delaySeconds };
     return pcapFile([...packets, conversation({ client, clientSeq: 9e6, start })[0]!]);
   }
   async function collectUnanswered(
@@ -169,17 +170,16 @@ describe("The warning about requests without a response", () => {
   });
 
   it("explains that the ports were reused", async () => {
-    const prefix = "1700002000 No response after 2000.000 s to Metadata v12 (correlation ID 1). ";
-    const limits = { idleMs: 1e9 };
-    const reused = appendLatePacket(silent, { address: "10.0.0.1", port: 40_000 });
-    expect(await collectUnanswered(reused, { limits })).toEqual([
+    const prefix = "1700000500 No response after 500.000 s to Metadata v12 (correlation ID 1). ";
+    const reused = appendLatePacket(silent, { address: "10.0.0.1", port: 40_000 }, 500);
+    expect(await collectUnanswered(reused)).toEqual([
       `${prefix}The connection was replaced by a new one with the same ports`,
     ]);
   });
 
   it("is not emitted for a connection that was evicted, whose response may still come", async () => {
-    const limits = { idleMs: 1e9, connections: 1 };
-    const events = await decodeAll(appendLatePacket(silent), { limits });
+    const limits = { connections: 1 };
+    const events = await decodeAll(appendLatePacket(silent, undefined, 500), { limits });
     expect(events.filter(({ kind }) => kind === "warning")).toMatchObject([
       { code: "responses-missing", text: expect.stringContaining("limits.connections") },
     ]);

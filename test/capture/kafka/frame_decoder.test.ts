@@ -425,7 +425,7 @@ describe("Record batches in messages", () => {
       await withoutBuiltins(() => decodeAll(source, { redact: false })),
     );
     const [shown] = requestEvent!.records![0]!.batches;
-    expect(shown).toMatchObject({ codec: "zstd", count: 1, attributes: 4, crcOk: true });
+    expect(shown).toMatchObject({ codec: "zstd", count: 1, attributes: 4, crcValid: true });
     expect(shown!.block).toEqual(batch.subarray(61));
     expect(shown!.issues).toMatchObject([{ path: ["block"] }]);
   });

@@ -40,6 +40,8 @@ const commonPort = { address: "10.0.0.2", port: 9092 };
 
 const otherPort = { address: "10.0.0.2", port: 36_333 };
 
+const MAX_SEARCH_BYTES = 4 * 2 ** 20;
+
 describe("Frame splitting", () => {
   const topic = { topic: "orders" };
   const requestFrame = fetchRequest(1, 12, topic);
@@ -93,12 +95,12 @@ describe("Frame splitting", () => {
   });
 
   it("reports one gap for a long failed search that includes holes", () => {
-    const tracker = new KafkaTracker(registry, { limits: { pendingBytes: 1_000 } });
+    const tracker = new KafkaTracker(registry);
     const random = new Random(11);
     const events: CaptureEvent[] = [];
     let captured = 0;
     for (let i = 0; i < 60; i++) {
-      const bytes = random.bytes(random.below(200));
+      const bytes = random.bytes(random.below(400_000));
       captured += bytes.length;
       events.push(...tracker.push(0, "request", undefined, bytes));
       if (i % 3 === 0) events.push(...tracker.hole(0, "request", undefined, 10, "lost-segment"));
@@ -109,8 +111,8 @@ describe("Frame splitting", () => {
   });
 
   it("reports discarded bytes as a gap at the end of the stream", () => {
-    const tracker = new KafkaTracker(registry, { limits: { pendingBytes: 1_000 } });
-    tracker.push(0, "request", timeAt(7), new Uint8Array(1_001).fill(255));
+    const tracker = new KafkaTracker(registry);
+    tracker.push(0, "request", timeAt(7), new Uint8Array(MAX_SEARCH_BYTES + 1).fill(255));
     const [gap] = tracker.end();
     expect(gap).toEqual({
       kind: "gap",
@@ -118,10 +120,10 @@ describe("Frame splitting", () => {
       connection: 0,
       direction: "request",
       time: timeAt(7),
-      bytes: 1_001,
+      bytes: MAX_SEARCH_BYTES + 1,
       cause: "bad-length",
       resyncedAfter: null,
-      range: { stream: 0, length: 1_001, missing: 0, file: [] },
+      range: { stream: 0, length: MAX_SEARCH_BYTES + 1, missing: 0, file: [] },
     });
   });
 

@@ -99,44 +99,38 @@ describe("limits.frameBytes", () => {
 describe("A response that precedes its request", () => {
   const [requestFrame, responseFrame] = [metadataRequest(9), metadataResponse(9)];
 
-  for (const limit of [2_000, 30]) {
-    for (const delta of [-1, 0, 1]) {
-      it(`waits ${limit} ms, with the request after ${limit + delta} ms`, () => {
-        const limits = limit === 2_000 ? {} : { unpairedMs: limit };
-        const tracker = new KafkaTracker(registry, { limits });
-        const lines = [
-          ...tracker.push(0, "response", timeAt(0), responseFrame),
-          ...tracker.push(0, "request", timeAt(1_000 * (limit + delta)), requestFrame),
-          ...tracker.end(),
-        ].map(describeEvent);
-        expect(lines.slice(1, 3)).toEqual(
-          delta > 0
-            ? ["2 0 < ? undefined #9 orphan", "3 0 > Metadata 12 #9"]
-            : ["2 0 < Metadata 12 #9, late-pair", "3 0 > Metadata 12 #9 of 2"],
-        );
-      });
-    }
+  for (const delta of [-1, 0, 1]) {
+    it(`waits 2,000 ms, with the request after ${2_000 + delta} ms`, () => {
+      const tracker = new KafkaTracker(registry);
+      const lines = [
+        ...tracker.push(0, "response", timeAt(0), responseFrame),
+        ...tracker.push(0, "request", timeAt(1_000 * (2_000 + delta)), requestFrame),
+        ...tracker.end(),
+      ].map(describeEvent);
+      expect(lines.slice(1, 3)).toEqual(
+        delta > 0
+          ? ["2 0 < ? undefined #9 orphan", "3 0 > Metadata 12 #9"]
+          : ["2 0 < Metadata 12 #9, late-pair", "3 0 > Metadata 12 #9 of 2"],
+      );
+    });
   }
 
-  for (const limit of [1_000, 3]) {
-    for (const delta of [-1, 0, 1]) {
-      it(`waits ${limit} frames, with the request after ${limit + delta} frames`, () => {
-        const limits = limit === 1_000 ? {} : { unpairedFrames: limit };
-        const tracker = new KafkaTracker(registry, { limits });
-        const between = Array.from(
-          { length: limit + delta - 1 },
-          (_, i) => heartbeatRequest(100 + i),
-        );
-        const [, response] = [
-          ...tracker.push(0, "response", timeAt(0), responseFrame),
-          ...tracker.push(0, "request", timeAt(1), concat(...between, requestFrame)),
-          ...tracker.end(),
-        ].map(describeEvent);
-        expect(response).toBe(
-          delta > 0 ? "2 0 < ? undefined #9 orphan" : "2 0 < Metadata 12 #9, late-pair",
-        );
-      });
-    }
+  for (const delta of [-1, 0, 1]) {
+    it(`waits 1,000 frames, with the request after ${1_000 + delta} frames`, () => {
+      const tracker = new KafkaTracker(registry);
+      const between = Array.from(
+        { length: 1_000 + delta - 1 },
+        (_, i) => heartbeatRequest(100 + i),
+      );
+      const [, response] = [
+        ...tracker.push(0, "response", timeAt(0), responseFrame),
+        ...tracker.push(0, "request", timeAt(1), concat(...between, requestFrame)),
+        ...tracker.end(),
+      ].map(describeEvent);
+      expect(response).toBe(
+        delta > 0 ? "2 0 < ? undefined #9 orphan" : "2 0 < Metadata 12 #9, late-pair",
+      );
+    });
   }
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { CaptureLimits } from "../../../codec/capture/options.ts";
+import type { DecoderLimits } from "../../../codec/capture/options.ts";
 import type { CaptureProblem, Pdu, Segment } from "../../../codec/capture/packet.ts";
 import {
   type Captured,
@@ -45,7 +45,7 @@ type Item = Segment | Pdu | CaptureProblem;
 
 function read(
   packets: readonly (Uint8Array | Captured)[],
-  limits: Partial<CaptureLimits> = {},
+  limits: Partial<DecoderLimits> = {},
 ): Item[] {
   const captured = packets.map((packet, i) =>
     packet instanceof Uint8Array ? { t: timeAt(100 * i), data: packet } : packet
@@ -294,7 +294,7 @@ describe("SegmentReader with IP fragments", () => {
       expect(reported(items).filter((text) => text.startsWith("Cannot"))).toEqual(
         whole ? [] : [
           `Cannot read packet ${parts.length}: ` +
-          `the datagram is larger than ${n - 1} bytes (limits.fragmentBytes)`,
+          `the datagram is larger than ${n - 1} bytes`,
         ],
       );
     }

@@ -202,7 +202,7 @@ function createSegment(
 
 /** Pushes partly corrupt frames in two chunks each, sometimes with a hole in between. */
 function readPushes(random: Random): void {
-  const tracker = new KafkaTracker(registry, { limits: { unpairedFrames: 2 } });
+  const tracker = new KafkaTracker(registry);
   const namesDirection = random.chance(50);
   const from = random.below(requests.length);
   const events: CaptureEvent[] = [];

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import type { CaptureLimits } from "../../../codec/capture/options.ts";
+import type { DecoderLimits } from "../../../codec/capture/options.ts";
 import { captureLimits } from "../../../codec/capture/options.ts";
 import { handshake, type SegmentInit, Segments, track, Tracked } from "../../support/segments.ts";
 
 /** Returns a tracker that has seen the handshake and byte 1 of side 0. */
-function startTracker(limits: Partial<CaptureLimits> = {}): Tracked {
+function startTracker(limits: Partial<DecoderLimits> = {}): Tracked {
   const tracked = new Tracked(limits);
   tracked.push(...handshake(), { seq: 1, data: "a", ack: 1, ms: 0 });
   return tracked;
@@ -317,7 +317,7 @@ describe("TcpTracker skips a gap that the receiver acknowledged", () => {
 
 describe("TcpTracker's buffer limit for all connections", () => {
   /** Creates two connections with a one-byte gap each, followed by four and three bytes. */
-  function two(limits: Partial<CaptureLimits>): string[] {
+  function two(limits: Partial<DecoderLimits>): string[] {
     const tracked = new Tracked(limits);
     const other = new Segments("10.0.0.3:1", "10.0.0.4:2");
     tracked.push({ seq: 1, data: "a" }, { seq: 3, data: "cdef" });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { CaptureLimits } from "../../../codec/capture/options.ts";
+import type { DecoderLimits } from "../../../codec/capture/options.ts";
 import type { Segment, Side, TcpChunk } from "../../../codec/capture/packet.ts";
 import { TcpTracker } from "../../../codec/capture/tcp/tcp_tracker.ts";
 import { Random } from "../../support/random.ts";
@@ -146,7 +146,7 @@ class TwoSided {
   readonly #acknowledged: [number, number] = [0, 0];
   #ms = 0;
 
-  constructor(random: Random, limits: Partial<CaptureLimits>) {
+  constructor(random: Random, limits: Partial<DecoderLimits>) {
     this.#random = random;
     this.#tracker = new TcpTracker({ limits });
     this.#initial = [pickInitialSeq(random), pickInitialSeq(random)];

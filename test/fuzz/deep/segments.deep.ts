@@ -40,7 +40,7 @@ describe("readSegment", () => {
 async function countValidBatches(log: Uint8Array): Promise<number> {
   let valid = 0;
   for await (const event of readSegment(log, { registry, decompressors })) {
-    if (event.kind === "batch" && event.crcOk) valid++;
+    if (event.kind === "batch" && event.crcValid) valid++;
   }
   return valid;
 }

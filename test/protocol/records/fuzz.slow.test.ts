@@ -78,7 +78,7 @@ describe("readSegment() with a recorded log", () => {
         const bit = random.below(8 * log.length);
         flipped[bit >> 3]! ^= 1 << (bit & 7);
         const batches = batchesIn(await readEvents(flipped, { registry, decompressors }));
-        const intact = batches.filter(({ crcOk }) => crcOk).length;
+        const intact = batches.filter(({ crcValid }) => crcValid).length;
         expect(intact, `bit ${bit}`).toBeGreaterThanOrEqual(whole - 1);
       }
     });

@@ -87,7 +87,7 @@ describe("readSegment()", () => {
       const flipped = log.slice();
       flipped[bit >> 3]! ^= 1 << (bit & 7);
       const events = await readEvents(flipped, { registry });
-      const whole = batchesIn(events).filter(({ crcOk }) => crcOk).length;
+      const whole = batchesIn(events).filter(({ crcValid }) => crcValid).length;
       expect(whole, `bit ${bit}`).toBeGreaterThanOrEqual(2);
       expect(recordsIn(events).length).toBe(2 * whole);
     }

@@ -40,8 +40,8 @@ describe("readSegment()", () => {
     const [, batch] = batchesIn(events);
     expect(batch).toMatchObject({
       fileOffset: first.length,
-      crcOk: true,
-      control: false,
+      crcValid: true,
+      isControl: false,
       issues: [],
       count: 2,
       partitionLeaderEpoch: 3,
@@ -77,7 +77,7 @@ describe("readSegment() with the records option", () => {
     damaged[damaged.length - 1]! ^= 1;
     expect(await kinds(log, { records: "batches" })).toEqual(["1 batch", "2 batch"]);
     const events = batchesIn(await readEvents(damaged, { records: "batches" }));
-    expect(events.map(({ crcOk, issues }) => [crcOk, issues.length])).toEqual([[true, 0], [
+    expect(events.map(({ crcValid, issues }) => [crcValid, issues.length])).toEqual([[true, 0], [
       false,
       1,
     ]]);
@@ -171,7 +171,7 @@ describe("readSegment() with a corrupt log", () => {
     const broken = second.slice();
     broken[broken.length - 3]! ^= 1;
     const events = await readEvents(concat(first, broken, third));
-    expect(batchesIn(events).map(({ crcOk }) => crcOk)).toEqual([true, false, true]);
+    expect(batchesIn(events).map(({ crcValid }) => crcValid)).toEqual([true, false, true]);
     expect(recordsIn(events).map(({ offset }) => offset)).toEqual([0n, 1n, 20n, 21n]);
     expect(batchesIn(events)[1]!.issues[0]!.what).toBe(
       "Cannot decode Batch.crc at byte 107: the checksum does not match the data " +
@@ -223,7 +223,7 @@ describe("readSegment() with a corrupt log", () => {
 
 describe("readSegment() still reads the intact batches of a log with", () => {
   const readBaseOffsets = async (log: Uint8Array) =>
-    batchesIn(await readEvents(log)).filter(({ crcOk }) => crcOk).map(({ baseOffset }) =>
+    batchesIn(await readEvents(log)).filter(({ crcValid }) => crcValid).map(({ baseOffset }) =>
       baseOffset
     );
   it("a corrupt length that ends exactly at a later batch", async () => {

@@ -51,7 +51,7 @@ export async function summarizeLog(
 ): Promise<string[]> {
   return (await readEvents(source, options)).flatMap((event) => {
     if (event.kind === "record") return [];
-    if (event.kind === "batch") return [`${event.baseOffset}${event.crcOk ? "" : " crc"}`];
+    if (event.kind === "batch") return [`${event.baseOffset}${event.crcValid ? "" : " crc"}`];
     return [`${event.code} ${event.fileOffset}+${event.bytes}`];
   });
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { filterFields, filterKeywords } from "../../../codec/analysis/mod.ts";
+import { filterFields, filterKeywords } from "../../../codec/analysis/filter/fields.ts";
 import { Arguments } from "../../../codec/tools/cli/arguments.ts";
 import { parseBrokerHints } from "../../../codec/tools/cli/command.ts";
 import { decodeCommand } from "../../../codec/tools/cli/commands/decode.ts";

@@ -190,7 +190,7 @@ describe("kafka-wire decode --summary", () => {
     expect(others).toEqual([]);
     expect(JSON.parse(line!)).toMatchObject({
       packets: 92,
-      from: "1795996155.856312000",
+      start: "1795996155.856312000",
       connections: { total: 3, kafka: 3, notKafka: [] },
       gaps: { count: 0 },
       cut: false,

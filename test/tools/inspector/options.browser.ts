@@ -26,13 +26,13 @@ browserTest("A truncated gzip file is reported", async () => {
 
 browserTest("Limits can be changed", async () => {
   const inspector = await openInspector();
-  await inspector.page.fill("#limits", "packetByte=100");
+  await inspector.page.fill("#limits", "frameByte=100");
   await inspector.page.focus("#ports");
-  expect(await inspector.getText("#limits-error")).toContain("Did you mean packetBytes?");
-  await inspector.page.fill("#limits", "packetBytes=100");
+  expect(await inspector.getText("#limits-error")).toContain("Did you mean frameBytes?");
+  await inspector.page.fill("#limits", "frameBytes=100");
   await inspector.page.focus("#ports");
   await inspector.drop(REGISTRATION_CAPTURE);
-  await inspector.waitForText("#events", "limits.packetBytes");
+  await inspector.waitForText("#events", "limits.frameBytes");
 });
 
 browserTest("The topic of a log segment is detected, and can be overridden", async () => {

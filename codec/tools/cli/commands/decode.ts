@@ -1,8 +1,7 @@
+import { filterFields, filterKeywords } from "../../../analysis/filter/fields.ts";
 import {
   EventFormatter,
   type EventFormatterOptions,
-  filterFields,
-  filterKeywords,
   formatSummary,
   NdjsonFormatter,
   parseFilter,

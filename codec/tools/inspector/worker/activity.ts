@@ -17,11 +17,11 @@ const MAX_SERIES = 8;
 export function buildActivity(
   index: EventIndex,
   connections: ConnectionTracker,
-  { brokers, to }: CaptureSummary,
+  { brokers, end }: CaptureSummary,
 ): Activity | undefined {
   const { columns, startTime } = index;
-  if (!startTime || !to || brokers.length === 0) return undefined;
-  const seconds = Math.max(elapsedMs(startTime, to) / 1_000, 0.001);
+  if (!startTime || !end || brokers.length === 0) return undefined;
+  const seconds = Math.max(elapsedMs(startTime, end) / 1_000, 0.001);
   const intervalSeconds = chooseInterval(seconds, index.length);
   // The last interval takes the remainder, because a sliver would show as a sudden drop or peak.
   const length = Math.max(Math.round(seconds / intervalSeconds), 1);

@@ -84,12 +84,14 @@ export function createBatchNode(
 function listHeaderFields(
   batch: AnyBatch,
 ): [name: string, type: keyof typeof TYPE_SIZES, value?: unknown][] {
-  const crc = `0x${batch.crc.toString(16).padStart(8, "0")} (${batch.crcOk ? "valid" : "invalid"})`;
+  const crc = `0x${batch.crc.toString(16).padStart(8, "0")} (${
+    batch.crcValid ? "valid" : "invalid"
+  })`;
   const attributeNames = [
     batch.codec === "none" ? "uncompressed" : batch.codec,
     batch.timestampType !== "none" && `${batch.timestampType} time`,
     batch.isTransactional && "transactional",
-    batch.control && "control",
+    batch.isControl && "control",
   ];
   const attributes = `${batch.attributes}: ${attributeNames.filter(Boolean).join(", ")}`;
   if (batch.magic !== 2) {

@@ -307,7 +307,7 @@ export class EventIndex {
     columns.recordCount.set(row, event.count ?? 0);
     this.#setName(row, event.codec);
     const flags = (event.issues.length > 0 ? RowFlag.HAS_ISSUES : 0) |
-      (event.control ? RowFlag.CONTROL_BATCH : 0);
+      (event.isControl ? RowFlag.CONTROL_BATCH : 0);
     // The first record of another type clears NO_OP again.
     columns.flags.set(row, flags === 0 && event.count ? RowFlag.NO_OP : flags);
   }

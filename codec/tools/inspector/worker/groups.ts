@@ -14,7 +14,7 @@ const MAX_ROWS = 200;
 const MAX_MEMBER_COLUMNS = 8;
 
 /** Returns one table for each group, starting with the group that changed most often. */
-export function buildGroupsReport({ groups, from }: CaptureSummary): SummaryReport {
+export function buildGroupsReport({ groups, start }: CaptureSummary): SummaryReport {
   const shown = [...groups].sort((a, b) => b.changes.length - a.changes.length).slice(
     0,
     MAX_GROUPS,
@@ -22,7 +22,7 @@ export function buildGroupsReport({ groups, from }: CaptureSummary): SummaryRepo
   const omitted = groups.length - shown.length;
   return {
     totals: omitted > 0 ? [`Not shown: ${formatCount(omitted, "group")} with fewer changes.`] : [],
-    tables: shown.map((group) => buildGroupTable(group, from)),
+    tables: shown.map((group) => buildGroupTable(group, start)),
   };
 }
 

@@ -249,7 +249,7 @@ export class Session implements SessionApi {
   }
 
   getWaterfall(connection: number): WaterfallTotals {
-    const endMs = elapsedMsIfKnown(this.#index.startTime, this.#summary?.read().to) ?? 0;
+    const endMs = elapsedMsIfKnown(this.#index.startTime, this.#summary?.read().end) ?? 0;
     this.#waterfall = new Waterfall(this.#index, connection, endMs);
     return this.#waterfall.getTotals();
   }
