@@ -1,11 +1,10 @@
 /**
  * Apache Kafka's wire protocol for Deno, Node, Bun and browsers.
  *
- * This entry has the codecs for BrokerRegistration, RegisterBrokerRecord, Metadata, DescribeCluster
- * and DescribeConfigs, Kafka's constants, the functions for frames and UUIDs, the
- * error classes, the `Connection` state machine
- * and redirect rules. The other messages are in `kafka-wire/messages`, and the promise-based
- * clients are in `kafka-wire/node` and `kafka-wire/deno`.
+ * This entry has `connectBroker` and `connectCluster`, the codecs for BrokerRegistration,
+ * RegisterBrokerRecord, Metadata, DescribeCluster and DescribeConfigs, Kafka's constants, the
+ * functions for frames and UUIDs, the error classes, the `Connection` state machine and redirect
+ * rules. The other messages are in `kafka-wire/messages`.
  *
  * @example
  * ```ts
@@ -75,17 +74,13 @@ export {
   type Path,
 } from "./codec/protocol/wire/errors.ts";
 
+// Clients
+export * from "./codec/client/promises/mod.ts";
+export type { Route } from "./codec/client/cluster/inputs.ts";
+export type { ClusterNode, ClusterPartition, ClusterView } from "./codec/client/cluster/view.ts";
+export { callWithRetries, throwOnError } from "./codec/client/toolkit/response_errors.ts";
+export { findErrors, type ResponseError } from "./codec/protocol/response/find_errors.ts";
+
 // Connection and redirect rules
-export {
-  type Endpoint,
-  explainRedirect,
-  parseRedirector,
-  type RedirectDecision,
-  type RedirectInput,
-  type Redirector,
-  type RedirectResult,
-  type RedirectRule,
-  type RedirectRules,
-  type RedirectTarget,
-} from "./codec/client/redirect/mod.ts";
 export * from "./codec/client/connection/mod.ts";
+export * from "./codec/client/redirect/mod.ts";

@@ -13,12 +13,13 @@ import type { Endpoint } from "./redirect/decision.ts";
  * | `CALL_TIMEOUT` | The timeout of a call, a metadata refresh or `connectCluster` expired. |
  * | `CONNECTION_LOST` | The request was in flight when something else ended its connection. |
  * | `OUTCOME_UNKNOWN` | The request may have been applied, and it is not marked `idempotent`. |
- * | `RETRIES_EXHAUSTED` | No retries are left, or the broker's error is not retriable. |
+ * | `RETRIES_EXHAUSTED` | No retries are left. |
  * | `NODE_GONE` | The cluster has no node that matches the route. |
  * | `ALL_NODES_DOWN` | Every bootstrap server failed in a retriable way. |
- * | `QUEUE_FULL` | Too many calls are pending. |
+ * | `QUEUE_FULL` | Too many calls or bytes are pending. |
  * | `FRAME_TOO_LARGE` | The request is larger than `receiveMaxFrameBytes`. |
- * | `ERROR_RESPONSE` | `throwOnError` or `callWithRetries` found an error code in a response. |
+ * | `ERROR_RESPONSE` | The lookup of a topic or coordinator was rejected, or `throwOnError` or `callWithRetries` found an error code. |
+ * | `OTHER_REQUEST` | In a Cloudflare Worker, the client belongs to another request. |
  * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. |
  * | `CLOSED` | The client is closed. |
  */
@@ -32,6 +33,7 @@ export type ClientErrorReason =
   | "QUEUE_FULL"
   | "FRAME_TOO_LARGE"
   | "ERROR_RESPONSE"
+  | "OTHER_REQUEST"
   | "ABORTED"
   | "CLOSED";
 
@@ -46,10 +48,10 @@ export type ClientErrorReason =
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { ClientError, connectBroker } from "kafka-wire/client";
+ * import { ClientError, connectBroker } from "kafka-wire";
  *
  * const dial = () => Promise.reject({ code: "ECONNREFUSED" });
- * const error = await connectBroker(dial, { host: "localhost", port: 9092 }).catch((e) => e);
+ * const error = await connectBroker({ dialer: dial, host: "localhost", port: 9092 }).catch((e) => e);
  * assert.ok(error instanceof ClientError);
  * assert.equal(error.reason, "CONNECT_REFUSED");
  * assert.equal(error.sent, "no");
@@ -76,9 +78,9 @@ export class ClientError extends Error {
   declare readonly route?: Route | undefined;
   /** For a cluster client, the node that the request was last sent to or meant for. */
   declare readonly nodeId?: number | undefined;
-  /** The Kafka error code of an `ERROR_RESPONSE`, or of the last response that caused a retry. */
+  /** The Kafka error code that explains the failure: of a response, a lookup or the login. */
   declare readonly errorCode?: number | undefined;
-  /** For `ERROR_RESPONSE`, every error in the response. */
+  /** For `throwOnError` and `callWithRetries`, every error in the response. */
   declare readonly errors?: readonly ResponseError[] | undefined;
 
   /** Creates the error. `details` sets its properties, and `sent` defaults to `"no"`. */

@@ -10,12 +10,12 @@
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { connectBroker } from "kafka-wire/client";
+ * import { connectBroker } from "kafka-wire";
  * import { Metadata } from "kafka-wire/messages/metadata";
  * import { FakeBroker, memoryDial } from "kafka-wire/testing";
  *
  * const broker = new FakeBroker({ topics: [{ name: "orders", partitions: 3 }] });
- * const client = await connectBroker(memoryDial(broker), { host: "localhost", port: 9092 });
+ * const client = await connectBroker({ dialer: memoryDial(broker), host: "localhost", port: 9092 });
  * const { topics } = await client.call(Metadata, { topics: null });
  * await client.close();
  *

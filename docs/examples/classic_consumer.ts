@@ -4,19 +4,16 @@
 //   deno run --allow-net --allow-sys docs/examples/classic_consumer.ts localhost:9092 orders billing
 
 import process from "node:process";
-import { ErrorCode } from "kafka-wire";
+import { callWithRetries, ClientError, connectCluster, ErrorCode, throwOnError } from "kafka-wire";
 import {
   assignRange,
-  callWithRetries,
   decodeAssignment,
   decodeSubscription,
   encodeAssignment,
   encodeSubscription,
   type GroupMember,
-  throwOnError,
 } from "kafka-wire/client";
 import { Heartbeat, JoinGroup, LeaveGroup, OffsetCommit, SyncGroup } from "kafka-wire/messages";
-import { ClientError, connectCluster } from "kafka-wire/node";
 import { fetchCommitted, poll, print } from "./consuming.ts";
 
 const HEARTBEAT_INTERVAL_MS = 3000;

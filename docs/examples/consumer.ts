@@ -4,10 +4,15 @@
 //   deno run --allow-net --allow-sys docs/examples/consumer.ts localhost:9092 orders billing
 
 import process from "node:process";
-import { ErrorCode, MemberEpoch, randomUuid } from "kafka-wire";
-import { callWithRetries } from "kafka-wire/client";
+import {
+  callWithRetries,
+  ClientError,
+  connectCluster,
+  ErrorCode,
+  MemberEpoch,
+  randomUuid,
+} from "kafka-wire";
 import { ConsumerGroupHeartbeat, OffsetCommit } from "kafka-wire/messages";
-import { ClientError, connectCluster } from "kafka-wire/node";
 import { fetchCommitted, poll, type Positions, print } from "./consuming.ts";
 
 const { FENCED_MEMBER_EPOCH, STALE_MEMBER_EPOCH, UNKNOWN_MEMBER_ID } = ErrorCode;

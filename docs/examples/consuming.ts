@@ -1,14 +1,16 @@
 // Fetches records and offsets of one topic. The consumer examples share this module.
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { ErrorCode, IsolationLevel, OffsetSpec } from "kafka-wire";
 import {
   callWithRetries,
   type ClusterClient,
+  ErrorCode,
   findErrors,
-  groupByLeader,
+  IsolationLevel,
+  OffsetSpec,
   throwOnError,
-} from "kafka-wire/client";
+} from "kafka-wire";
+import { groupByLeader } from "kafka-wire/client";
 import { Fetch, ListOffsets, OffsetFetch } from "kafka-wire/messages";
 import { type LogRecord, readFetchedRecords } from "kafka-wire/records";
 

@@ -3,8 +3,7 @@
 //   deno run --allow-net --allow-sys docs/examples/describe_configs.ts localhost:9092 1
 
 import process from "node:process";
-import { ConfigResourceType, ConfigSource } from "kafka-wire";
-import { connectBroker } from "kafka-wire/node";
+import { ConfigResourceType, ConfigSource, connectBroker } from "kafka-wire";
 import { DescribeConfigs } from "kafka-wire/messages/describe-configs";
 
 const [bootstrap, brokerId = "1"] = process.argv.slice(2);

@@ -5,7 +5,7 @@
 
 import process from "node:process";
 import { followConfig } from "kafka-wire/dynamic-config";
-import { connectCluster } from "kafka-wire/node";
+import { connectCluster } from "kafka-wire";
 
 const [bootstrapServers, clientId] = process.argv.slice(2);
 if (!bootstrapServers || !clientId) {

@@ -3,10 +3,8 @@
 //   deno run --allow-net --allow-sys docs/examples/lag.ts localhost:9092 billing
 
 import process from "node:process";
-import { OffsetSpec } from "kafka-wire";
-import { callWithRetries } from "kafka-wire/client";
+import { callWithRetries, connectCluster, OffsetSpec } from "kafka-wire";
 import { OffsetFetch } from "kafka-wire/messages";
-import { connectCluster } from "kafka-wire/node";
 import { listOffset } from "./consuming.ts";
 
 const [bootstrapServers, groupId] = process.argv.slice(2);

@@ -4,7 +4,7 @@
 //   deno run --allow-net --allow-sys docs/examples/list_brokers.ts localhost:9092
 
 import process from "node:process";
-import { connectBroker } from "kafka-wire/node";
+import { connectBroker } from "kafka-wire";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 const [bootstrap] = process.argv.slice(2);

@@ -4,7 +4,7 @@
 //   deno run --allow-net --allow-sys docs/examples/list_cluster.ts localhost:9092,localhost:9093
 
 import process from "node:process";
-import { connectCluster } from "kafka-wire/node";
+import { connectCluster } from "kafka-wire";
 
 const [bootstrapServers] = process.argv.slice(2);
 if (bootstrapServers === undefined) throw new Error("Usage: list_cluster.ts HOST:PORT,…");

@@ -3,7 +3,7 @@
 //   deno run --allow-net --allow-sys docs/examples/port_forward.ts broker-1.internal:9092 '*.internal => 127.0.0.1:19092'
 
 import process from "node:process";
-import { ClientError, connectBroker, parseRedirector } from "kafka-wire/node";
+import { ClientError, connectBroker, parseRedirector } from "kafka-wire";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 const [advertised, rule = ""] = process.argv.slice(2);

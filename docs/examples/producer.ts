@@ -5,9 +5,9 @@
 
 import process from "node:process";
 import { createInterface } from "node:readline";
-import { callWithRetries, partitionForKey } from "kafka-wire/client";
+import { callWithRetries, connectCluster } from "kafka-wire";
+import { partitionForKey } from "kafka-wire/client";
 import { InitProducerId, Produce } from "kafka-wire/messages";
-import { connectCluster } from "kafka-wire/node";
 import { encodePlainBatch } from "kafka-wire/records";
 
 const [bootstrapServers, topic] = process.argv.slice(2);

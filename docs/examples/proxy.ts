@@ -9,12 +9,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import {
-  type Endpoint,
-  parseRedirector,
-  type RedirectRule,
-  type RedirectRules,
-} from "kafka-wire/client";
+import { type Endpoint, parseRedirector, type RedirectRule, type RedirectRules } from "kafka-wire";
 import { Conversation, type Counts, type PassedFrame } from "./proxy/conversation.ts";
 import { relay } from "./proxy/relay.ts";
 

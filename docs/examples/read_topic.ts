@@ -5,8 +5,7 @@
 //   deno run --allow-net --allow-sys docs/examples/read_topic.ts localhost:9092 orders "*.internal => localhost"
 
 import process from "node:process";
-import { OffsetSpec } from "kafka-wire";
-import { connectCluster } from "kafka-wire/node";
+import { connectCluster, OffsetSpec } from "kafka-wire";
 import { listOffset, poll, print } from "./consuming.ts";
 
 const [bootstrapServers, topic, redirector = null] = process.argv.slice(2);

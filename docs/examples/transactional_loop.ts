@@ -7,9 +7,8 @@
 // fences the old process. It needs transaction.version=2 (KIP-890), the default since Kafka 4.0.
 
 import process from "node:process";
-import { callWithRetries } from "kafka-wire/client";
+import { callWithRetries, connectCluster } from "kafka-wire";
 import { EndTxn, InitProducerId, Produce, TxnOffsetCommit } from "kafka-wire/messages";
-import { connectCluster } from "kafka-wire/node";
 import { encodePlainBatch, type LogRecord, type RecordInit } from "kafka-wire/records";
 import { fetchCommitted, poll } from "./consuming.ts";
 

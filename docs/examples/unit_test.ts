@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type BrokerClient, ClientError, connectBroker } from "kafka-wire/client";
+import { type BrokerClient, ClientError, connectBroker } from "kafka-wire";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { FakeBroker, memoryDial, VirtualClock } from "kafka-wire/testing";
 
@@ -20,7 +20,7 @@ async function countPartitions(client: BrokerClient, name: string): Promise<numb
 
 test("countPartitions returns the number of partitions", async () => {
   const broker = new FakeBroker({ topics: [{ name: "orders", partitions: 3 }] });
-  const client = await connectBroker(memoryDial(broker), { host: "localhost", port: 9092 });
+  const client = await connectBroker({ dialer: memoryDial(broker), host: "localhost", port: 9092 });
   assert.equal(await countPartitions(client, "orders"), 3);
   await client.close();
 });
@@ -29,7 +29,7 @@ test("countPartitions retries after a timeout of five seconds", async () => {
   const broker = new FakeBroker({ topics: [{ name: "orders", partitions: 3 }] });
   const clock = new VirtualClock();
   const dial = memoryDial(broker, { clock });
-  const client = await connectBroker(dial, { host: "localhost", port: 9092, clock });
+  const client = await connectBroker({ dialer: dial, host: "localhost", port: 9092, clock });
   broker.injectFault({ kind: "slow", api: "Metadata", delayMs: 6_000 });
   assert.equal(await clock.run(countPartitions(client, "orders")), 3);
   assert.ok(clock.nowMs() >= 5_000);

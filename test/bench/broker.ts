@@ -1,11 +1,10 @@
 // Produces, fetches and makes small calls on a real broker.
 
 import assert from "node:assert/strict";
-import { throwOnError } from "kafka-wire/client";
+import { connectBroker, throwOnError } from "kafka-wire";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
-import { connectBroker } from "kafka-wire/node";
 import { encodeBatch, readFetchedRecords } from "kafka-wire/records";
 import { assertSameRecords, type ReadRecord, toKafkaTsBatch } from "./batches.ts";
 import { BATCH_SHAPES, type BatchShape, createRecords, list, type SampleRecord } from "./data.ts";

@@ -14,7 +14,7 @@ import {
 } from "./measure.ts";
 import { APPLICATION } from "./suite.ts";
 
-const OWN = "kafka-wire/node";
+const OWN = "kafka-wire";
 const NAME = "import the client";
 
 /** A function that each library must export. */

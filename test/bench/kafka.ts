@@ -3,10 +3,15 @@
 import { readdirSync } from "node:fs";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
-import { OffsetSpec } from "kafka-wire";
-import { findErrors, throwOnError } from "kafka-wire/client";
+import {
+  type BrokerClient,
+  connectBroker,
+  connectCluster,
+  findErrors,
+  OffsetSpec,
+  throwOnError,
+} from "kafka-wire";
 import { CreateTopics, DeleteTopics, ListOffsets, Metadata } from "kafka-wire/messages";
-import { type BrokerClient, connectBroker, connectCluster } from "kafka-wire/node";
 import { Broker } from "../interop/broker.ts";
 import { broker, type Target } from "./broker.ts";
 import type { Row, Settings } from "./measure.ts";

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { parseClusterProperties } from "../../codec/client/mod.ts";
 import { parsePropertiesFile } from "../../codec/client/properties/file.ts";
 import { parseJaasConfig } from "../../codec/client/properties/jaas.ts";
-import { OptionsError, readClientProperties } from "../../codec/node.ts";
+import { OptionsError, readClientProperties } from "../../mod.ts";
 import { readPem } from "./dialers/loopback.ts";
 
 const directory = "build/properties";

@@ -14,7 +14,7 @@ import {
   connectBroker,
   connectCluster,
   parseRedirector,
-} from "../../codec/node.ts";
+} from "../../mod.ts";
 import { followConfig } from "../../codec/proposals/dynamic_config/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
@@ -556,7 +556,7 @@ describe("the CLI's network commands", () => {
 });
 
 it("BrokerClient with retry survives a broker crash and fails only the calls in flight", async () => {
-  const client = await connect({ retry: true });
+  const client = await connect({ retryConnect: true });
   let succeeded = 0;
   let failed = 0;
   let isRunning = true;

@@ -11,7 +11,7 @@ import {
   connectBroker,
   connectCluster,
   parseRedirector,
-} from "../../codec/node.ts";
+} from "../../mod.ts";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";

@@ -2,8 +2,8 @@
 
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { callWithRetries, decodeAssignment, type Route } from "../../codec/client/mod.ts";
-import { connectCluster } from "../../codec/node.ts";
+import { callWithRetries, connectCluster } from "../../mod.ts";
+import { decodeAssignment, type Route } from "../../codec/client/mod.ts";
 import {
   ConsumerGroupDescribe,
   ConsumerGroupHeartbeat,

@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../codec/node.ts";
+import { connectBroker } from "../../mod.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import {
   auditPlacement,

@@ -3,7 +3,7 @@
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../codec/node.ts";
+import { connectBroker } from "../../mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { identifyLogFile } from "../../codec/protocol/records/log_file.ts";
 import {

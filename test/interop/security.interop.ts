@@ -4,7 +4,7 @@ import { createPrivateKey } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import * as node from "../../codec/node.ts";
+import * as node from "../../mod.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { readPem } from "../client/dialers/loopback.ts";
 import { runDeno } from "../client/dialers/run.ts";

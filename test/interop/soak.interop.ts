@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
-import { type BrokerClient, connectBroker } from "../../codec/node.ts";
+import { type BrokerClient, connectBroker } from "../../mod.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";

@@ -6,9 +6,8 @@ import { Project } from "./project.ts";
 
 /** Calls the API through a dialer that copies both directions, and decodes the copies. */
 const CAPTURING_PROGRAM = `
-import { createRegistry } from "kafka-wire";
+import { connectBroker, createRegistry, type Dial } from "kafka-wire";
 import { decodeStreams } from "kafka-wire/capture";
-import { connectBroker, type Dial } from "kafka-wire/client";
 import { messages } from "kafka-wire/messages";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
 import { Lease, LeaseRequestCodec, LeaseResponseCodec, LeaseServer } from "./generated/lease.ts";
@@ -31,7 +30,7 @@ const dial: Dial = async (target, signal) => {
   readable.pipeTo(socket.writable).catch(() => {});
   return { readable: socket.readable.pipeThrough(copyTo(received)), writable };
 };
-const client = await connectBroker(dial, { host: "localhost", port: 9092 });
+const client = await connectBroker({ dialer: dial, host: "localhost", port: 9092 });
 await client.call(Lease, { resource: "printer" });
 await client.close();
 

@@ -13,8 +13,6 @@ const ALLOWED: Record<string, readonly string[]> = {
   analysis: ["platform", "protocol", "capture"],
   testing: ["platform", "protocol", "client", "proposals"],
   "mod.ts": ["platform", "protocol", "client"],
-  "node.ts": ["platform", "protocol", "client"],
-  "deno.ts": ["platform", "protocol", "client", "node.ts"],
 };
 
 const ownEntries: Record<string, string> = JSON.parse(readFileSync("deno.json", "utf8")).imports;

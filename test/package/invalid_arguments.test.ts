@@ -1,13 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { parseFilter } from "../../codec/analysis/mod.ts";
-import {
-  explainRedirect,
-  parseClusterProperties,
-  parseConnectionProperties,
-  parseRedirector,
-  webSocketDialer,
-  workersDialer,
-} from "../../codec/client/mod.ts";
+import { explainRedirect, parseRedirector, webSocketDialer, workersDialer } from "../../mod.ts";
+import { parseClusterProperties, parseConnectionProperties } from "../../codec/client/mod.ts";
 import { formatJson } from "../../codec/protocol/json/mod.ts";
 import { metadataRequestShape } from "../../codec/protocol/messages/metadata.ts";
 import { OptionsError } from "../../codec/protocol/options/options_error.ts";

@@ -160,13 +160,15 @@ describe("FakeCluster lifecycle", () => {
       const kafka = new FakeCluster({ brokers: 1 });
       const [clock, options] = createClientSetup(kafka);
       const dial = memoryDial(kafka.brokers, { clock });
-      const client = await clock.run(connectBroker(dial, options));
+      const client = await clock.run(connectBroker({ dialer: dial, ...options }));
       kafka.broker(1).injectFault({ kind: "slow", delayMs: 100 });
       const call = client.call(Metadata, { topics: [] }).catch((error) => error);
       await clock.advance(10);
       kafka.stop(1, how);
       expect((await clock.run(call)).reason).toBe(reason);
-      const refused = await clock.run(connectBroker(dial, options).catch((error) => error));
+      const refused = await clock.run(
+        connectBroker({ dialer: dial, ...options }).catch((error) => error),
+      );
       expect(refused.reason).toBe("CONNECT_REFUSED");
       kafka.start(1);
       expect((await clock.run(client.call(Metadata, { topics: [] }))).brokers.length).toBe(1);
@@ -181,13 +183,13 @@ describe("FakeCluster lifecycle", () => {
     });
     const [clock, options] = createClientSetup(kafka);
     const dial = memoryDial(kafka.brokers, { clock });
-    const client = await clock.run(connectBroker(dial, options));
+    const client = await clock.run(connectBroker({ dialer: dial, ...options }));
     const broker = kafka.broker(1);
     const { length } = broker.requests;
     kafka.freeze(1);
     const calls = [1, 2].map(() => client.call(Metadata, { topics: [] }).catch((error) => error));
     await clock.advance(1_000);
-    const dialing = connectBroker(dial, options).catch((error) => error);
+    const dialing = connectBroker({ dialer: dial, ...options }).catch((error) => error);
     await clock.advance(3_000);
     expect([broker.openConnections, broker.requests.length]).toEqual([1, length]);
     expect([leaders(kafka), getBrokers(kafka.broker(2)).length]).toEqual([[1], 2]);
@@ -207,7 +209,9 @@ describe("FakeCluster lifecycle", () => {
   it("freeze() drops responses that were still delayed", async () => {
     const kafka = new FakeCluster({ brokers: 1 });
     const [clock, options] = createClientSetup(kafka);
-    const client = await clock.run(connectBroker(memoryDial(kafka.brokers, { clock }), options));
+    const client = await clock.run(
+      connectBroker({ dialer: memoryDial(kafka.brokers, { clock }), ...options }),
+    );
     kafka.broker(1).injectFault({ kind: "slow", delayMs: 100 });
     const call = client.call(Metadata, { topics: [] }, { timeoutMs: 5_000 })
       .catch((error) => error);
@@ -222,7 +226,9 @@ describe("FakeCluster lifecycle", () => {
     const [clock, options] = createClientSetup(kafka);
     const dial = memoryDial(kafka.brokers, { clock });
     const reason = async () => {
-      const error = await clock.run(connectBroker(dial, options).catch((error) => error));
+      const error = await clock.run(
+        connectBroker({ dialer: dial, ...options }).catch((error) => error),
+      );
       return error.reason;
     };
     kafka.stop(1);
@@ -232,7 +238,7 @@ describe("FakeCluster lifecycle", () => {
     kafka.stop(1);
     expect(await reason()).toBe("CONNECT_REFUSED");
     kafka.start(1);
-    const client = await clock.run(connectBroker(dial, options));
+    const client = await clock.run(connectBroker({ dialer: dial, ...options }));
     await clock.run(client.close());
   });
   it("start() applies new versions, rack and pod", () => {
@@ -270,7 +276,7 @@ describe("FakeCluster.move()", () => {
     const kafka = new FakeCluster({ brokers: 2, topics: [ORDERS] });
     const [clock, options] = createClientSetup(kafka);
     const dial = memoryDial(kafka.brokers, { clock });
-    const client = await clock.run(connectBroker(dial, options));
+    const client = await clock.run(connectBroker({ dialer: dial, ...options }));
     const leadersBefore = leaders(kafka);
     kafka.move(1, { port: 9999 });
     await clock.advance(1); // Let the client notice the reset before it sends the call.
@@ -282,7 +288,7 @@ describe("FakeCluster.move()", () => {
       .toEqual(["1@broker-1:9999", "2@broker-2:9092"]);
     expect(leaders(kafka)).toEqual(leadersBefore);
     expect(kafka.bootstrapServers).toBe("broker-1:9999,broker-2:9092");
-    const there = await clock.run(connectBroker(dial, { ...options, port: 9999 }));
+    const there = await clock.run(connectBroker({ dialer: dial, ...options, port: 9999 }));
     await clock.run(there.close());
   });
   it("can advertise an address other than the listening address", () => {

@@ -23,7 +23,8 @@ function setUp(): Setup {
   const clock = new VirtualClock();
   const dial = memoryDial(broker, { clock });
   const connect = () =>
-    connectBroker(dial, {
+    connectBroker({
+      dialer: dial,
       host: "localhost",
       port: 9092,
       clock,

@@ -132,7 +132,7 @@ describe("FakeBrokerError", () => {
     const errors: unknown[] = [];
     const broker = new FakeBroker().on(MetadataServer, () => undefined as never);
     const dial = memoryDial(broker, { onError: (error) => errors.push(error) });
-    const client = await connectBroker(dial, { host: "localhost", port: 9092 });
+    const client = await connectBroker({ dialer: dial, host: "localhost", port: 9092 });
     const failed = await client.call(Metadata, { topics: [] }).catch((error) => error);
     expect([failed.reason, failed.code]).toEqual(["PEER_CLOSED", "FakeBrokerError"]);
     expect(errors.map(String)).toEqual([
@@ -178,7 +178,11 @@ describe("FakeBroker with the versions option", () => {
     ]);
   });
   it("makes a client fall back to an older ApiVersions version", async () => {
-    const client = await connectBroker(memoryDial(broker), { host: "localhost", port: 9092 });
+    const client = await connectBroker({
+      dialer: memoryDial(broker),
+      host: "localhost",
+      port: 9092,
+    });
     expect(client.versions[3]).toEqual({ min: 1, max: 8 });
     await client.call(Metadata, { topics: [] });
     await client.close();

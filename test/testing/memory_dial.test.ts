@@ -15,7 +15,7 @@ describe("memoryDial()", () => {
     );
     const dial = memoryDial(brokers);
     for (const broker of brokers) {
-      const client = await connectBroker(dial, { host: "localhost", port: broker.port });
+      const client = await connectBroker({ dialer: dial, host: "localhost", port: broker.port });
       await client.call(Metadata, { topics: [] });
       expect(broker.requests.map(({ apiName }) => apiName)).toEqual(["ApiVersions", "Metadata"]);
       expect(broker.openConnections).toBe(1);
@@ -52,14 +52,14 @@ describe("memoryDial()", () => {
   });
   it("accepts a client that is configured for TLS", async () => {
     const dial = memoryDial(new FakeBroker());
-    const client = await connectBroker(dial, { ...local, tls: true });
+    const client = await connectBroker({ dialer: dial, ...local, tls: true });
     expect((await client.call(Metadata, { topics: [] })).brokers.length).toBe(1);
     await client.close();
   });
   it("sends delayed responses in order, each after the previous one", async () => {
     const clock = new VirtualClock();
     const broker = new FakeBroker();
-    const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
+    const client = await connectBroker({ dialer: memoryDial(broker, { clock }), ...local, clock });
     broker.injectFault({ kind: "slow", delayMs: 100, times: 2 });
     const responseTimes: number[] = [];
     const calls = [1, 2, 3].map(() =>
@@ -72,7 +72,7 @@ describe("memoryDial()", () => {
   it("cancels delayed responses when the client disconnects", async () => {
     const clock = new VirtualClock();
     const broker = new FakeBroker();
-    const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
+    const client = await connectBroker({ dialer: memoryDial(broker, { clock }), ...local, clock });
     broker.injectFault({ kind: "slow", delayMs: 100 });
     const call = client.call(Metadata, { topics: [] }).catch((error) => error);
     await clock.advance(50);
@@ -87,7 +87,11 @@ describe("FakeBroker.disconnect()", () => {
     it(`with "${how}" fails an in-flight call with ${reason} and lets the client reconnect`, async () => {
       const clock = new VirtualClock();
       const broker = new FakeBroker();
-      const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
+      const client = await connectBroker({
+        dialer: memoryDial(broker, { clock }),
+        ...local,
+        clock,
+      });
       broker.injectFault({ kind: "slow", delayMs: 100 });
       const call = client.call(Metadata, { topics: [] }).catch((error) => error);
       await clock.advance(10);

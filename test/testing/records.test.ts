@@ -70,7 +70,11 @@ describe("A client of a FakeBroker", () => {
   for (const codec of ["none", "gzip", "snappy", "lz4"] as const) {
     it(`fetches the records that it produced with compression ${codec}`, async () => {
       const broker = newBroker();
-      const client = await connectBroker(memoryDial(broker), { host: "localhost", port: 9092 });
+      const client = await connectBroker({
+        dialer: memoryDial(broker),
+        host: "localhost",
+        port: 9092,
+      });
       const { topicId } = broker.cluster.topic("orders")!;
       const sent: RecordInit[] = [];
       for (let i = 0; i < 3; i++) {
@@ -104,7 +108,11 @@ describe("A client of a FakeBroker", () => {
   }
   it("can produce with acks=0", async () => {
     const broker = newBroker();
-    const client = await connectBroker(memoryDial(broker), { host: "localhost", port: 9092 });
+    const client = await connectBroker({
+      dialer: memoryDial(broker),
+      host: "localhost",
+      port: 9092,
+    });
     const { topicId } = broker.cluster.topic("orders")!;
     const topicData = [{ topicId, partitionData: [{ index: 0, records: createBatch(["a"]) }] }];
     await client.send(Produce, { acks: 0, timeoutMs: 1000, topicData });

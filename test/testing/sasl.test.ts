@@ -274,7 +274,8 @@ for (const mechanism of MECHANISMS) {
         const clock = new VirtualClock();
         const users = { "a=b,c": "secret" };
         const broker = new FakeBroker({ sasl: { users }, versions: { SaslHandshake: { max } } });
-        return clock.run(connectBroker(memoryDial(broker, { clock }), {
+        return clock.run(connectBroker({
+          dialer: memoryDial(broker, { clock }),
           host: "localhost",
           port: 9092,
           clock,

@@ -4,11 +4,11 @@ import { once } from "node:events";
 import * as net from "node:net";
 import { describe, expect, it } from "vitest";
 import { type BrokerClient, connectBroker } from "../../codec/client/promises/mod.ts";
-import { nodeDialer } from "../../codec/node.ts";
+import { socketDialer } from "../../codec/client/mod.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, type Fault, memoryDial, serve } from "../../codec/testing/mod.ts";
 
-const dialer = nodeDialer();
+const dialer = socketDialer();
 
 /** Runs a test against a listening broker and checks that no connection stays open. */
 async function withListeningBroker(
@@ -29,7 +29,7 @@ async function withListeningBroker(
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as net.AddressInfo;
-  await test(broker, () => connectBroker(dialer, { host: "127.0.0.1", port }));
+  await test(broker, () => connectBroker({ dialer, host: "127.0.0.1", port }));
   server.close();
   await Promise.all([once(server, "close"), ...ends]);
   expect(broker.openConnections).toBe(0);
@@ -87,7 +87,11 @@ describe("A handler error without an onError option", () => {
     process.removeAllListeners("unhandledRejection");
     const unhandled = once(process, "unhandledRejection");
     const broker = new FakeBroker().on(MetadataServer, () => undefined as never);
-    const client = await connectBroker(memoryDial(broker), { host: "localhost", port: 9092 });
+    const client = await connectBroker({
+      dialer: memoryDial(broker),
+      host: "localhost",
+      port: 9092,
+    });
     const call = client.call(Metadata, { topics: [] }).catch((error) => error);
     const [error] = await unhandled;
     for (const listener of others) process.on("unhandledRejection", listener);

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import * as net from "node:net";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectBroker, connectCluster } from "../../codec/node.ts";
+import { connectBroker, connectCluster } from "../../mod.ts";
 import { encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";

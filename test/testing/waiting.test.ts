@@ -21,7 +21,8 @@ async function startFetch(prepare?: (broker: FakeBroker) => void) {
   const broker = cluster.broker(1);
   prepare?.(broker);
   const clock = new VirtualClock();
-  const client = await connectBroker(memoryDial(broker, { clock }), {
+  const client = await connectBroker({
+    dialer: memoryDial(broker, { clock }),
     host: broker.host,
     port: broker.port,
     clock,

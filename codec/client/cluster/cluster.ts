@@ -4,6 +4,7 @@
 // its own state and uses only parts listed before it:
 //
 //   MetadataCache     the known nodes, partition leaders and coordinators
+//   NodeHealth        recent connection attempts and failures
 //   RefreshSchedule   when metadata is due, and for which topics
 //   ConnectionPool    one `Connection` machine per node, plus one per coordinator node
 //   NodeSelector      the least loaded of several nodes
@@ -41,8 +42,8 @@ import { collectErrorCodes, getThrottleMs, isStaleMetadataError } from "./error_
 import type { ClusterInput } from "./inputs.ts";
 import { MetadataCache } from "./metadata_cache.ts";
 import { MetadataUpdater } from "./metadata_updater.ts";
-import type { Node } from "./node.ts";
 import { isInternalEffect, type NodeConnection } from "./node_connection.ts";
+import { type NodeFailure, NodeHealth } from "./node_health.ts";
 import { NodeSelector } from "./node_selector.ts";
 import type { ClusterOptions } from "./options.ts";
 import { RedirectMonitor } from "./redirect_monitor.ts";
@@ -54,10 +55,8 @@ import type { ClusterView } from "./view.ts";
 
 type DisconnectedEvent = Extract<ConnectionEffect, { readonly type: "disconnected" }>;
 
-/**
- * The timers that get a grace period after the process was paused, in case responses have arrived.
- */
-const POSTPONED_AFTER_STALL: readonly Timer[] = ["callDeadline", "drainTimeout"];
+/** The timers that `postponeTimeouts` affects, besides those of the connections. */
+const TIMEOUTS: readonly Timer[] = ["callDeadline", "drainTimeout"];
 
 /** The reasons for a disconnect that do not indicate a problem with the node. */
 const ORDERLY_DISCONNECTS: readonly FailureReason[] = [
@@ -100,6 +99,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly #engine: ClusterEngine;
   readonly #effects = new EffectQueue();
   readonly #queue = new RequestQueue();
+  readonly #health = new NodeHealth();
   readonly #cache: MetadataCache;
   readonly #schedule: RefreshSchedule;
   readonly #pool: ConnectionPool;
@@ -109,8 +109,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #state: "open" | "draining" | "closed" = "open";
   /** Whether `allNodesDown` has been emitted since a connection last became ready. */
   #hasReportedOutage = false;
-  /** Whether a node may have `hasRejectedClient` set. It saves a loop for each call. */
-  #hasRejections = false;
 
   /**
    * Creates a cluster that knows only its bootstrap addresses. It starts with its first input.
@@ -120,14 +118,15 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   constructor(options: ClusterOptions) {
     const effects = this.#effects;
     const queue = this.#queue;
+    const health = this.#health;
     const settings = this.#settings = resolveClusterOptions(options);
     const engine = this.#engine = new ClusterEngine(settings.seed);
     const cache = this.#cache = new MetadataCache(settings, engine, effects);
     const schedule = this.#schedule = new RefreshSchedule(settings, engine);
-    const pool = this.#pool = new ConnectionPool(settings, engine, cache);
+    const pool = this.#pool = new ConnectionPool(settings, engine, cache, health);
     const redirects = this.#redirects = new RedirectMonitor(settings, effects, cache, pool);
-    const selector = new NodeSelector(settings, engine, pool);
-    const parts = { settings, engine, effects, queue, cache, schedule, pool, selector };
+    const selector = new NodeSelector(settings, engine, pool, health);
+    const parts = { settings, engine, effects, queue, cache, schedule, pool, health, selector };
     this.#dispatcher = new Dispatcher(parts);
     this.#updater = new MetadataUpdater(parts, redirects);
   }
@@ -152,7 +151,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (this.#state === "closed") {
       return "connection" in input || input.type === "tick" ? OK : { ok: false, reason: "CLOSED" };
     }
-    this.#engine.detectStall(this.#nextDeadlineMs, POSTPONED_AFTER_STALL, "graceEnd");
     const result = this.#apply(input);
     this.#run();
     return result;
@@ -177,9 +175,15 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   /** @internal If every node has rejected the credentials, the failure of one of them. */
-  get rejection(): Node["lastFailure"] {
+  get rejection(): NodeFailure | undefined {
     const nodes = this.#cache.knownNodes;
-    return nodes.every((node) => node.hasRejectedClient) ? nodes[0]!.lastFailure : null;
+    const haveAllRejected = nodes.every(({ id }) => this.#health.hasRejectedClient(id));
+    return haveAllRejected ? this.#health.findFailure(nodes[0]!.id) : undefined;
+  }
+
+  /** @internal The error code of the last metadata response as a whole, if it had one. */
+  get metadataErrorCode(): number | undefined {
+    return this.#updater.errorCode;
   }
 
   get #nextDeadlineMs(): number {
@@ -198,7 +202,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "call":
         if (this.#state === "draining") return { ok: false, reason: "DRAINING" };
         if (this.#queue.get(input.id)) return { ok: false, reason: "DUPLICATE_ID" };
-        this.#forgetRejections();
+        this.#health.forgetRejections();
         this.#dispatcher.start(input);
         break;
       case "abortCall": {
@@ -210,19 +214,20 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         this.#schedule.useTopics(input.topics);
         break;
       case "refreshMetadata":
-        this.#forgetRejections();
+        this.#health.forgetRejections();
         this.#schedule.forceRefresh(input.id);
         break;
       case "setRedirector":
         this.#applyRedirector(input.redirector);
         break;
-      case "refreshRedirects":
-        this.#applyRedirector(this.#pool.redirector);
+      case "postponeTimeouts":
+        this.#engine.timers.hold(TIMEOUTS, this.#engine.nowMs + input.delayMs);
+        for (const connection of this.#pool.all()) connection.handle(input);
         break;
       case "drain": {
         if (this.#state === "draining") break;
         this.#state = "draining";
-        const timeoutMs = input.timeoutMs ?? this.#settings.drainTimeoutMs;
+        const timeoutMs = input.timeoutMs ?? this.#settings.requestTimeoutMs;
         this.#engine.timers.set("drainTimeout", this.#engine.nowMs + timeoutMs);
         break;
       }
@@ -230,12 +235,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         this.#close();
     }
     return OK;
-  }
-
-  #forgetRejections(): void {
-    if (!this.#hasRejections) return;
-    this.#hasRejections = false;
-    for (const node of this.#cache.knownNodes) node.hasRejectedClient = false;
   }
 
   #applyRedirector(redirector: Redirector | null): void {
@@ -304,7 +303,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       const effects = connection.readNewEffects();
       // Requests fail before `disconnected` is emitted, and their errors need its details.
       const disconnect = effects.find((effect) => effect.type === "disconnected");
-      if (disconnect) this.#recordFailure(connection, disconnect);
+      if (disconnect && !connection.isRetired && !ORDERLY_DISCONNECTS.includes(disconnect.reason)) {
+        this.#health.recordFailure(connection.nodeId, disconnect);
+      }
       for (const effect of effects) {
         if (!isInternalEffect(effect)) this.#effects.forward(connection);
         this.#handleEffect(connection, effect);
@@ -359,6 +360,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (throttleMs > 0) connection.handle({ type: "throttle", throttleMs });
     const errorCodes = collectErrorCodes(response);
     if (errorCodes.some(isStaleMetadataError)) this.#schedule.requestRefresh();
+    if (errorCodes.includes(ErrorCode.NOT_COORDINATOR)) {
+      this.#cache.invalidateCoordinator(call.route);
+    }
     if (!this.#queue.isPending(call)) return;
     if (errorCodes.length > 0) {
       const isNotLeader = errorCodes.includes(ErrorCode.NOT_LEADER_OR_FOLLOWER);
@@ -374,58 +378,34 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #handleReady(connection: NodeConnection): void {
     this.#hasReportedOutage = false;
-    connection.isForAnyNode = false;
-    connection.invalidatedBy = null;
-    const node = this.#cache.findNode(connection.nodeId);
-    if (node && !connection.isRetired) {
-      node.lastFailure = null;
-      node.hasRejectedClient = false;
-    }
-    for (const other of this.#cache.knownNodes) {
-      // A bootstrap address of the wrong kind becomes ready before it fails. If that cleared the
-      // others, two such addresses would never be reported as down.
-      other.isDown &&= other.id < 0 && other.lastFailure?.reason === "CLUSTER_MISMATCH";
-    }
+    this.#pool.handleReady(connection);
+    if (!connection.isRetired) this.#health.recordReady(connection.nodeId);
     this.#updater.handleReady(connection);
   }
 
-  #handleDisconnect(connection: NodeConnection, event: DisconnectedEvent): void {
-    connection.isForAnyNode = false;
-    if (ORDERLY_DISCONNECTS.includes(event.reason)) return;
-    const node = this.#recordFailure(connection, event);
-    if (node) {
-      node.isDown = true;
-      node.hasRejectedClient = event.reason === "AUTH_FAILED" ||
-        event.reason === "SASL_UNSUPPORTED";
-      this.#hasRejections ||= node.hasRejectedClient;
+  #handleDisconnect(connection: NodeConnection, { reason, detail }: DisconnectedEvent): void {
+    if (reason === "PEER_IDLE_CLOSE" && detail.code === "NO_RESPONSE") {
+      // The other idle connections were probably dropped too. Find out now, not one after another.
+      for (const other of this.#pool.all()) other.prepareToSend();
     }
+    if (ORDERLY_DISCONNECTS.includes(reason)) return;
     this.#updater.handleDisconnect();
-    if (event.detail.code === `ERROR_${ErrorCode.REBOOTSTRAP_REQUIRED}`) {
+    if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap
       // would only lead there again.
       if (this.#redirects.isRedirected(connection)) this.#redirects.reportMisroute(connection);
       else this.#updater.rebootstrap("error-129");
-    } else if (isRetriable(event.reason)) this.#dispatcher.handleRetriableFailure(connection);
-    else this.#dispatcher.handleFatalFailure(connection);
+    } else if (isRetriable(reason)) this.#dispatcher.handleRetriableFailure(connection);
+    else this.#dispatcher.handleFatalFailure(connection, reason, detail);
     this.#checkForOutage();
-  }
-
-  /** Stores a failure on its node and returns the node, unless the failure is irrelevant to it. */
-  #recordFailure(
-    connection: NodeConnection,
-    { reason, detail }: DisconnectedEvent,
-  ): Node | undefined {
-    if (connection.isRetired || ORDERLY_DISCONNECTS.includes(reason)) return undefined;
-    const node = this.#cache.findNode(connection.nodeId);
-    if (node) node.lastFailure = { reason, detail };
-    return node;
   }
 
   #checkForOutage(): void {
     const isUp = (connection: NodeConnection | undefined) =>
       connection?.state === "ready" || connection?.isConnecting;
-    const isOutage = this.#cache.knownNodes.every(({ id, isDown }) =>
-      isDown && !isUp(this.#pool.find(id)) && !isUp(this.#pool.find(id, "coordinator"))
+    const isOutage = this.#cache.knownNodes.every(({ id }) =>
+      this.#health.isDown(id) && !isUp(this.#pool.find(id)) &&
+      !isUp(this.#pool.find(id, "coordinator"))
     );
     if (!isOutage || this.#hasReportedOutage) return;
     this.#hasReportedOutage = true;

@@ -1,12 +1,15 @@
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { createSendCommand } from "../connection/calls.ts";
 import { Connection } from "../connection/connection.ts";
 import type { SendCommand } from "../connection/inputs.ts";
+import { FIRST_VERSION_WITH_IDS } from "../connection/version_negotiator.ts";
 import type { RedirectInput, Redirector } from "../redirect/decision.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
 import { NodeConnection } from "./node_connection.ts";
+import type { NodeHealth } from "./node_health.ts";
 import type { ClusterSettings } from "./settings.ts";
 
 /**
@@ -23,19 +26,28 @@ export class ConnectionPool {
   readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
   readonly #cache: MetadataCache;
+  readonly #health: NodeHealth;
   /** All connections by ID, including retired ones whose `closed` event has not been polled. */
   readonly #connections = new Map<string, NodeConnection>();
   /** For each node and kind, its newest connection and how many it has had. */
   readonly #slots = new Map<string, { id: string; count: number }>();
   readonly #unread = new Set<NodeConnection>();
   #redirector: Redirector | null;
+  /** Whether any node so far can confirm its IDs (KIP-1242). */
+  #canVerifyIdentity = false;
   #createdCount = 0;
   #nextRequestId = 0;
 
-  constructor(settings: ClusterSettings, engine: ClusterEngine, cache: MetadataCache) {
+  constructor(
+    settings: ClusterSettings,
+    engine: ClusterEngine,
+    cache: MetadataCache,
+    health: NodeHealth,
+  ) {
     this.#settings = settings;
     this.#engine = engine;
     this.#cache = cache;
+    this.#health = health;
     this.#redirector = settings.redirector;
   }
 
@@ -116,7 +128,7 @@ export class ConnectionPool {
     // Brokers reject a wrong ID with REBOOTSTRAP_REQUIRED (KIP-1242), so only send the IDs if the
     // client can act on that. A cluster ID that is not short ASCII text is never sent back.
     const verifiesIdentity = !isBootstrap && settings.metadataClusterCheckEnable &&
-      settings.metadataRecoveryStrategy !== "none" && settings.clusterCheck !== "accept" &&
+      settings.metadataRecoveryStrategy !== "none" && this.#canVerifyIdentity &&
       /^[ -~]{1,255}$/.test(cache.clusterId ?? "");
     const getRedirector = () => this.#redirector;
     return new Connection({
@@ -125,7 +137,7 @@ export class ConnectionPool {
       nodeId: isBootstrap ? null : node.id,
       purpose,
       seed: settings.seed + Math.imul(++this.#createdCount, SEED_STEP) | 0,
-      expectClusterId: verifiesIdentity ? cache.clusterId : null,
+      clusterId: verifiesIdentity ? cache.clusterId : null,
     }, {
       get redirector() {
         return getRedirector();
@@ -140,11 +152,15 @@ export class ConnectionPool {
   }
 
   /** Starts an attempt on an idle connection. */
-  connect(connection: NodeConnection, isForAnyNode: boolean): void {
-    const node = this.#cache.findNode(connection.nodeId);
-    if (node) node.lastAttemptMs = this.#engine.nowMs;
-    connection.isForAnyNode = isForAnyNode;
+  connect(connection: NodeConnection): void {
+    this.#health.recordAttempt(connection.nodeId, this.#engine.nowMs);
     connection.handle({ type: "connect" });
+  }
+
+  handleReady(connection: NodeConnection): void {
+    connection.invalidatedBy = null;
+    const version = connection.versions[ApiKey.ApiVersions]?.max ?? 0;
+    this.#canVerifyIdentity ||= version >= FIRST_VERSION_WITH_IDS;
   }
 
   /**

@@ -6,18 +6,26 @@ import {
 } from "../../protocol/messages/find-coordinator.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import { describeVersionMismatch, findCommonVersion, hasResponse } from "../connection/calls.ts";
-import type { RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
+import type { FailureDetail, RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
 import { addTopicIds, listRequiredLookups } from "../connection/topic_ids.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
+import type { FatalReason } from "../machine/failure.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { CallFailedEvent } from "./effects.ts";
 import type { ClusterEngine } from "./engine.ts";
-import { isRetriableResponse, isTopicIdError } from "./error_codes.ts";
+import {
+  describeTopicError,
+  formatErrorCode,
+  isFatalLookupError,
+  isRetriableResponse,
+  isTopicIdError,
+} from "./error_codes.ts";
 import type { CallCommand } from "./inputs.ts";
 import type { CoordinatorRoute, MetadataCache } from "./metadata_cache.ts";
 import type { NodeConnection } from "./node_connection.ts";
+import type { NodeHealth } from "./node_health.ts";
 import type { NodeSelector } from "./node_selector.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
 import type { Backlog, Call, RequestQueue } from "./request_queue.ts";
@@ -33,6 +41,7 @@ export interface ClusterParts {
   readonly cache: MetadataCache;
   readonly schedule: RefreshSchedule;
   readonly pool: ConnectionPool;
+  readonly health: NodeHealth;
   readonly selector: NodeSelector;
   readonly queue: RequestQueue;
 }
@@ -51,6 +60,7 @@ export class Dispatcher {
   readonly #cache: MetadataCache;
   readonly #schedule: RefreshSchedule;
   readonly #pool: ConnectionPool;
+  readonly #health: NodeHealth;
   readonly #selector: NodeSelector;
   readonly #queue: RequestQueue;
   #nextLookupId = -1;
@@ -62,6 +72,7 @@ export class Dispatcher {
     this.#cache = parts.cache;
     this.#schedule = parts.schedule;
     this.#pool = parts.pool;
+    this.#health = parts.health;
     this.#selector = parts.selector;
     this.#queue = parts.queue;
   }
@@ -92,7 +103,7 @@ export class Dispatcher {
       topicLookupGeneration: undefined,
       sent: "no",
       nodeId: typeof route === "object" && "node" in route ? route.node : undefined,
-      cause: undefined,
+      lastFailure: undefined,
       errorCode: undefined,
       location: undefined,
     };
@@ -128,6 +139,7 @@ export class Dispatcher {
         return this.#awaitCoordinator(call, destination.route);
       case "unknown":
         if (topic === undefined || this.#cache.hasTopic(topic)) return this.#awaitRefresh(call);
+        if (this.#failIfUnavailable(call, topic)) return;
         this.#queue.awaitMetadata(call);
         return this.#schedule.requestTopic(topic);
       case "unlisted": {
@@ -139,6 +151,15 @@ export class Dispatcher {
       case "unsupported":
         return this.fail(call, "NODE_GONE");
     }
+  }
+
+  /** Fails a call if metadata that is newer than it has a permanent error for its topic. */
+  #failIfUnavailable(call: Call, topic: string): boolean {
+    const errorCode = this.#cache.findTopicError(topic, call.startGeneration);
+    if (errorCode === undefined || !isFatalLookupError(errorCode)) return false;
+    call.errorCode = errorCode;
+    this.fail(call, "ERROR_RESPONSE", describeTopicError(topic, errorCode));
+    return true;
   }
 
   #awaitRefresh(call: Call): void {
@@ -186,7 +207,7 @@ export class Dispatcher {
 
   #sendBacklog(connection: NodeConnection, backlog: Backlog): void {
     for (const call of backlog.calls) {
-      if (!connection.load.isOpen) break;
+      if (!connection.prepareToSend()) break;
       this.#send(call, connection);
     }
     if (connection.state === "ready" || backlog.calls.size === 0) {
@@ -194,9 +215,9 @@ export class Dispatcher {
       return;
     }
     if (connection.state === "idle") {
-      const nextAttemptMs = this.#cache.findNode(connection.nodeId)?.nextAttemptMs ?? -Infinity;
+      const nextAttemptMs = this.#health.getNextAttemptMs(connection.nodeId);
       if (nextAttemptMs > this.#engine.nowMs) this.#engine.wakeBy("retry", nextAttemptMs);
-      else this.#pool.connect(connection, false);
+      else this.#pool.connect(connection);
     }
     this.#startWait(connection, backlog);
   }
@@ -204,6 +225,8 @@ export class Dispatcher {
   #send(call: Call, connection: NodeConnection): void {
     const { api, lookup } = call;
     call.nodeId = connection.nodeId;
+    // Its timeout was postponed after a pause. Sending it now would only make the outcome unknown.
+    if (call.deadlineMs < this.#engine.nowMs) return this.fail(call, "CALL_TIMEOUT");
     const version = findCommonVersion(api, connection.versions);
     if (version === undefined) {
       const node = this.#cache.describeNode(connection.nodeId);
@@ -234,7 +257,7 @@ export class Dispatcher {
     this.#queue.markInFlight(call, command.id);
   }
 
-  /** Sets `sentMessage`. Returns `false` if the call must first wait for the IDs of its topics. */
+  /** Sets `sentMessage`. Returns `false` if the call has failed, or must wait for its topic IDs. */
   #addTopicIds(call: Call, { versions }: NodeConnection): boolean {
     const { api, message } = call;
     // Without a response, a stale ID would go unnoticed, so such a request prefers names.
@@ -245,6 +268,7 @@ export class Dispatcher {
       : message;
     const missing = listRequiredLookups(api, call.sentMessage, versions).filter(aTopicName.test);
     if (missing.length === 0 || this.#settings.usesControllers) return true;
+    if (missing.some((topic) => this.#failIfUnavailable(call, topic))) return false;
     // If newer metadata still lacks a topic, encoding fails and names it.
     call.topicLookupGeneration ??= this.#cache.generation;
     if (this.#cache.generation > call.topicLookupGeneration) return true;
@@ -317,16 +341,18 @@ export class Dispatcher {
    * After a failure such as a wrong password, fails the calls that wait for the connection. If
    * every node has failed in such a way, it fails all calls that are not in flight.
    */
-  handleFatalFailure(connection: NodeConnection): void {
-    const failure = this.#cache.findNode(connection.nodeId)?.lastFailure;
+  handleFatalFailure(connection: NodeConnection, reason: FatalReason, detail: FailureDetail): void {
     const backlog = this.#queue.findBacklog(connection);
-    const haveAllFailed = this.#cache.knownNodes
-      .every(({ lastFailure }) => lastFailure && !isRetriable(lastFailure.reason));
+    const haveAllFailed = this.#cache.knownNodes.every(({ id }) => {
+      const failure = this.#health.findFailure(id);
+      return failure && !isRetriable(failure.reason);
+    });
     for (const call of this.#queue.all()) {
       if (haveAllFailed ? this.#queue.isInFlight(call) : !backlog?.calls.has(call)) continue;
-      call.cause = failure?.reason ?? call.cause;
+      call.lastFailure = undefined;
+      call.errorCode = detail.errorCode;
       call.nodeId ??= connection.nodeId;
-      this.fail(call, "RETRIES_EXHAUSTED", failure?.detail.message);
+      this.fail(call, reason, detail.message);
     }
   }
 
@@ -384,23 +410,22 @@ export class Dispatcher {
       nodeId: -1,
     },
   ): void {
-    if (
-      errorCode === ErrorCode.UNKNOWN_SERVER_ERROR ||
-      errorCode === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||
-      errorCode === ErrorCode.COORDINATOR_NOT_AVAILABLE
-    ) return this.#retryAfterError(call, errorCode);
-    if (errorCode !== ErrorCode.NONE) {
+    if (isFatalLookupError(errorCode)) {
       call.errorCode = errorCode;
-      const node = this.#cache.describeNode(call.nodeId!);
-      return this.fail(call, "RETRIES_EXHAUSTED", `${node} returned error code ${errorCode}`);
+      const subject = `${lookup.coordinator} ${JSON.stringify(lookup.key)}`;
+      return this.fail(call, "ERROR_RESPONSE", `${formatErrorCode(errorCode)} for ${subject}`);
     }
+    if (errorCode !== ErrorCode.NONE) return this.#retryAfterError(call, errorCode);
     if (nodeId < 0 || !this.#cache.findNode(nodeId)) {
       this.#schedule.requestRefresh();
       return this.#retryAfterError(call, ErrorCode.COORDINATOR_NOT_AVAILABLE);
     }
     this.#queue.remove(call);
     this.#cache.setCoordinator(lookup, nodeId);
-    for (const waiting of this.#queue.endCoordinatorLookup(lookup)) this.#queue.reroute(waiting);
+    for (const waiting of this.#queue.endCoordinatorLookup(lookup)) {
+      if (waiting.errorCode === call.errorCode) waiting.errorCode = undefined;
+      this.#queue.reroute(waiting);
+    }
   }
 
   /** Handles a request that has ended without a response. */
@@ -412,7 +437,7 @@ export class Dispatcher {
     if (!this.#queue.isPending(call)) return;
     this.#queue.reroute(call);
     this.#cache.invalidateCoordinator(call.route);
-    call.cause = reason;
+    call.lastFailure = reason;
     call.errorCode = undefined;
     if (sent === "maybe") call.sent = sent;
     if (isClosed) this.failAsClosed(call);
@@ -424,8 +449,11 @@ export class Dispatcher {
   #retryAfterError(call: Call, errorCode: number): void {
     this.#queue.reroute(call);
     call.sent = "maybe";
-    call.cause = undefined;
+    call.lastFailure = undefined;
     call.errorCode = errorCode;
+    for (const waiting of call.lookup ? this.#queue.listAwaitingCoordinator(call.lookup) : []) {
+      waiting.errorCode = errorCode;
+    }
     if (errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
       this.#cache.invalidateCoordinator(call.route);
     }
@@ -477,7 +505,8 @@ export class Dispatcher {
     detail: string = this.#describeFailure(call),
     thrown?: { readonly error: unknown },
   ): void {
-    const { id, lookup, cause, errorCode, nodeId } = call;
+    const { id, lookup, lastFailure, nodeId } = call;
+    const errorCode = reason === "CALL_TIMEOUT" ? this.#findErrorCode(call) : call.errorCode;
     const sent = this.#queue.isInFlight(call) ? "maybe" : call.sent;
     this.#queue.remove(call);
     if (lookup) {
@@ -486,20 +515,20 @@ export class Dispatcher {
         if (reason === "CALL_TIMEOUT") this.#queue.reroute(waiting);
         else {
           waiting.errorCode = errorCode;
-          waiting.cause = cause ?? waiting.cause;
+          waiting.lastFailure = lastFailure ?? waiting.lastFailure;
           waiting.nodeId ??= nodeId;
           this.fail(waiting, reason, `FindCoordinator failed: ${detail}`);
         }
       }
       return;
     }
-    const failure = nodeId === undefined ? null : this.#cache.findNode(nodeId)?.lastFailure;
+    const failure = nodeId === undefined ? undefined : this.#health.findFailure(nodeId);
     this.#effects.emit({
       type: "callFailed",
       id,
       reason,
       sent,
-      ...(cause !== undefined && { cause }),
+      ...(lastFailure !== undefined && { lastFailure }),
       ...(errorCode !== undefined && { errorCode }),
       ...(nodeId !== undefined && nodeId >= 0 && { nodeId }),
       detail: escapeControls(detail),
@@ -508,16 +537,28 @@ export class Dispatcher {
     });
   }
 
+  /** Returns the error code that explains why a call has not completed, if there is one. */
+  #findErrorCode(call: Call): number | undefined {
+    const { route, errorCode } = call;
+    if (typeof route !== "object" || !("leader" in route) || this.#queue.isInFlight(call)) {
+      return errorCode;
+    }
+    return this.#cache.findLeaderError(route.leader, route.partition) ?? errorCode;
+  }
+
   #describeFailure(call: Call): string {
-    const { route, nodeId, cause, errorCode } = call;
-    const status = describeRoute(route, this.#cache, this.#pool, this.#settings.usesControllers);
-    if (nodeId === undefined) return status;
-    const node = this.#cache.describeNode(nodeId);
+    const { route, nodeId, lastFailure } = call;
+    const { usesControllers } = this.#settings;
+    const status = describeRoute(route, this.#cache, this.#pool, this.#health, usesControllers);
+    const node = nodeId === undefined ? "a broker" : this.#cache.describeNode(nodeId);
     if (this.#queue.isInFlight(call)) return `${node} has not responded`;
-    if (errorCode !== undefined) return `${node} returned error code ${errorCode}; ${status}`;
-    if (cause === undefined) return status;
-    return this.#cache.findNode(nodeId)?.lastFailure?.detail.message ??
-      `the request to ${node} failed with ${cause}; ${status}`;
+    const errorCode = this.#findErrorCode(call);
+    if (errorCode !== undefined) {
+      return `the last error was ${formatErrorCode(errorCode)}; ${status}`;
+    }
+    if (nodeId === undefined || lastFailure === undefined) return status;
+    return this.#health.findFailure(nodeId)?.detail.message ??
+      `the request to ${node} failed with ${lastFailure}; ${status}`;
   }
 }
 

@@ -4,6 +4,7 @@ import type {
   FailureDetail,
   RequestFailureReason,
 } from "../connection/mod.ts";
+import type { FatalReason } from "../machine/failure.ts";
 import type { Endpoint } from "../redirect/mod.ts";
 
 /**
@@ -61,8 +62,12 @@ export interface CallFailedEvent {
     | "NODE_GONE"
     /** The timeout of the call expired. */
     | "CALL_TIMEOUT"
-    /** No retries are left, or the failure is not retriable. See `cause` and `errorCode`. */
+    /** No retries are left. See `lastFailure` and `errorCode`. */
     | "RETRIES_EXHAUSTED"
+    /** Looking up the call's topic or coordinator returned an `errorCode` that is not retriable. */
+    | "ERROR_RESPONSE"
+    /** The connection failed in a way that is not retriable, such as `AUTH_FAILED`. */
+    | FatalReason
     /** The node supports none of the API's versions. */
     | "UNSUPPORTED_VERSION"
     /** The request cannot be encoded. See `error`. */
@@ -78,8 +83,8 @@ export interface CallFailedEvent {
   /** Whether a broker may have received the request. `"no"` guarantees that none has. */
   readonly sent: "no" | "maybe";
   /** Why the last attempt failed, if it received no response. */
-  readonly cause?: RequestFailureReason;
-  /** The Kafka error code of the last attempt, if it received a response. */
+  readonly lastFailure?: RequestFailureReason;
+  /** The Kafka error code of the last attempt, or of the lookup that the call waited for. */
   readonly errorCode?: number;
   /** The node that the call was last sent to or queued for. */
   readonly nodeId?: number;

@@ -10,7 +10,6 @@ export const TIMERS = [
   "metadata",
   "slowConnect",
   "podExpiry",
-  "graceEnd",
 ] as const;
 
 export type Timer = typeof TIMERS[number];

@@ -1,6 +1,7 @@
 // Reads the error codes of any response, and decides which of them lead to a retry.
 
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import type { CallCommand, Route } from "./inputs.ts";
 
@@ -27,6 +28,21 @@ const MAX_TOPIC_ID_RETRIES = 5;
 /** Returns whether an error means that the client's metadata is out of date. */
 export function isStaleMetadataError(code: number): boolean {
   return INVALID_METADATA.includes(code) || code === ErrorCode.NOT_CONTROLLER;
+}
+
+/** Returns whether looking up a topic or a coordinator again cannot change this error. */
+export function isFatalLookupError(code: number): boolean {
+  // A broker returns the last two while it starts, or when it fails to create an internal topic.
+  return findErrorCode(code)?.retriable === false && code !== ErrorCode.NONE &&
+    code !== ErrorCode.UNKNOWN_SERVER_ERROR && code !== ErrorCode.BROKER_NOT_AVAILABLE;
+}
+
+export function formatErrorCode(code: number): string {
+  return findErrorCode(code)?.name ?? `error code ${code}`;
+}
+
+export function describeTopicError(topic: string, code: number): string {
+  return `Metadata returned ${formatErrorCode(code)} for topic ${JSON.stringify(topic)}`;
 }
 
 export function isTopicIdError(code: number | undefined): boolean {

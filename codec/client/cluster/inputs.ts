@@ -18,8 +18,8 @@ export type Route =
   | { readonly leader: string; readonly partition: number }
   /** The coordinator of a group, transactional ID or share partition, found with FindCoordinator. */
   | { readonly coordinator: "group" | "transaction" | "share"; readonly key: string }
-  /** The least loaded broker of a pod (KIP-1095). `podless: "include"` adds brokers without a pod. */
-  | { readonly pod: string; readonly podless?: "exclude" | "include" };
+  /** The least loaded broker of a pod (KIP-1095). */
+  | { readonly pod: string };
 
 /** Starts a call, which ends with exactly one `callCompleted` or `callFailed` event. */
 export interface CallCommand {
@@ -63,9 +63,9 @@ export type ClusterInput =
   | { readonly type: "refreshMetadata"; readonly id?: number }
   /** Changes the redirector, and replaces the connections that it would send elsewhere. */
   | { readonly type: "setRedirector"; readonly redirector: Redirector | null }
-  /** Evaluates the current redirector again, and replaces connections whose target has changed. */
-  | { readonly type: "refreshRedirects" }
-  /** Rejects new calls, waits up to `timeoutMs` for the pending ones, and then closes. */
+  /** Keeps timeouts from firing for `delayMs`, so that I/O can catch up after the process was paused. */
+  | { readonly type: "postponeTimeouts"; readonly delayMs: number }
+  /** Rejects new calls, waits up to `timeoutMs` or `requestTimeoutMs` for the others, and closes. */
   | { readonly type: "drain"; readonly timeoutMs?: number }
   /** Closes all connections immediately and fails the pending calls. */
   | { readonly type: "close" }

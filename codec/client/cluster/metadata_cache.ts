@@ -1,3 +1,4 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { parseHost } from "../redirect/host.ts";
 import type { EffectQueue } from "./effect_queue.ts";
@@ -17,6 +18,12 @@ export interface NodeChanges {
 }
 
 const MAX_COORDINATORS = 10_000;
+/**
+ * How many responses in a row must have lower leader epochs than the cache before they are believed.
+ * Without a topic ID, that is the only sign of a recreated topic. With one, it takes a disaster such
+ * as a restored controller, and a broker that lags behind is far more likely.
+ */
+const RESPONSES_TO_LOWER_EPOCH = { withoutTopicId: 4, withTopicId: 30 };
 
 /** What the client knows about the cluster: its nodes, topics and coordinators. */
 export class MetadataCache {
@@ -32,6 +39,10 @@ export class MetadataCache {
   readonly #topics = new Map<string, TopicMetadata>();
   /** Topics that now return an error, kept so that their leader epochs cannot go back. */
   readonly #failedTopics = new Map<string, TopicMetadata>();
+  /** The error codes of topics, and the generation that reported each. */
+  readonly #topicErrors = new Map<string, { errorCode: number; generation: number }>();
+  /** How many responses in a row have had lower leader epochs for a cached topic. */
+  readonly #staleCounts = new WeakMap<TopicMetadata, number>();
   /** The names in `#topics` by topic ID, computed on first use. */
   #topicNames: ReadonlyMap<string, string> | undefined;
   /** Node IDs by coordinator key, oldest first. */
@@ -55,6 +66,7 @@ export class MetadataCache {
     this.#topics.clear();
     this.#topicNames = undefined;
     this.#failedTopics.clear();
+    this.#topicErrors.clear();
     this.#coordinators.clear();
   }
 
@@ -116,6 +128,20 @@ export class MetadataCache {
     return findPartition(this.#topics.get(topic), partition);
   }
 
+  /** Returns the error code of a topic, if an update after `afterGeneration` has reported one. */
+  findTopicError(name: string, afterGeneration: number = -1): number | undefined {
+    const error = this.#topicErrors.get(name);
+    return error && error.generation > afterGeneration ? error.errorCode : undefined;
+  }
+
+  /** Returns the error code that explains why a partition has no usable leader, if there is one. */
+  findLeaderError(topic: string, partition: number): number | undefined {
+    const known = this.#topics.get(topic);
+    if (!known) return this.findTopicError(topic);
+    if (!findPartition(known, partition)) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    return known.errorCodes.get(partition);
+  }
+
   /** Replaces the nodes, and emits `nodesChanged` and `podChanged`. `nodes` must not be empty. */
   updateNodes({ clusterId, controllerId, nodes }: MetadataUpdate): NodeChanges {
     this.#clusterId = clusterId ?? this.#clusterId;
@@ -172,41 +198,57 @@ export class MetadataCache {
   }
 
   /**
-   * Merges the topics of a response. Returns whether a topic appeared, disappeared or was
-   * recreated, or a leader epoch increased.
+   * Merges the topics of a response. `hasChanged` is whether a topic appeared, disappeared or was
+   * recreated, or a leader epoch increased. `isStale` is whether an older leader was ignored.
    *
    * @param isFull Whether the request listed every topic in use, so that others can be dropped.
    */
-  updateTopics({ topics, failedTopics }: MetadataUpdate, isFull: boolean): boolean {
+  updateTopics(
+    { topics, failedTopics }: MetadataUpdate,
+    isFull: boolean,
+  ): { hasChanged: boolean; isStale: boolean } {
     let hasChanged = false;
+    let isStale = false;
     this.#topicNames = undefined;
+    if (isFull) this.#topicErrors.clear();
     for (const topic of topics) {
       const known = this.#topics.get(topic.name) ?? this.#failedTopics.get(topic.name);
       this.#failedTopics.delete(topic.name);
+      this.#topicErrors.delete(topic.name);
       if (known?.topicId !== topic.topicId) {
         this.#topics.set(topic.name, topic);
         hasChanged = true;
         continue;
       }
-      const partitions = topic.partitions.map((partition) => {
+      const staleCount = (this.#staleCounts.get(known) ?? 0) + 1;
+      const { withTopicId, withoutTopicId } = RESPONSES_TO_LOWER_EPOCH;
+      const isBelieved = staleCount >= (topic.topicId === ZERO_UUID ? withoutTopicId : withTopicId);
+      const merged = { ...topic };
+      merged.partitions = topic.partitions.map((partition) => {
         const old = findPartition(known, partition.partition);
         const oldEpoch = old?.leaderEpoch ?? -1;
         hasChanged ||= partition.leaderEpoch > oldEpoch;
+        if (partition.leaderEpoch < 0 || partition.leaderEpoch >= oldEpoch || isBelieved) {
+          return partition;
+        }
         // A broker that lags behind must not take the client back to an earlier leader (KIP-320).
-        return partition.leaderEpoch >= 0 && partition.leaderEpoch < oldEpoch ? old! : partition;
+        this.#staleCounts.set(merged, staleCount);
+        isStale = true;
+        return old!;
       });
-      this.#topics.set(topic.name, { ...topic, partitions });
+      this.#topics.set(topic.name, merged);
     }
-    for (const name of failedTopics) {
+    for (const [name, errorCode] of failedTopics) {
+      this.#topicErrors.set(name, { errorCode, generation: this.#generation });
       const known = this.#topics.get(name);
       // Without a topic ID, a recreated topic could not be distinguished from the old one.
       if (known && known.topicId !== ZERO_UUID) this.#failedTopics.set(name, known);
     }
     const listed = new Set(topics.map(({ name }) => name));
-    for (const name of isFull ? this.#topics.keys() : failedTopics) {
+    for (const name of (isFull ? this.#topics : failedTopics).keys()) {
       if (!listed.has(name) && this.#topics.delete(name)) hasChanged = true;
     }
-    return hasChanged;
+    return { hasChanged, isStale };
   }
 
   /** Drops the leader epochs kept for failed topics that are no longer in use. */
@@ -253,6 +295,7 @@ export class MetadataCache {
       this.#nodes.map(({ id, pod, podConfidence }) => [id, { pod, confidence: podConfidence }]),
     );
     const topics = new Map(this.#topics);
+    const errors = new Map(this.#topicErrors);
     let names: ReadonlyMap<string, string> | undefined;
     const partitionsOf = (topic: string) => topics.get(topic)?.partitions ?? [];
     return {
@@ -263,6 +306,7 @@ export class MetadataCache {
       topics: [...topics.keys()].sort(),
       topicIdOf: (topic) => topics.get(topic)?.topicId,
       topicNameOf: (topicId) => (names ??= indexTopicNames(topics)).get(topicId),
+      errorCodeOf: (topic) => errors.get(topic)?.errorCode,
       partitionsOf,
       nodesByPod: () => groupByPod(nodes.map(({ pod, nodeId }) => [pod, nodeId])),
       podOf: (nodeId) => pods.get(nodeId) ?? { pod: null, confidence: "none" },

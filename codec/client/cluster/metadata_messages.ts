@@ -10,11 +10,16 @@ import { LENIENT_DECODING } from "../connection/calls.ts";
 import { isStaleMetadataError } from "./error_codes.ts";
 import type { ClusterNode, ClusterPartition } from "./view.ts";
 
+/** Earlier brokers can report a stale leader epoch during a reassignment (KAFKA-9212). */
+const FIRST_VERSION_WITH_RELIABLE_EPOCHS = 9;
+
 export interface TopicMetadata {
   readonly name: string;
   readonly topicId: string;
   /** Sorted by partition index. */
   readonly partitions: readonly ClusterPartition[];
+  /** The error codes of the partitions that have one. */
+  readonly errorCodes: ReadonlyMap<number, number>;
 }
 
 /** The contents of a Metadata or DescribeCluster response. */
@@ -25,8 +30,8 @@ export interface MetadataUpdate {
   readonly controllerId: number;
   readonly nodes: readonly ClusterNode[];
   readonly topics: readonly TopicMetadata[];
-  /** The names of the topics that were returned with an error. */
-  readonly failedTopics: readonly string[];
+  /** The error codes of the topics that were returned with one. */
+  readonly failedTopics: ReadonlyMap<string, number>;
   /** Whether a topic or partition has an error that a later refresh may resolve. */
   readonly isIncomplete: boolean;
 }
@@ -45,11 +50,15 @@ export const BROKER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
   decodeResponse(body: Uint8Array, version: number) {
     const response = Metadata.decodeResponse(body, version, LENIENT_DECODING);
     const topics: TopicMetadata[] = [];
-    const failedTopics: string[] = [];
+    const failedTopics = new Map<string, number>();
     for (const { errorCode, name, topicId, partitions } of response.topics) {
       if (name === null) continue;
-      if (errorCode !== ErrorCode.NONE) failedTopics.push(name);
-      else topics.push({ name, topicId, partitions: toPartitions(partitions) });
+      if (errorCode !== ErrorCode.NONE) failedTopics.set(name, errorCode);
+      else {
+        const failed = partitions.filter(({ errorCode }) => errorCode !== ErrorCode.NONE);
+        const errorCodes = new Map(failed.map((it) => [it.partitionIndex, it.errorCode]));
+        topics.push({ name, topicId, partitions: toPartitions(partitions, version), errorCodes });
+      }
     }
     const isIncomplete = response.topics.some(({ errorCode, partitions }) =>
       isStaleMetadataError(errorCode) ||
@@ -82,7 +91,7 @@ export const CONTROLLER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
       clusterId: response.clusterId || null,
       nodes: filterUsable(nodes),
       topics: [],
-      failedTopics: [],
+      failedTopics: new Map(),
       isIncomplete: false,
     };
   },
@@ -90,12 +99,13 @@ export const CONTROLLER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
 
 function toPartitions(
   partitions: MetadataResponse["topics"][number]["partitions"],
+  version: number,
 ): ClusterPartition[] {
   return partitions
     .map(({ partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes }) => ({
       partition: partitionIndex,
       leaderId,
-      leaderEpoch,
+      leaderEpoch: version >= FIRST_VERSION_WITH_RELIABLE_EPOCHS ? leaderEpoch : -1,
       replicas: replicaNodes,
       isr: isrNodes,
     }))

@@ -15,6 +15,7 @@ import {
   type MetadataUpdate,
 } from "./metadata_messages.ts";
 import type { NodeConnection } from "./node_connection.ts";
+import type { NodeHealth } from "./node_health.ts";
 import type { NodeSelector, Selection } from "./node_selector.ts";
 import type { RedirectMonitor } from "./redirect_monitor.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
@@ -33,12 +34,14 @@ export class MetadataUpdater {
   readonly #cache: MetadataCache;
   readonly #schedule: RefreshSchedule;
   readonly #pool: ConnectionPool;
+  readonly #health: NodeHealth;
   readonly #selector: NodeSelector;
   readonly #queue: RequestQueue;
   readonly #redirects: RedirectMonitor;
   readonly #api: MetadataApi;
   #rebootstrapCount = 0;
   #nextRebootstrapMs = -Infinity;
+  #errorCode: number | undefined;
 
   constructor(parts: ClusterParts, redirects: RedirectMonitor) {
     this.#settings = parts.settings;
@@ -47,10 +50,16 @@ export class MetadataUpdater {
     this.#cache = parts.cache;
     this.#schedule = parts.schedule;
     this.#pool = parts.pool;
+    this.#health = parts.health;
     this.#selector = parts.selector;
     this.#queue = parts.queue;
     this.#redirects = redirects;
     this.#api = parts.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
+  }
+
+  /** The error code of the last response as a whole, if it had one. */
+  get errorCode(): number | undefined {
+    return this.#errorCode;
   }
 
   /** Sends a refresh if one is due, or starts the connection that it needs. */
@@ -90,7 +99,7 @@ export class MetadataUpdater {
       return connection?.state !== "ready" || this.#supportsApi(connection);
     });
     // An idle broker without metadata would otherwise be the least loaded node every time.
-    const preferred = nodes.filter((node) => !node.sentUnusableMetadata);
+    const preferred = nodes.filter(({ id }) => !this.#health.hasBadMetadata(id));
     const selected = this.#selector.select(preferred);
     const hasOthers = preferred.length < nodes.length;
     return selected === "none" && hasOthers ? this.#selector.select(nodes) : selected;
@@ -153,16 +162,20 @@ export class MetadataUpdater {
     if (errorCode === ErrorCode.MISMATCHED_ENDPOINT_TYPE && connection.nodeId < 0) {
       this.#rejectBootstrap(connection);
     }
+    if (errorCode === ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
+      const detail = `${this.#api.name} failed with CLUSTER_AUTHORIZATION_FAILED`;
+      connection.handle({ type: "fail", id, detail, errorCode });
+    }
+    this.#errorCode = errorCode === ErrorCode.NONE ? undefined : errorCode;
     if (errorCode !== ErrorCode.NONE || nodes.length === 0) {
       this.#handleUnusableResponse(connection);
     } else if (this.#isOtherCluster(clusterId)) {
       this.#rejectOtherCluster(connection, id, clusterId!);
-    } else this.#apply(update);
+    } else this.#apply(update, connection.nodeId);
   }
 
   #handleUnusableResponse(connection: NodeConnection): void {
-    const node = this.#cache.findNode(connection.nodeId);
-    if (node) node.sentUnusableMetadata = true;
+    this.#health.recordBadMetadata(connection.nodeId);
     this.#failRefresh();
   }
 
@@ -172,17 +185,13 @@ export class MetadataUpdater {
   }
 
   #isOtherCluster(clusterId: string | null): boolean {
-    const { clusterCheck } = this.#settings;
-    const { clusterId: knownId, isBootstrapping } = this.#cache;
-    if (clusterCheck === "accept" || clusterCheck === "rebootstrap" && isBootstrapping) {
-      return false;
-    }
-    return clusterId !== null && knownId !== null && clusterId !== knownId;
+    const knownId = this.#cache.clusterId;
+    return this.#settings.metadataClusterCheckEnable && clusterId !== null && knownId !== null &&
+      clusterId !== knownId;
   }
 
   /** Ignores metadata from another cluster, and closes all connections to the node that sent it. */
   #rejectOtherCluster(source: NodeConnection, requestId: number, clusterId: string): void {
-    if (this.#settings.clusterCheck === "rebootstrap" && this.rebootstrap("error-129")) return;
     const node = this.#cache.describeNode(source.nodeId);
     const detail = `${node} belongs to cluster ${clusterId}, not to ${this.#cache.clusterId}`;
     this.#failRefresh();
@@ -198,7 +207,7 @@ export class MetadataUpdater {
     }
   }
 
-  #apply(update: MetadataUpdate): void {
+  #apply(update: MetadataUpdate, sourceId: number): void {
     const cache = this.#cache;
     const { isFull, commandId } = this.#schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
@@ -208,14 +217,18 @@ export class MetadataUpdater {
       this.#engine.nowMs + REBOOTSTRAP_BACKOFF_MS,
     );
 
-    const retired = this.#pool.applyNodeChanges(cache.updateNodes(update));
-    for (const connection of retired) this.#queue.rerouteBacklog(connection);
+    const changes = cache.updateNodes(update);
+    this.#health.forget(changes.removed);
+    for (const connection of this.#pool.applyNodeChanges(changes)) {
+      this.#queue.rerouteBacklog(connection);
+    }
     if (wasBootstrapping) this.#pool.retireBootstrapConnections();
-    for (const node of cache.nodes) node.sentUnusableMetadata = false;
     this.#redirects.checkForCollapses();
 
-    const hasChanged = cache.updateTopics(update, isFull) || generation === 0;
-    this.#schedule.recordSuccess(hasChanged, (topic) => cache.hasTopic(topic));
+    const { hasChanged, isStale } = cache.updateTopics(update, isFull);
+    if (isStale) this.#health.recordBadMetadata(sourceId);
+    else this.#health.recordGoodMetadata();
+    this.#schedule.recordSuccess(hasChanged || generation === 0, (topic) => cache.hasTopic(topic));
     if (update.isIncomplete) this.#schedule.requestRefresh();
     this.#queue.rerouteAwaitingMetadata();
     this.#queue.rerouteAfterUpdate();
@@ -237,7 +250,8 @@ export class MetadataUpdater {
       random,
     );
     this.#pool.invalidateAll();
-    // Keep the cluster ID over an outage, so that `clusterCheck` still detects a different cluster.
+    this.#health.forget([...this.#cache.bootstrapNodes, ...this.#cache.nodes].map(({ id }) => id));
+    // Keep the cluster ID over an outage, so that a different cluster is still detected.
     this.#cache.reset({ keepClusterId: cause !== "error-129" });
     this.#redirects.checkForCollapses();
     this.#schedule.reset();

@@ -1,30 +1,15 @@
-import type { FailureDetail } from "../connection/effects.ts";
-import type { FailureReason } from "../machine/failure.ts";
 import type { ClusterNode } from "./view.ts";
 
 /** A pod is dropped after this many responses in a row list pods, but none for the node. */
 const MAX_POD_OMISSIONS = 2;
 
-/** A broker, a controller or a bootstrap address, and its recent history. */
+/** A broker, a controller or a bootstrap address. */
 export class Node {
   /** Bootstrap addresses have the IDs -1, -2 and so on, as in the Java client. */
   readonly id: number;
   host: string;
   port: number;
   rack: string | null = null;
-  /** When the last connection attempt started. */
-  lastAttemptMs: number = -Infinity;
-  /** The most recent connection failure. It is cleared when a connection becomes ready. */
-  lastFailure: { readonly reason: FailureReason; readonly detail: FailureDetail } | null = null;
-  /** Whether a connection to this node has failed since any connection last became ready. */
-  isDown = false;
-  /**
-   * Whether it has rejected the credentials since the last call or refresh. It is then not tried
-   * again in the background, which could lock the account.
-   */
-  hasRejectedClient = false;
-  /** Whether its last metadata response was unusable. Other nodes are then preferred. */
-  sentUnusableMetadata = false;
   #pod: string | null = null;
   #podSeenMs = 0;
   #isPodStale = false;
@@ -34,14 +19,6 @@ export class Node {
     this.id = id;
     this.host = host;
     this.port = port;
-  }
-
-  /**
-   * The earliest time for the next connection attempt. Without this minimum of one millisecond, a
-   * backoff of 0 and an immediate failure would loop without time ever advancing.
-   */
-  get nextAttemptMs(): number {
-    return this.lastAttemptMs + 1;
   }
 
   get pod(): string | null {

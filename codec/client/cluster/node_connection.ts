@@ -31,8 +31,6 @@ export class NodeConnection {
   isRetired = false;
   /** If set, the peer may belong to another cluster, and its responses fail with this reason. */
   invalidatedBy: RequestFailureReason | null = null;
-  /** Whether the current attempt counts towards `connectConcurrentMax`. */
-  isForAnyNode = false;
   /** The address of the latest attempt, after redirection. */
   dialled: Endpoint | null = null;
   readonly #machine: Connection;
@@ -92,6 +90,13 @@ export class NodeConnection {
   handle(input: ConnectionInput): CommandResult {
     this.#unread.add(this);
     return this.#machine.handle(input, this.#engine.nowMs);
+  }
+
+  /** Returns whether it accepts a request now. After a long idle time, it starts a probe instead. */
+  prepareToSend(): boolean {
+    const { isOpen, probe } = this.load;
+    if (probe === "due") this.handle({ type: "probe" });
+    return isOpen && probe === "none";
   }
 
   /** Passes the node's current address to a connection that has no socket. */

@@ -2,6 +2,7 @@ import type { ConnectionPool } from "./connection_pool.ts";
 import type { ClusterEngine } from "./engine.ts";
 import type { Node } from "./node.ts";
 import type { NodeConnection } from "./node_connection.ts";
+import type { NodeHealth } from "./node_health.ts";
 import type { ClusterSettings } from "./settings.ts";
 
 /** A connection that accepts a request now, `"wait"` if there will be one, or else `"none"`. */
@@ -10,29 +11,39 @@ export type Selection = NodeConnection | "wait" | "none";
 /**
  * Chooses among several nodes like the Java client's `NetworkClient.leastLoadedNode`. It prefers
  * the ready node with the fewest requests in flight, then a node that is connecting, then the node
- * whose last connection attempt is oldest. Ties are broken by starting at a random node.
+ * whose last connection attempt is oldest. A ready node that must be probed first comes second.
+ * Ties are broken by starting at a random node.
  */
 export class NodeSelector {
   readonly #settings: ClusterSettings;
   readonly #engine: ClusterEngine;
   readonly #pool: ConnectionPool;
+  readonly #health: NodeHealth;
   /** The random starting point, from 0 to 1. It is kept until a choice is made. */
   #offset: number | undefined;
 
-  constructor(settings: ClusterSettings, engine: ClusterEngine, pool: ConnectionPool) {
+  constructor(
+    settings: ClusterSettings,
+    engine: ClusterEngine,
+    pool: ConnectionPool,
+    health: NodeHealth,
+  ) {
     this.#settings = settings;
     this.#engine = engine;
     this.#pool = pool;
+    this.#health = health;
   }
 
   /** Returns the least loaded connection. If none is ready, it may start a connection attempt. */
   select(nodes: readonly Node[]): Selection {
     if (nodes.length === 0) return "none";
     const { nowMs, random } = this.#engine;
+    const health = this.#health;
     const start = Math.floor((this.#offset ??= random.draw()) * nodes.length);
     let ready: NodeConnection | undefined;
     let minInFlight = Infinity;
-    let connecting: Node | undefined;
+    let unconfirmed: NodeConnection | undefined;
+    let connecting: number | undefined;
     let idle: Node | undefined;
     let nextAttemptMs = Infinity;
     let hasBusyNode = false;
@@ -40,26 +51,33 @@ export class NodeSelector {
       const node = nodes[(start + i) % nodes.length]!;
       const connection = this.#pool.find(node.id);
       if (!connection || connection.state === "idle") {
-        if (node.hasRejectedClient) continue;
-        if (node.nextAttemptMs > nowMs) nextAttemptMs = Math.min(nextAttemptMs, node.nextAttemptMs);
-        else if (!idle || node.lastAttemptMs < idle.lastAttemptMs) idle = node;
+        if (health.hasRejectedClient(node.id)) continue;
+        const attemptMs = health.getNextAttemptMs(node.id);
+        if (attemptMs > nowMs) nextAttemptMs = Math.min(nextAttemptMs, attemptMs);
+        else if (!idle || attemptMs < health.getNextAttemptMs(idle.id)) idle = node;
       } else if (connection.state !== "backoff") {
         hasBusyNode = true;
-        const { state, isOpen, inFlight } = connection.load;
-        if (isOpen && inFlight < minInFlight) {
+        const { state, isOpen, inFlight, probe } = connection.load;
+        if (probe !== "none") {
+          if (!unconfirmed || probe === "running") unconfirmed = connection;
+        } else if (isOpen && inFlight < minInFlight) {
           ready = connection;
           minInFlight = inFlight;
-        } else if (state !== "ready" && nowMs < this.#waitLimitMs(node)) connecting = node;
+        } else if (state !== "ready" && nowMs < this.#waitLimitMs(node.id)) connecting = node.id;
       }
     }
     if (ready) {
       this.#offset = undefined;
       return ready;
     }
-    if (connecting) this.#engine.wakeBy("slowConnect", this.#waitLimitMs(connecting));
-    else if (idle) this.#connect(idle);
-    else if (nextAttemptMs < Infinity) this.#engine.wakeBy("retry", nextAttemptMs);
-    else if (!hasBusyNode && !nodes.every((node) => node.hasRejectedClient)) return "none";
+    if (unconfirmed) unconfirmed.prepareToSend();
+    else if (connecting !== undefined) {
+      this.#engine.wakeBy("slowConnect", this.#waitLimitMs(connecting));
+    } else if (idle) {
+      this.#offset = undefined;
+      this.#pool.connect(this.#pool.findOrCreate(idle));
+    } else if (nextAttemptMs < Infinity) this.#engine.wakeBy("retry", nextAttemptMs);
+    else if (!hasBusyNode && !nodes.every(({ id }) => health.hasRejectedClient(id))) return "none";
     return "wait";
   }
 
@@ -67,15 +85,7 @@ export class NodeSelector {
    * Returns the time after which a node that is still connecting no longer delays attempts on other
    * nodes.
    */
-  #waitLimitMs(node: Node): number {
-    return node.lastAttemptMs + this.#settings.requestTimeoutMs;
-  }
-
-  #connect(node: Node): void {
-    const attempts = [...this.#pool.all()]
-      .filter((connection) => connection.isForAnyNode && connection.isConnecting);
-    if (attempts.length >= this.#settings.connectConcurrentMax) return;
-    this.#offset = undefined;
-    this.#pool.connect(this.#pool.findOrCreate(node), true);
+  #waitLimitMs(nodeId: number): number {
+    return this.#health.getLastAttemptMs(nodeId) + this.#settings.requestTimeoutMs;
   }
 }

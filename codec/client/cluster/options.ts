@@ -9,7 +9,7 @@ import type { ConnectionOptions } from "../connection/options.ts";
 export interface ClusterOptions extends
   Omit<
     ConnectionOptions,
-    "host" | "port" | "nodeId" | "purpose" | "rack" | "pod" | "expectClusterId" | "expectNodeId"
+    "host" | "port" | "nodeId" | "purpose" | "rack" | "pod" | "clusterId"
   > {
   /** The brokers to contact first, as `host:port` in an array or a comma-separated string. */
   readonly bootstrapServers?: string | readonly string[];
@@ -23,19 +23,15 @@ export interface ClusterOptions extends
   readonly metadataRecoveryStrategy?: "rebootstrap" | "none";
   /** How long metadata refreshes may fail before a rebootstrap (KIP-1102). Default: 300000. */
   readonly metadataRecoveryRebootstrapTriggerMs?: number;
-  /** Whether brokers must confirm the cluster ID and node ID (KIP-1242). Default: `true`. */
-  readonly metadataClusterCheckEnable?: boolean;
   /**
-   * What to do when metadata contains a different cluster ID than before: close that connection,
-   * start again from the bootstrap addresses, or use the metadata. Default: `"reject"`.
+   * Whether brokers must confirm the cluster ID and node ID (KIP-1242), and metadata with another
+   * cluster ID than before is rejected. Default: `true`.
    */
-  readonly clusterCheck?: "reject" | "rebootstrap" | "accept";
+  readonly metadataClusterCheckEnable?: boolean;
   /** The delay before the first retry of a call or a metadata refresh. Default: 100. */
   readonly retryBackoffMs?: number;
   /** The maximum of that delay, which doubles. Default: 1000, or `retryBackoffMs` if larger. */
   readonly retryBackoffMaxMs?: number;
   /** The timeout of calls that do not set their own, including retries. Default: 60000. */
   readonly defaultApiTimeoutMs?: number;
-  /** The maximum number of concurrent connection attempts to find any node. Default: 2. */
-  readonly connectConcurrentMax?: number;
 }

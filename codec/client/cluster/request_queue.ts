@@ -30,7 +30,7 @@ export interface Call
   sent: "no" | "maybe";
   /** The details of the latest attempt, for `callFailed`. */
   nodeId: number | undefined;
-  cause: RequestFailureReason | undefined;
+  lastFailure: RequestFailureReason | undefined;
   errorCode: number | undefined;
   /** The set that holds the call. Only `RequestQueue` changes it. */
   location: Set<Call> | undefined;
@@ -131,11 +131,14 @@ export class RequestQueue {
     return waiting === undefined;
   }
 
+  listAwaitingCoordinator(route: CoordinatorRoute): readonly Call[] {
+    return [...this.#awaitingCoordinator.get(toCoordinatorKey(route)) ?? []];
+  }
+
   /** Ends a lookup, and returns the calls that waited for it. The caller must move or end them. */
   endCoordinatorLookup(route: CoordinatorRoute): readonly Call[] {
-    const key = toCoordinatorKey(route);
-    const waiting = [...this.#awaitingCoordinator.get(key) ?? []];
-    this.#awaitingCoordinator.delete(key);
+    const waiting = this.listAwaitingCoordinator(route);
+    this.#awaitingCoordinator.delete(toCoordinatorKey(route));
     return waiting;
   }
 
@@ -151,7 +154,7 @@ export class RequestQueue {
   }
 
   awaitGroup(call: Call, route: GroupRoute): void {
-    const key = typeof route === "string" ? route : `${route.podless ?? "exclude"} ${route.pod}`;
+    const key = typeof route === "string" ? route : `pod ${route.pod}`;
     const group = this.#groups.get(key) ?? { route, calls: new Set() };
     this.#groups.set(key, group);
     this.#move(call, group.calls);

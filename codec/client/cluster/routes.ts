@@ -4,6 +4,7 @@ import type { ConnectionKind, ConnectionPool } from "./connection_pool.ts";
 import type { Route } from "./inputs.ts";
 import type { CoordinatorRoute, MetadataCache } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
+import type { NodeHealth } from "./node_health.ts";
 import type { GroupRoute } from "./request_queue.ts";
 
 /** Where a call goes, according to the current metadata. */
@@ -57,9 +58,7 @@ function toNode(
 export function listGroupNodes(route: GroupRoute, cache: MetadataCache): readonly Node[] {
   if (route === "any") return cache.knownNodes;
   if (route === "bootstrap") return cache.bootstrapNodes;
-  return cache.nodes.filter(({ pod }) =>
-    pod === route.pod || pod === null && route.podless === "include"
-  );
+  return cache.nodes.filter(({ pod }) => pod === route.pod);
 }
 
 /** Returns whether the route names a role that can move to another node. */
@@ -73,8 +72,12 @@ export function describeRoute(
   route: Route,
   cache: MetadataCache,
   pool: ConnectionPool,
+  health: NodeHealth,
   usesControllers: boolean,
 ): string {
+  const describeFailures = (nodes: readonly Node[]) =>
+    nodes.flatMap(({ id }) => health.findFailure(id)?.detail.message ?? []).join("; ") ||
+    "no node is ready";
   const describeNode = (nodeId: number, role?: string, kind: ConnectionKind = "main") => {
     if (nodeId < 0) return `${role} is unknown`;
     const name = role ? `${role} (node ${nodeId})` : `node ${nodeId}`;
@@ -83,7 +86,7 @@ export function describeRoute(
       const ids = cache.nodes.map(({ id }) => id).join(", ");
       return `${name} is not in the metadata, which lists nodes ${ids}`;
     }
-    return node.lastFailure?.detail.message ??
+    return health.findFailure(nodeId)?.detail.message ??
       `${name} at ${node.host}:${node.port} is ${describeState(pool, nodeId, kind)}`;
   };
   if (typeof route === "object" && usesControllers && !("node" in route)) {
@@ -107,7 +110,7 @@ export function describeRoute(
     return `${missing} is not in the metadata`;
   }
   if ("pod" in route) {
-    const members = listGroupNodes({ pod: route.pod }, cache);
+    const members = listGroupNodes(route, cache);
     if (members.length > 0) return describeFailures(members);
     const pods = [...new Set(cache.nodes.flatMap(({ pod }) => pod ?? []))].join(", ");
     return `no broker is in pod ${route.pod} (known pods: ${pods || "none"})`;
@@ -120,10 +123,6 @@ function describeState(pool: ConnectionPool, nodeId: number, kind: ConnectionKin
   const connection = pool.find(nodeId, kind);
   if (!connection?.isActive) return "not connected";
   if (connection.state === "negotiating") return "negotiating API versions";
+  if (connection.load.probe === "running") return "not responding after an idle period";
   return connection.state === "ready" ? "connected" : "connecting";
-}
-
-function describeFailures(nodes: readonly Node[]): string {
-  const messages = nodes.flatMap(({ lastFailure }) => lastFailure?.detail.message ?? []);
-  return messages.join("; ") || "no node is ready";
 }

@@ -33,7 +33,6 @@ type Optional =
   | "bootstrapServers"
   | "bootstrapControllers"
   | "sasl"
-  | "staticVersions"
   | "transport";
 
 /** The options of a cluster with their defaults filled in. */
@@ -52,7 +51,6 @@ const BOOTSTRAP_PROPERTIES = [
 
 /** Every option of a cluster, with its check, its Kafka property name and its default. */
 export const CLUSTER_SETTINGS: SettingsTable<ClusterOptions> = /* @__PURE__ */ (() => {
-  const { expectClusterId: _clusterId, expectNodeId: _nodeId, ...shared } = SHARED_OPTIONS;
   // A bootstrap list can contain pasted credentials.
   const aBootstrapList: Check = { ...either(aString, anArrayOf(aString)), secret: true };
   return {
@@ -71,7 +69,6 @@ export const CLUSTER_SETTINGS: SettingsTable<ClusterOptions> = /* @__PURE__ */ (
       300_000,
     ),
     metadataClusterCheckEnable: setting("metadata.cluster.check.enable", aBoolean, true),
-    clusterCheck: setting("cluster.check", oneOf("reject", "rebootstrap", "accept"), "reject"),
     retryBackoffMs: setting("retry.backoff.ms", anInteger(0), 100),
     retryBackoffMaxMs: setting(
       "retry.backoff.max.ms",
@@ -79,8 +76,7 @@ export const CLUSTER_SETTINGS: SettingsTable<ClusterOptions> = /* @__PURE__ */ (
       ({ retryBackoffMs }: ClusterSettings) => Math.max(retryBackoffMs, 1_000),
     ),
     defaultApiTimeoutMs: setting("default.api.timeout.ms", anInteger(1), 60_000),
-    connectConcurrentMax: setting("connect.concurrent.max", anInteger(1), 2),
-    ...shared,
+    ...SHARED_OPTIONS,
   };
 })();
 
@@ -122,8 +118,8 @@ function findClusterConflicts(options: Partial<ClusterOptions>): OptionIssue[] {
 /**
  * Converts Kafka properties, such as `bootstrap.servers`, to the options of a cluster.
  *
- * It also reads the properties that `parseConnectionProperties` reads, except `expect.cluster.id`
- * and `expect.node.id`. Other properties are ignored, unless they are security settings.
+ * It also reads the properties that `parseConnectionProperties` reads. Other properties are
+ * ignored, unless they are security settings.
  *
  * @throws {OptionsError} If a value is invalid or a security setting cannot be applied. The message
  *   never contains credentials.

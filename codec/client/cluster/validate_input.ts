@@ -51,7 +51,7 @@ const OBJECT_ROUTES: readonly Fields[] = /* @__PURE__ */ ((): Fields[] => [
   { node: required(aCount) },
   { leader: required(aTopicName), partition: required(aCount) },
   { coordinator: required(oneOf("group", "transaction", "share")), key: required(aString) },
-  { pod: required(aString), podless: oneOf("exclude", "include") },
+  { pod: required(aString) },
 ])();
 
 export const aRoute: Check = {
@@ -81,7 +81,7 @@ const COMMANDS: { readonly [type: string]: Fields } = /* @__PURE__ */ (() => ({
   useTopics: { topics: required(nullable(anArrayOf(aTopicName))) },
   refreshMetadata: { id: aCount },
   setRedirector: { redirector: required(aRedirector) },
-  refreshRedirects: {},
+  postponeTimeouts: { delayMs: required(aTimeout) },
   drain: { timeoutMs: aTimeout },
   close: {},
   tick: {},

@@ -18,7 +18,7 @@ export interface ClusterPartition {
   readonly partition: number;
   /** The node ID of the leader, or -1 if there is none. */
   readonly leaderId: number;
-  /** The leader epoch, or -1 if the broker is too old to report it (KIP-320). */
+  /** The leader epoch, or -1 if the broker is too old to report it reliably (before Kafka 2.4). */
   readonly leaderEpoch: number;
   /** The node IDs of all replicas. */
   readonly replicas: readonly number[];
@@ -42,6 +42,8 @@ export interface ClusterView {
   topicIdOf(topic: string): string | undefined;
   /** Returns the name of the topic with this ID, or `undefined` if it is not among `topics`. */
   topicNameOf(topicId: string): string | undefined;
+  /** Returns the error code that the metadata has in place of a topic, such as 29 if it is denied. */
+  errorCodeOf(topic: string): number | undefined;
   /** Returns the partitions of a topic in order, or an empty array if the topic is unknown. */
   partitionsOf(topic: string): readonly ClusterPartition[];
   /** Groups the node IDs by pod. Nodes without a pod are listed under `null`. */

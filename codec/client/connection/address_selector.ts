@@ -28,6 +28,8 @@ export type Redirection = ResolvedDecision & {
   };
 };
 
+type PendingDecision = PromiseLike<RedirectDecision | null | undefined>;
+
 interface SocketAddress {
   /** The IP address, or `null` if the transport resolves the host name itself. */
   readonly address: string | null;
@@ -86,15 +88,14 @@ export class AddressSelector {
     return (this.cluster ?? this.options).redirector;
   }
 
-  /** Starts an attempt. Returns `undefined` if the driver has to call the redirector. */
-  startAttempt(): Redirection | undefined {
+  /** Starts an attempt. Returns the promise of an asynchronous redirector as it is. */
+  startAttempt(): Redirection | PendingDecision {
     this.dialled = null;
     return this.redirect(this.node);
   }
 
-  private redirect(node: AdvertisedNode): Redirection | undefined {
+  private redirect(node: AdvertisedNode): Redirection | PendingDecision {
     const { redirector } = this;
-    if (redirector === "ask-driver") return undefined;
     const input = this.redirectInput(node);
     if (redirector === null) return resolveDecision(KEEP, input);
     if (typeof redirector === "object") {
@@ -103,7 +104,11 @@ export class AddressSelector {
       return { ...resolveDecision(decision, input), source: { decision, rule } };
     }
     try {
-      return this.validateDecision(redirector(input), input);
+      const decision = redirector(input);
+      if (!isPending(decision)) return this.validateDecision(decision, input);
+      // Nothing may await the promise, and its rejection must not end the process.
+      decision.then(undefined, () => {});
+      return decision;
     } catch (error) {
       const detail = error instanceof Error ? error.message : String(error);
       return { type: "invalid", code: "THREW", detail };
@@ -119,7 +124,7 @@ export class AddressSelector {
     return { ...resolveDecision(decision, input), source };
   }
 
-  redirectInput({ host, port, rack, pod }: AdvertisedNode = this.node): RedirectInput {
+  private redirectInput({ host, port, rack, pod }: AdvertisedNode = this.node): RedirectInput {
     const { options, cluster } = this;
     const { attempt, setupFailures, lastFailure } = this.history;
     return {
@@ -129,7 +134,7 @@ export class AddressSelector {
       port,
       rack,
       pod,
-      clusterId: cluster ? cluster.clusterId : options.expectClusterId,
+      clusterId: cluster ? cluster.clusterId : options.clusterId,
       attempt,
       setupFailures,
       ...(lastFailure && { lastFailure }),
@@ -140,8 +145,8 @@ export class AddressSelector {
   /** Returns whether `node` would get other candidates than the current attempt has. */
   wouldDialElsewhere(node: AdvertisedNode): boolean {
     const redirection = this.redirect(node);
-    // The driver makes the decision asynchronously, so assume that it has changed.
-    if (redirection === undefined) return true;
+    // The decision is not known yet, so assume that it has changed.
+    if (isPending(redirection)) return true;
     return !this.hasCandidates(redirection.type === "dial" ? redirection.targets : []);
   }
 
@@ -231,7 +236,7 @@ export class AddressSelector {
   }
 
   /** Adds the advertised and the dialled address to a failure. */
-  describe({ message, code }: Failure): FailureDetail {
+  describe({ message, code, errorCode }: Failure): FailureDetail {
     const { advertised, dialled, excludedCount, options: { nodeId, addressFamily } } = this;
     let where = `advertised ${formatAddress(advertised)}`;
     if (nodeId !== null) where = `node ${nodeId} ${where}`;
@@ -243,9 +248,14 @@ export class AddressSelector {
       : "";
     return {
       ...(code !== undefined && { code: escapeControls(code) }),
+      ...(errorCode !== undefined && { errorCode }),
       message: escapeControls(`${where}: ${message}${excluded}`),
       advertised,
       ...(dialled && { dialled }),
     };
   }
+}
+
+export function isPending(decision: unknown): decision is PendingDecision {
+  return typeof Object(decision).then === "function";
 }

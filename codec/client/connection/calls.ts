@@ -1,13 +1,14 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { type Api, DecodeError, type DecodeOptions, EncodeError } from "../../protocol/wire/mod.ts";
+import { findLastVersionOfField } from "../../protocol/wire/write.ts";
 import type { VersionTable } from "./effects.ts";
 import type { SendCommand } from "./inputs.ts";
 import { selectVersion } from "./topic_ids.ts";
 
 /**
- * Encodes a request as a `send` command, at the highest version that both the library and the
- * broker support. If that version needs a topic ID that the message lacks, it uses the highest one
- * that has topic names.
+ * Encodes a request as a `send` command, at the highest version that both sides support and that can
+ * carry the request. That is a lower one if the request sets a field that later versions replaced,
+ * such as the `groupId` of OffsetFetch, or if it lacks a topic ID that they need.
  *
  * @param api An API constant, such as `Metadata` from `kafka-wire/messages/metadata`.
  * @param request `id` identifies the request in events, `versions` comes from the `ready` event,
@@ -39,18 +40,35 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
       : `the broker does not support this API (key ${api.key})`;
     throw new EncodeError(`${api.name}Request`, [], problem);
   }
-  const apiVersion = selectVersion(api, message, Math.max(api.minVersion, range!.min), highest);
+  const lowest = Math.max(api.minVersion, range!.min);
+  const { apiVersion, body } = encodeRequest(api, message, lowest, highest);
   const command: { -readonly [Field in keyof SendCommand]: SendCommand[Field] } = {
     type: "send",
     id,
     apiKey: api.key,
     apiVersion,
     flexible: api.flexibleFrom !== null && apiVersion >= api.flexibleFrom,
-    body: api.encodeRequest(message, apiVersion),
+    body,
   };
   if (!hasResponse(api, message)) command.expectResponse = false;
   if (timeoutMs !== undefined) command.timeoutMs = timeoutMs;
   return command;
+}
+
+function encodeRequest<Req>(
+  api: Api<Req, unknown>,
+  message: Req,
+  lowest: number,
+  highest: number,
+): { apiVersion: number; body: Uint8Array } {
+  const apiVersion = selectVersion(api, message, lowest, highest);
+  try {
+    return { apiVersion, body: api.encodeRequest(message, apiVersion) };
+  } catch (error) {
+    const last = error instanceof EncodeError ? findLastVersionOfField(error.problem) : undefined;
+    if (last === undefined || last >= apiVersion || last < lowest) throw error;
+    return encodeRequest(api, message, lowest, last);
+  }
 }
 
 /** Describes two ranges without a common version, to follow "the broker supports". */

@@ -34,6 +34,7 @@ import {
   AddressSelector,
   type AdvertisedNode,
   ALL_ADDRESSES_REJECTED,
+  isPending,
   type Redirection,
 } from "./address_selector.ts";
 import { AttemptHistory } from "./attempt_history.ts";
@@ -51,6 +52,7 @@ import {
   FAILURE_POLICIES,
   openFailure,
   protocolFailure,
+  responseFailure,
   tlsAlertFailure,
   tlsFailure,
 } from "./failure.ts";
@@ -105,6 +107,7 @@ const REPORT_STATES: Record<ConnectionReport["type"], readonly ConnectionState[]
   resolveFailed: ["resolving"],
   opened: ["tcp"],
   openFailed: ["tcp"],
+  unsupported: ["resolving", "tcp", "tls"],
   secured: ["tls"],
   secureFailed: ["tls"],
   saslToken: ["sasl", "ready"],
@@ -115,8 +118,20 @@ const REPORT_STATES: Record<ConnectionReport["type"], readonly ConnectionState[]
   peerClosed: SOCKET_STATES,
 };
 
-/** The timeouts that get a grace period after the process has been paused. */
-const POSTPONED_AFTER_STALL: readonly Timer[] = ["requestTimeout", "idleExpiry", "drainTimeout"];
+/** The timers that `postponeTimeouts` affects: those that give up on I/O. */
+const TIMEOUTS: readonly Timer[] = [
+  "connectTimeout",
+  "setupTimeout",
+  "requestTimeout",
+  "drainTimeout",
+];
+
+/**
+ * A connection that has been idle for this long should be probed. Load balancers drop idle
+ * connections without notice, and a frozen process misses the notice. A request on such a connection
+ * would wait for its whole timeout, and nobody could tell whether the broker had received it.
+ */
+const PROBE_AFTER_MS = 10_000;
 
 /** How busy a connection is. */
 export interface ConnectionLoad {
@@ -127,6 +142,8 @@ export interface ConnectionLoad {
   readonly isThrottled: boolean;
   /** The connection would accept a request of a supported version. */
   readonly isOpen: boolean;
+  /** Whether it is open but should be probed first, or is being probed. */
+  readonly probe: "none" | "due" | "running";
 }
 
 /**
@@ -137,8 +154,7 @@ export interface ConnectionLoad {
  * socket and the clock: pass inputs to `handle`, perform the actions that `poll` returns, and send
  * a `tick` at `deadlineMs`. Network and broker failures are emitted as events and never thrown.
  *
- * For a client that does the I/O for you, use `connectBroker` from `kafka-wire/node` or
- * `kafka-wire/deno`.
+ * For a client that does the I/O for you, use `connectBroker`.
  *
  * @example
  * ```ts
@@ -174,6 +190,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   private connectTimeoutMs = 0;
   private timings: Partial<Record<ConnectionPhase, number>> = {};
   private remote = "";
+  private lastTrafficMs = 0;
+  private isProbing = false;
 
   /**
    * Creates a connection in the `idle` state.
@@ -199,9 +217,6 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const { engine } = this;
     checkInput(input);
     engine.advance(nowMs, input.type);
-    const gapMs = engine.detectStall(engine.timers.deadlineMs, POSTPONED_AFTER_STALL, "graceEnd");
-    if (gapMs !== undefined) engine.emit({ type: "stalled", gapMs });
-
     let result = OK;
     if (input.type in REPORT_STATES) this.handleReport(input as ConnectionReport);
     else if (input.type !== "tick") result = this.handleCommand(input as ConnectionCommand);
@@ -235,12 +250,15 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   /** @internal Returns how busy the connection is, for choosing the least loaded node. */
   load(nowMs: number): ConnectionLoad {
-    const { state, requests } = this;
+    const { state, requests, options } = this;
     const inFlight = requests.count;
     const isThrottled = state === "ready" && nowMs < requests.throttledUntilMs;
     const isOpen = state === "ready" && !isThrottled && !this.session.needsRenewal &&
-      inFlight < this.options.maxInFlightRequestsPerConnection && requests.isWritable;
-    return { state, inFlight, isThrottled, isOpen };
+      !this.isUnconfirmed(nowMs) && inFlight < options.maxInFlightRequestsPerConnection &&
+      requests.isWritable;
+    const isDue = requests.isEmpty && nowMs - this.lastTrafficMs >= PROBE_AFTER_MS;
+    const probe = this.isProbing ? "running" : isOpen && isDue ? "due" : "none";
+    return { state, inFlight, isThrottled, isOpen, probe };
   }
 
   /** @internal Returns the pending effects whose `seq` is above `seq`, without removing them. */
@@ -264,20 +282,20 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
         return this.connect(command.asap ?? false);
       case "send":
         return this.send(command);
+      case "probe":
+        if (this.load(this.engine.nowMs).isOpen && this.requests.isEmpty) this.probe();
+        else return reject("WRONG_STATE");
+        break;
+      case "postponeTimeouts":
+        this.engine.timers.hold(TIMEOUTS, this.engine.nowMs + command.delayMs);
+        break;
       case "retarget":
         if (state !== "idle" && state !== "backoff") return reject("WRONG_STATE");
         this.retarget(command);
         break;
       case "fail":
         if (state !== "ready" && state !== "draining") return reject("WRONG_STATE");
-        this.fail(
-          command.mismatch
-            ? { reason: "CLUSTER_MISMATCH", message: command.detail }
-            : protocolFailure(
-              "DECODE",
-              `invalid response to request ${command.id}: ${command.detail}`,
-            ),
-        );
+        this.fail(responseFailure(command));
         break;
       case "throttle":
         this.requests.throttle(command.throttleMs);
@@ -286,7 +304,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
         this.reset(command.reason);
         break;
       case "drain":
-        if (state === "ready") this.drain(command.timeoutMs ?? this.options.drainTimeoutMs);
+        if (state === "ready") this.drain(command.timeoutMs ?? this.options.requestTimeoutMs);
         else if (state !== "draining") this.close("LOCAL_CLOSE");
         break;
       case "close":
@@ -312,8 +330,16 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     switch (report.type) {
       case "redirected":
         return this.followRedirection(addresses.validateDecision(report.decision));
-      case "redirectFailed":
-        return this.followRedirection({ type: "invalid", code: "THREW", detail: report.message });
+      case "redirectFailed": {
+        const message = `the redirector failed: ${report.message}`;
+        return this.fail({ reason: "REDIRECT_FAILED", message });
+      }
+      case "unsupported":
+        return this.fail({
+          reason: "DIALER_UNSUPPORTED",
+          code: report.code,
+          message: report.message,
+        });
       case "resolved": {
         const failure = addresses.useResolved(report.addresses);
         return failure ? this.fail(failure) : this.openSocket("resolved");
@@ -365,8 +391,11 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
         }
         return this.fail({ reason: "SETUP_TIMEOUT", message });
       }
-      case "requestTimeout":
-        return this.fail(this.requests.timeoutFailure());
+      case "requestTimeout": {
+        if (!this.isProbing) return this.fail(this.requests.timeoutFailure());
+        const message = "the connection stopped working while it was idle";
+        return this.fail({ reason: "PEER_IDLE_CLOSE", code: "NO_RESPONSE", message });
+      }
       case "drainTimeout":
         return this.close("DRAIN_TIMEOUT");
       case "reauthentication":
@@ -380,8 +409,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       case "backoffEnd":
         return this.endBackoff();
       case "throttleEnd":
-      case "graceEnd":
-        return; // These only wake the driver.
+        return; // This only wakes the driver.
     }
   }
 
@@ -413,8 +441,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     this.setupTimeoutMs = this.history.nextSetupTimeoutMs();
     engine.timers.set("setupTimeout", engine.nowMs + this.setupTimeoutMs);
     const redirection = addresses.startAttempt();
-    if (redirection) return this.followRedirection(redirection);
-    engine.emit({ type: "redirect", input: addresses.redirectInput(), attempt });
+    if (!isPending(redirection)) return this.followRedirection(redirection);
+    engine.emit({ type: "redirect", decision: redirection, attempt });
     this.enter("redirecting", "connect");
   }
 
@@ -476,7 +504,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       type: "open",
       host,
       ...this.addresses.dial(),
-      ...(opensWithTls && { tls: { serverName, verifyName, alpn: [] } }),
+      ...(opensWithTls && { tls: { serverName, verifyName } }),
       attempt: history.attempt,
     });
     this.connectTimeoutMs = history.nextConnectTimeoutMs();
@@ -496,7 +524,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       );
     }
     const { serverName, verifyName } = this.addresses.target;
-    this.engine.emit({ type: "secure", serverName, verifyName, alpn: [], attempt });
+    this.engine.emit({ type: "secure", serverName, verifyName, attempt });
     this.enter("tls", "opened");
   }
 
@@ -508,21 +536,23 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
    */
   private startHandshake(cause: string): void {
     if (!this.options.sasl) return this.negotiate(cause);
-    if (this.negotiator.start(Infinity) === "done") this.session.start(this.versions);
+    this.negotiator.start(Infinity);
     this.enter("sasl", cause);
   }
 
   /** Ends the setup phase and fetches the broker's API versions. */
   private negotiate(cause: string): void {
     this.engine.timers.clear("setupTimeout");
-    if (this.negotiator.start(this.options.requestTimeoutMs) === "done") this.becomeReady(cause);
-    else this.enter("negotiating", cause);
+    this.negotiator.start(this.options.requestTimeoutMs);
+    this.enter("negotiating", cause);
   }
 
   /** Passes an ApiVersions or SASL response to the part that sent the request. */
   private handleInternalResponse(response: InternalResponse): void {
     try {
-      if (response.request.apiKey === ApiKey.ApiVersions) {
+      if (this.isProbing) {
+        this.isProbing = false;
+      } else if (response.request.apiKey === ApiKey.ApiVersions) {
         this.continueNegotiation(this.negotiator.handleResponse(response));
       } else {
         this.continueSasl(this.session.handleResponse(response));
@@ -538,23 +568,31 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     if (result === "pending") return;
     if (result !== "done") this.fail(result);
     else if (this.state === "sasl") this.session.start(this.versions);
-    else this.becomeReady("versions");
+    else this.becomeReady();
   }
 
   /** Moves on once an authentication or reauthentication has succeeded or failed. */
   private continueSasl(result: StepResult): void {
     if (result === "pending") return;
-    if (result !== "done") return this.fail(result);
-    if (this.state === "sasl") return this.negotiate("authenticated");
+    if (this.state === "sasl") {
+      return result === "done" ? this.negotiate("authenticated") : this.fail(result);
+    }
+    // A broker rejects a renewal as another principal, such as a cloud role with a new session name,
+    // although it accepts a new login. So only the next connection can tell whether this is fatal.
+    if (result !== "done") {
+      return this.fail(
+        result.reason === "AUTH_FAILED" ? { ...result, reason: "INVALIDATED" } : result,
+      );
+    }
     this.engine.timers.clear("setupTimeout");
     this.session.scheduleRenewal();
   }
 
   /** Completes the attempt and emits `ready`. */
-  private becomeReady(cause: string): void {
+  private becomeReady(): void {
     this.history.clearFailures();
     this.session.scheduleRenewal();
-    this.enter("ready", cause);
+    this.enter("ready", "versions");
     this.restartIdleTimer();
     const { versions, identity } = this.negotiator;
     const timings = { ...this.timings };
@@ -572,6 +610,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       return { ok: false, reason: "THROTTLED", untilMs: requests.throttledUntilMs };
     }
     if (this.session.needsRenewal) return reject("REAUTHENTICATING");
+    if (this.isUnconfirmed(this.engine.nowMs)) return reject("UNCONFIRMED");
     const range = this.versions[command.apiKey];
     if (!range) return reject("UNSUPPORTED_VERSION");
     if (command.apiVersion < range.min || command.apiVersion > range.max) {
@@ -585,6 +624,19 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     if (correlationId === undefined) return reject("FRAME_TOO_LARGE");
     this.restartIdleTimer();
     return { ok: true, correlationId };
+  }
+
+  /** Sends ApiVersions. Like a TCP handshake it takes one round trip, so it has the same limit. */
+  private probe(): void {
+    const { connectTimeoutMs, requestTimeoutMs } = this.options;
+    this.isProbing = true;
+    this.negotiator.probe(Math.min(connectTimeoutMs ?? Infinity, requestTimeoutMs));
+    this.restartIdleTimer();
+  }
+
+  /** Whether the connection is in doubt, so that a request is better kept for the next one. */
+  private isUnconfirmed(nowMs: number): boolean {
+    return this.isProbing || this.requests.isOverdue(nowMs);
   }
 
   /** Processes every frame that these bytes complete. */
@@ -631,6 +683,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   /** Records traffic. The idle timer runs only while the connection is ready. */
   private restartIdleTimer(): void {
+    this.lastTrafficMs = this.engine.nowMs;
     const idleMs = this.options.connectionsMaxIdleMs;
     if (this.state !== "ready" || idleMs < 0) return;
     this.engine.timers.set("idleExpiry", this.engine.nowMs + idleMs);
@@ -644,7 +697,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     if (rejection) {
       // In TLS 1.3 the broker checks the client's certificate after the client's handshake is over.
       this.fail({ ...rejection, action });
-    } else if (this.state === "ready" && !this.isBusy) {
+    } else if (this.state === "ready" && (!this.isBusy || this.isProbing)) {
       const message = "the broker closed an idle connection";
       this.fail({ reason: "PEER_IDLE_CLOSE", code, message, action });
     } else {
@@ -756,6 +809,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       engine.emit({ type: action, attempt: this.history.attempt });
     }
     this.session.clear();
+    this.isProbing = false;
     if (next === "closed") engine.timers.clear(...TIMERS);
     else engine.timers.clear("connectTimeout", "setupTimeout", "idleExpiry");
     this.enter(next, cause);

@@ -38,8 +38,11 @@ export type ConnectionAction =
     readonly attempt: number;
   }
   & (
-    /** Call the redirector, then report `redirected` or `redirectFailed`. */
-    | { readonly type: "redirect"; readonly input: RedirectInput }
+    /** Await the redirector's promise, then report `redirected` or `redirectFailed`. */
+    | {
+      readonly type: "redirect";
+      readonly decision: PromiseLike<RedirectDecision | null | undefined>;
+    }
     /** Resolve a host name, then report `resolved` or `resolveFailed`. */
     | { readonly type: "resolve"; readonly host: string; readonly family: AddressFamily }
     /** Open a socket, then report `opened` or `openFailed`. */
@@ -91,8 +94,6 @@ export interface TlsNames {
   readonly serverName: string | null;
   /** The host name or IP address that the broker's certificate must match. */
   readonly verifyName: string;
-  /** The ALPN protocols to advertise (RFC 7301). */
-  readonly alpn: readonly string[];
 }
 
 /** Something that a connection reports to the application. */
@@ -169,8 +170,6 @@ export type ConnectionEvent =
         readonly kind: "requestMetadata" | "misrouted";
         readonly urgent: boolean;
       }
-      /** An input arrived `gapMs` after the deadline, so timeouts are postponed by 50 ms. */
-      | { readonly type: "stalled"; readonly gapMs: number }
       /** A handshake response had extra bytes after its last field. They were ignored. */
       | {
         readonly type: "protocolWarning";
@@ -235,6 +234,8 @@ export type VersionTable = {
 export interface FailureDetail {
   /** The platform's code, such as `ECONNREFUSED`, or the library's, such as `PEER_SPEAKS_TLS`. */
   readonly code?: string;
+  /** The Kafka error code with which the broker rejected ApiVersions or the login. */
+  readonly errorCode?: number;
   /** A description that includes the advertised address, and the dialled one if it differs. */
   readonly message: string;
   /** The broker's advertised address. */

@@ -11,7 +11,6 @@ export const TIMERS = [
   "throttleEnd",
   "idleExpiry",
   "backoffEnd",
-  "graceEnd",
 ] as const;
 
 export type Timer = typeof TIMERS[number];

@@ -1,7 +1,7 @@
 // Classifies failures: what each reason implies for the next attempt, and which reason a
 // platform's error code stands for.
 
-import type { FailureReason } from "../machine/failure.ts";
+import type { FailureReason, FatalReason } from "../machine/failure.ts";
 import type { InputOf } from "./inputs.ts";
 
 /** The reason for ending an attempt or an established connection. */
@@ -9,6 +9,7 @@ export interface Failure {
   readonly reason: FailureReason;
   readonly message: string;
   readonly code?: string | undefined;
+  readonly errorCode?: number;
   /** What the driver must do with the socket: `abort` by default, `none` if it is already closed. */
   readonly action?: "abort" | "close" | "none";
   /** The correlation ID of the response that could not be decoded. */
@@ -44,6 +45,12 @@ const SOCKET: FailurePolicy = {
   nextAddress: "during-setup",
   staleMetadata: true,
 };
+const CLIENT: FailurePolicy = {
+  retriable: true,
+  counted: true,
+  nextAddress: "never",
+  staleMetadata: false,
+};
 const FATAL: FailurePolicy = {
   retriable: false,
   counted: true,
@@ -60,6 +67,8 @@ const ROUTINE: FailurePolicy = {
 export const FAILURE_POLICIES: Readonly<Record<FailureReason, FailurePolicy>> = {
   REDIRECT_REJECTED: BROKER,
   REDIRECT_INVALID: FATAL,
+  REDIRECT_FAILED: CLIENT,
+  DIALER_UNSUPPORTED: FATAL,
   DNS_FAILED: ADDRESS,
   CONNECT_REFUSED: ADDRESS,
   UNREACHABLE: ADDRESS,
@@ -68,6 +77,7 @@ export const FAILURE_POLICIES: Readonly<Record<FailureReason, FailurePolicy>> = 
   TLS_HANDSHAKE: ADDRESS,
   TLS_IDENTITY: FATAL,
   SASL_UNSUPPORTED: FATAL,
+  TOKEN_UNAVAILABLE: CLIENT,
   AUTH_FAILED: FATAL,
   NEGOTIATION_FAILED: BROKER,
   CLUSTER_MISMATCH: ADDRESS,
@@ -84,10 +94,10 @@ export const FAILURE_POLICIES: Readonly<Record<FailureReason, FailurePolicy>> = 
 
 /**
  * Returns whether connecting again may succeed after this failure. It is `false` for the failures
- * that need a change of configuration: `REDIRECT_INVALID`, `TLS_IDENTITY`, `SASL_UNSUPPORTED` and
- * `AUTH_FAILED`.
+ * that need a change of configuration: `REDIRECT_INVALID`, `DIALER_UNSUPPORTED`, `TLS_IDENTITY`,
+ * `SASL_UNSUPPORTED` and `AUTH_FAILED`.
  */
-export function isRetriable(reason: FailureReason): boolean {
+export function isRetriable(reason: FailureReason): reason is Exclude<FailureReason, FatalReason> {
   return FAILURE_POLICIES[reason].retriable;
 }
 
@@ -151,6 +161,13 @@ export function closeFailure(code: string | undefined, isTlsHandshake: boolean):
 
 export function protocolFailure(code: string, message: string): Failure {
   return { reason: "PROTOCOL_ERROR", code, message };
+}
+
+/** Returns the failure that the application has found in a response. */
+export function responseFailure({ id, detail, mismatch, errorCode }: InputOf<"fail">): Failure {
+  if (mismatch) return { reason: "CLUSTER_MISMATCH", message: detail };
+  if (errorCode !== undefined) return { reason: "AUTH_FAILED", errorCode, message: detail };
+  return protocolFailure("DECODE", `invalid response to request ${id}: ${detail}`);
 }
 
 /** The driver sent a report that is invalid in this state. This is a bug in the driver. */

@@ -17,6 +17,8 @@ const MIN_RESERVED_CORRELATION_ID = 2_147_483_640;
 const MIN_INT32 = -2_147_483_648;
 /** The frame limit until the first valid response, in case the peer is not a Kafka broker. */
 const MAX_FIRST_FRAME_BYTES = 524_288;
+/** The longest throttle that a broker can impose. */
+const MAX_THROTTLE_MS = 300_000;
 /** From this size, writing a body separately costs less than copying it behind its header. */
 const MIN_SEPARATE_BODY_BYTES = 65_536;
 
@@ -58,6 +60,8 @@ export class InFlightRequests {
   private nextCorrelationId = 0;
   private nextWriteSeq = 0;
   private flushedWriteSeq = -1;
+  /** The correlation ID of this socket's latest request that expects no response. */
+  private lastOneWayId: number | undefined = undefined;
   private readonly options: ResolvedOptions;
   private readonly engine: ConnectionEngine;
 
@@ -82,6 +86,11 @@ export class InFlightRequests {
     return this.queue.length === 0 || this.flushedWriteSeq >= this.nextWriteSeq - 1;
   }
 
+  /** Whether a request has passed its deadline, and fails when timeouts are no longer postponed. */
+  isOverdue(nowMs: number): boolean {
+    return this.engine.timers.at("requestTimeout") < nowMs;
+  }
+
   has(id: number): boolean {
     return this.queue.some((request) => request.id === id);
   }
@@ -90,6 +99,7 @@ export class InFlightRequests {
   open(attempt: number): void {
     this.attempt = attempt;
     this.flushedWriteSeq = this.nextWriteSeq - 1;
+    this.lastOneWayId = undefined;
     const maxSize = Math.min(this.options.receiveMaxFrameBytes, MAX_FIRST_FRAME_BYTES);
     this.reader = new FrameReader({ maxSize });
   }
@@ -129,6 +139,7 @@ export class InFlightRequests {
       timeoutMs,
       deadlineMs,
     });
+    if (!expectResponse) this.lastOneWayId = correlationId;
     this.nextCorrelationId = correlationId + 1 < MIN_RESERVED_CORRELATION_ID
       ? correlationId + 1
       : MIN_INT32;
@@ -209,6 +220,9 @@ export class InFlightRequests {
   matchResponse(frame: Uint8Array): InternalResponse | Failure | undefined {
     const correlationId = frame[0]! << 24 | frame[1]! << 16 | frame[2]! << 8 | frame[3]!;
     const request = this.queue.find(({ expectResponse }) => expectResponse);
+    if (request?.correlationId !== correlationId && this.mayBeOneWay(correlationId)) {
+      return undefined;
+    }
     if (!request) {
       return protocolFailure("UNSOLICITED", "received a response with no request in flight");
     }
@@ -238,6 +252,18 @@ export class InFlightRequests {
   }
 
   /**
+   * Returns whether a response may be for Produce with acks=0. Some servers that implement Kafka's
+   * protocol respond to it, and other clients drop those responses.
+   */
+  private mayBeOneWay(correlationId: number): boolean {
+    // Subtracting as int32 keeps the order when the IDs wrap around.
+    return this.lastOneWayId !== undefined && (this.lastOneWayId - correlationId | 0) >= 0 &&
+      !this.queue.some((request) =>
+        request.expectResponse && request.correlationId === correlationId
+      );
+  }
+
+  /**
    * Decodes a response to one of the connection's own requests. Trailing bytes are tolerated, as in
    * the Java client, and reported in a `protocolWarning` event.
    *
@@ -256,7 +282,7 @@ export class InFlightRequests {
 
   /** Rejects new requests for a while and extends the timeouts of those in flight (KIP-219). */
   throttle(throttleMs: number): void {
-    const delayMs = Math.min(throttleMs, this.options.throttleMaxMs ?? Infinity);
+    const delayMs = Math.min(throttleMs, MAX_THROTTLE_MS);
     if (delayMs <= 0) return;
     for (const request of this.queue) request.deadlineMs += delayMs;
     this.updateTimer();

@@ -20,7 +20,11 @@ export type ConnectionCommand =
   /** Start an attempt. During the reconnect backoff, `asap` queues it instead of rejecting it. */
   | { readonly type: "connect"; readonly asap?: boolean }
   | SendCommand
-  /** Reject new requests, wait for those in flight, then close. */
+  /** Check that the connection still works, before sending on one that has been idle for long. */
+  | { readonly type: "probe" }
+  /** Keep timeouts from firing for `delayMs`, so that I/O can catch up after the process was paused. */
+  | { readonly type: "postponeTimeouts"; readonly delayMs: number }
+  /** Reject new requests, wait for those in flight, then close. The default is `requestTimeoutMs`. */
   | { readonly type: "drain"; readonly timeoutMs?: number }
   /** Close immediately and fail the requests in flight. */
   | { readonly type: "close" }
@@ -33,6 +37,8 @@ export type ConnectionCommand =
     readonly detail: string;
     /** Set if the response was valid but came from another cluster. */
     readonly mismatch?: boolean;
+    /** Set if the response was valid but denied access to the cluster. */
+    readonly errorCode?: number;
   }
   /** Apply the `throttleTimeMs` of a response that the application has decoded (KIP-219). */
   | { readonly type: "throttle"; readonly throttleMs: number }
@@ -74,18 +80,20 @@ export type ConnectionReport =
   & (
     /** The redirector returned. `null` and `undefined` keep the advertised address. */
     | { readonly type: "redirected"; readonly decision: RedirectDecision | null | undefined }
-    /** The redirector threw. */
+    /** The redirector's promise was rejected. */
     | { readonly type: "redirectFailed"; readonly message: string }
     /** The host name resolved to these IP addresses. */
     | { readonly type: "resolved"; readonly addresses: readonly string[] }
     /** The host name could not be resolved. */
-    | { readonly type: "resolveFailed"; readonly code: string; readonly temporary?: boolean }
+    | { readonly type: "resolveFailed"; readonly code: string }
     /** The socket is open. Set `secured` if its TLS handshake is already complete. */
     | { readonly type: "opened"; readonly remote: string; readonly secured?: boolean }
     /** The socket could not be opened. `code` is the platform's, such as `ECONNREFUSED`. */
     | { readonly type: "openFailed"; readonly code: string }
+    /** The transport can never perform this `resolve`, `open` or `secure` action. */
+    | { readonly type: "unsupported"; readonly code: string; readonly message: string }
     /** The TLS handshake succeeded. */
-    | { readonly type: "secured"; readonly alpn?: string; readonly peer?: unknown }
+    | { readonly type: "secured" }
     /** The TLS handshake failed. Set `authentication` if the certificate was rejected. */
     | { readonly type: "secureFailed"; readonly code: string; readonly authentication?: boolean }
     /** The SASL mechanism produced a token. With `done`, it is complete and nothing is sent. */
@@ -95,8 +103,13 @@ export type ConnectionReport =
       readonly token: Uint8Array;
       readonly done?: boolean;
     }
-    /** The SASL mechanism failed. */
-    | { readonly type: "saslFailed"; readonly round: number; readonly message: string }
+    /** The SASL mechanism failed. Set `retriable` if it may succeed later, as after an outage. */
+    | {
+      readonly type: "saslFailed";
+      readonly round: number;
+      readonly message: string;
+      readonly retriable?: boolean;
+    }
     /** Bytes arrived. They are not copied, so do not reuse or transfer their buffer. */
     | { readonly type: "received"; readonly bytes: Uint8Array }
     /** All writes up to and including `writeSeq` have been passed to the operating system. */
@@ -133,10 +146,12 @@ const INPUT_FIELDS: ReadonlyMap<string, FieldChecks> = /* @__PURE__ */ (() => {
       expectResponse: aBoolean,
       timeoutMs: optionalNumber,
     },
+    probe: {},
+    postponeTimeouts: { delayMs: number },
     drain: { timeoutMs: optionalNumber },
     close: {},
     reset: { reason: string },
-    fail: { id: number, detail: string, mismatch: aBoolean },
+    fail: { id: number, detail: string, mismatch: aBoolean, errorCode: optionalNumber },
     throttle: { throttleMs: number },
     retarget: {
       host: required(aHost),
@@ -148,13 +163,14 @@ const INPUT_FIELDS: ReadonlyMap<string, FieldChecks> = /* @__PURE__ */ (() => {
     redirected: { attempt },
     redirectFailed: { attempt, message: string },
     resolved: { attempt, addresses: required(anArrayOf(aString)) },
-    resolveFailed: { attempt, code: string, temporary: aBoolean },
+    resolveFailed: { attempt, code: string },
     opened: { attempt, remote: string, secured: aBoolean },
     openFailed: { attempt, code: string },
-    secured: { attempt, alpn: aString },
+    unsupported: { attempt, code: string, message: string },
+    secured: { attempt },
     secureFailed: { attempt, code: string, authentication: aBoolean },
     saslToken: { attempt, round: number, token: bytes, done: aBoolean },
-    saslFailed: { attempt, round: number, message: string },
+    saslFailed: { attempt, round: number, message: string, retriable: aBoolean },
     received: { attempt, bytes },
     flushed: { attempt, writeSeq: number },
     halfClosed: { attempt },

@@ -3,7 +3,7 @@
  *
  * @module
  */
-export type { FailureReason } from "../machine/failure.ts";
+export type { FailureReason, FatalReason } from "../machine/failure.ts";
 export {
   type CommandResult,
   type Machine,

@@ -1,6 +1,6 @@
 import type { RedirectInput, Redirector } from "../redirect/decision.ts";
 import type { SaslOptions } from "../sasl/options.ts";
-import type { AddressFamily, VersionTable } from "./effects.ts";
+import type { AddressFamily } from "./effects.ts";
 
 /**
  * The settings of a connection. Each is named after its Kafka property in camelCase, so that
@@ -30,18 +30,8 @@ export interface ConnectionSettings {
   readonly maxInFlightRequestsPerConnection?: number;
   /** The maximum size of a frame in bytes, without its length prefix. Default 104857600. */
   readonly receiveMaxFrameBytes?: number;
-  /** Set to `"skip"` to use `staticVersions` instead of sending ApiVersions. Default `"required"`. */
-  readonly negotiation?: "required" | "skip";
   /** Which of the resolved addresses to try. Default `"any"`. */
   readonly addressFamily?: AddressFamily;
-  /** Caps the throttle time that a broker can impose (KIP-219). `null` removes the cap. Default 300000. */
-  readonly throttleMaxMs?: number | null;
-  /** The time that `drain` waits for in-flight requests. Defaults to `requestTimeoutMs`. */
-  readonly drainTimeoutMs?: number;
-  /** The cluster ID that the broker must confirm in ApiVersions v5 (KIP-1242). */
-  readonly expectClusterId?: string | null;
-  /** The node ID that the broker must confirm (KIP-1242). Defaults to `nodeId`. */
-  readonly expectNodeId?: number | null;
 }
 
 /** The options of a {@linkcode Connection}. */
@@ -56,6 +46,8 @@ export interface ConnectionOptions extends ConnectionSettings {
   readonly clientId?: string | null;
   /** The broker's node ID, or `null` (the default) if it is unknown, as for bootstrap servers. */
   readonly nodeId?: number | null;
+  /** The cluster ID that the broker must confirm, together with `nodeId` (KIP-1242). */
+  readonly clusterId?: string | null;
   /** What the connection is used for, for redirect rules. Default `"broker"`. */
   readonly purpose?: RedirectInput["purpose"];
   /** The broker's rack, for redirect rules. */
@@ -74,8 +66,6 @@ export interface ConnectionOptions extends ConnectionSettings {
    * only the name, and emits an `evaluateChallenge` action for each token.
    */
   readonly sasl?: SaslOptions | { readonly mechanism: string };
-  /** The API versions that the broker supports. Required if `negotiation` is `"skip"`. */
-  readonly staticVersions?: VersionTable;
   /** What the driver's transport can do. */
   readonly transport?: TransportCapabilities;
 }

@@ -19,8 +19,7 @@ import { CONNECTION_SETTINGS } from "./settings.ts";
  *
  * It reads every property of {@linkcode ConnectionSettings}, `client.id`, `broker.redirector`,
  * `security.protocol`, and the credentials for PLAIN and SCRAM. Other properties are ignored, unless
- * they are security settings. For trust stores and key stores, use `readClientProperties` from
- * `kafka-wire/node` or `kafka-wire/deno`.
+ * they are security settings. For trust stores and key stores, use `readClientProperties`.
  *
  * @throws {OptionsError} If a value is invalid or a security setting cannot be applied. The message
  *   never contains credentials.

@@ -1,6 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { SaslAuthenticate } from "../../protocol/messages/sasl-authenticate.ts";
 import { SaslHandshake } from "../../protocol/messages/sasl-handshake.ts";
+import { formatBase64 } from "../../protocol/wire/base64.ts";
 import { DecodeError, Reader } from "../../protocol/wire/mod.ts";
 import { readInt16, readNullableBytes, readNullableString } from "../../protocol/wire/read.ts";
 import { findCommonVersion, LENIENT_DECODING } from "./calls.ts";
@@ -16,6 +17,8 @@ const MAX_BROKER_MESSAGE_LENGTH = 1_000;
 const MAX_LIFETIME_MS = 2_147_483_647;
 /** Ends an exchange in which neither side ever finishes. Real mechanisms need fewer than 10. */
 const MAX_ROUNDS = 100;
+/** A shorter token, such as an acknowledgement, could match ordinary words. */
+const MIN_SECRET_TOKEN_BYTES = 8;
 
 /** An authentication in progress. */
 interface Exchange {
@@ -25,8 +28,8 @@ interface Exchange {
   readonly version: number | undefined;
   /** The session lifetime that the broker returned, or 0 if the session does not expire. */
   lifetimeMs: number;
-  /** Returns the password or bearer token that was sent. A function hides it from `console.log`. */
-  getSecret?: () => string | undefined;
+  /** Returns the tokens that were sent. A function hides them from `console.log`. */
+  getTokens?: () => readonly Uint8Array[];
   /** The broker's reason for rejecting an OAUTHBEARER token. */
   rejection?: string;
 }
@@ -150,17 +153,19 @@ export class SaslSession {
   }
 
   private toFailure(errorCode: number | undefined, brokerText: string | null): Failure {
-    const { rejection, getSecret } = this.exchange!;
+    const { rejection, getTokens } = this.exchange!;
     let text = rejection ?? (brokerText || "authentication failed");
     if (rejection && brokerText && !rejection.includes(brokerText)) text += `; ${brokerText}`;
-    const secret = getSecret?.();
-    if (secret) text = text.replaceAll(secret, "[redacted]");
+    // Some brokers quote invalid credentials in their error message.
+    for (const secret of getTokens?.().flatMap(listSecrets) ?? []) {
+      text = text.replaceAll(secret, "[redacted]");
+    }
     text = text.slice(0, MAX_BROKER_MESSAGE_LENGTH);
     if (errorCode === undefined) return { reason: "AUTH_FAILED", code: "MECHANISM", message: text };
     const isUnsupported = errorCode === ErrorCode.UNSUPPORTED_SASL_MECHANISM;
     return {
       reason: isUnsupported ? "SASL_UNSUPPORTED" : "AUTH_FAILED",
-      code: `ERROR_${errorCode}`,
+      errorCode,
       message: `${text} (error ${errorCode})`,
     };
   }
@@ -173,7 +178,10 @@ export class SaslSession {
     if (report.type === "saslToken") {
       return report.done ? this.finish() : this.sendToken(report.token);
     }
-    return this.toFailure(undefined, `authentication failed: ${report.message}`);
+    if (!report.retriable) {
+      return this.toFailure(undefined, `authentication failed: ${report.message}`);
+    }
+    return { ...this.toFailure(undefined, report.message), reason: "TOKEN_UNAVAILABLE" };
   }
 
   private evaluateChallenge(challenge: Uint8Array | null): StepResult {
@@ -193,8 +201,8 @@ export class SaslSession {
   private sendToken(token: Uint8Array): "pending" {
     const exchange = this.exchange!;
     exchange.waitingFor = "broker";
-    // Some brokers quote invalid credentials in their error message.
-    if (exchange.round === 0) exchange.getSecret = () => findSecret(token);
+    const tokens = [...exchange.getTokens?.() ?? [], token];
+    exchange.getTokens = () => tokens;
     if (exchange.version === undefined) this.requests.sendRawToken(token);
     else this.requests.sendInternal(SaslAuthenticate, { authBytes: token }, exchange.version);
     return "pending";
@@ -244,10 +252,15 @@ export class SaslSession {
   }
 }
 
-/** Returns the password of a PLAIN token, or the bearer token of an OAUTHBEARER token. */
-function findSecret(token: Uint8Array): string | undefined {
+/**
+ * Lists the ways in which a broker could quote a token: whole, in base64, or only its PLAIN password,
+ * bearer token or SCRAM proof. A proof allows an offline search for the password.
+ */
+function listSecrets(token: Uint8Array): string[] {
   const text = new TextDecoder().decode(token);
-  return text.split("\0")[2] ?? /auth=Bearer ([!-~]+)/.exec(text)?.[1];
+  const whole = token.length >= MIN_SECRET_TOKEN_BYTES ? [text, formatBase64(token)] : [];
+  const part = text.split("\0")[2] ?? /(?:auth=Bearer |^c=.*,p=)([!-~]+)/.exec(text)?.[1];
+  return part ? [...whole, part] : whole;
 }
 
 /** Returns a SaslAuthenticate response with empty `authBytes` in place of null, which is invalid. */

@@ -26,16 +26,15 @@ import type { RedirectInput, Redirector } from "../redirect/decision.ts";
 import { findSaslIssues, isAuthenticator, type PasswordOptions } from "../sasl/options.ts";
 import type { ConnectionOptions, ConnectionSettings } from "./options.ts";
 
-type NodeOptions = "host" | "port" | "nodeId" | "purpose" | "rack" | "pod";
-type WithoutDefault = "staticVersions" | "transport";
+type NodeOptions = "host" | "port" | "nodeId" | "clusterId" | "purpose" | "rack" | "pod";
 
 /** The options that all connections of a cluster have in common. */
 export type SharedOptions = Omit<ConnectionOptions, NodeOptions>;
 
 /** Connection options with their defaults filled in. */
 export type ResolvedOptions =
-  & Required<Omit<ConnectionOptions, WithoutDefault | "sasl">>
-  & Pick<ConnectionOptions, WithoutDefault>
+  & Required<Omit<ConnectionOptions, "transport" | "sasl">>
+  & Pick<ConnectionOptions, "transport">
   & { readonly sasl?: ResolvedSasl };
 
 /** What a connection keeps of the `sasl` option. */
@@ -59,18 +58,11 @@ export const aHost: Check = {
 export const aPort: Check = /* @__PURE__ */ anInteger(1, 65_535);
 
 export const aRedirector: Check = {
-  expected: 'the result of parseRedirector(), a function, "ask-driver" or null',
+  expected: "the result of parseRedirector(), a function or null",
   test: (value) =>
-    value === null || value === "ask-driver" || typeof value === "function" ||
+    value === null || typeof value === "function" ||
     typeof Object(value).evaluate === "function" &&
       typeof Object(value).checkTransport === "function",
-};
-
-const aVersionTable: Check = {
-  expected: "an object that maps API keys to { min, max }",
-  test: (value) =>
-    typeof value === "object" && value !== null &&
-    Object.values(value).every((range) => range?.min <= range?.max),
 };
 
 /** The options that have a Kafka property. */
@@ -109,16 +101,7 @@ export const CONNECTION_SETTINGS: SettingsTable<ConnectionSettings> = /* @__PURE
     5,
   ),
   receiveMaxFrameBytes: setting("receive.max.frame.bytes", anInteger(4), 104_857_600),
-  negotiation: setting("negotiation", oneOf("required", "skip"), "required"),
   addressFamily: setting("address.family", oneOf("any", "first", 4, 6), "any"),
-  throttleMaxMs: setting("throttle.max.ms", nullable(anInteger(1)), 300_000),
-  drainTimeoutMs: setting(
-    "drain.timeout.ms",
-    anInteger(1),
-    (resolved: ResolvedOptions) => resolved.requestTimeoutMs,
-  ),
-  expectClusterId: setting("expect.cluster.id", nullable(aProtocolString), null),
-  expectNodeId: setting("expect.node.id", nullable(anInteger(0)), null),
 }))();
 
 /** All options except those that identify the broker. */
@@ -127,13 +110,8 @@ export const SHARED_OPTIONS: SettingsTable<SharedOptions> = /* @__PURE__ */ (() 
   seed: aSeed,
   clientId: withDefault(nullable(aProtocolString), null),
   redirector: withDefault(aRedirector, null),
-  tls: withDefault({
-    expected: "true or false (only kafka-wire/node and kafka-wire/deno take TLS settings)",
-    test: aBoolean.test,
-    secret: true,
-  }, false),
+  tls: withDefault({ ...aBoolean, secret: true }, false),
   sasl: { ...anObject(), secret: true },
-  staticVersions: aVersionTable,
   transport: anObject({
     resolve: aBoolean,
     tls: oneOf("upgrade", "with-open"),
@@ -146,6 +124,7 @@ export const CONNECTION_OPTIONS: SettingsTable<ConnectionOptions> = /* @__PURE__
   host: required(aHost),
   port: required(aPort),
   nodeId: withDefault(nullable(anInteger(-2_147_483_648)), null),
+  clusterId: withDefault(nullable(aProtocolString), null),
   purpose: withDefault(oneOf("bootstrap", "broker", "coordinator", "controller"), "broker"),
   rack: withDefault(nullable(aString), null),
   pod: withDefault(nullable(aString), null),
@@ -199,11 +178,6 @@ export function findConflicts(options: Partial<SharedOptions>): OptionIssue[] {
         "(SASL_SSL), or tls: false to send the credentials unencrypted (SASL_PLAINTEXT)";
       issues.push(settingError("REQUIRED", "tls", message));
     }
-  }
-  if (settings.negotiation === "skip" && settings.staticVersions === undefined) {
-    issues.push(
-      settingError("REQUIRED", "negotiation", '"skip" requires the staticVersions option'),
-    );
   }
   if (typeof redirector === "object" && redirector !== null && aRedirector.test(redirector)) {
     const tlsNames = transport?.tlsNames ?? true;

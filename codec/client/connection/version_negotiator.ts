@@ -8,7 +8,12 @@ import type { ResolvedOptions } from "./settings.ts";
 /** The client's name and version, which brokers show in their metrics (KIP-511). */
 export const SOFTWARE = { clientSoftwareName: "kafka-wire", clientSoftwareVersion: "0.1.0" };
 /** The first version of ApiVersions that carries the cluster and node IDs (KIP-1242). */
-const FIRST_VERSION_WITH_IDS = 5;
+export const FIRST_VERSION_WITH_IDS = 5;
+/**
+ * The version to use without IDs, since later ones add nothing else that the client reads. It saves
+ * older brokers a round trip, and some other servers disconnect on a version that they do not know.
+ */
+const DEFAULT_VERSION = 3;
 
 /** The result of one step of a handshake. `pending` means that it is waiting for more input. */
 export type StepResult = "pending" | "done" | Failure;
@@ -16,9 +21,9 @@ export type StepResult = "pending" | "done" | Failure;
 /** Finds out which API versions the broker supports, and whether it is the expected broker. */
 export class VersionNegotiator {
   versions: VersionTable = {};
-  /** The last request carried the expected cluster and node IDs. */
-  private sentIds = false;
   private hasRetried = false;
+  /** The version of the last request. */
+  private version = 0;
   private readonly options: ResolvedOptions;
   private readonly requests: InFlightRequests;
 
@@ -29,27 +34,29 @@ export class VersionNegotiator {
 
   /** The expected IDs, and whether the broker has confirmed them. */
   get identity(): { nodeId: number | null; clusterId: string | null; verified: boolean } {
-    const { expectNodeId, nodeId, expectClusterId } = this.options;
-    return { nodeId: expectNodeId ?? nodeId, clusterId: expectClusterId, verified: this.sentIds };
+    const { nodeId, clusterId } = this.options;
+    return { nodeId, clusterId, verified: this.version >= FIRST_VERSION_WITH_IDS };
   }
 
-  /** Sends ApiVersions, unless the options supply the versions. */
-  start(timeoutMs: number): "pending" | "done" {
-    if (this.options.negotiation === "skip") {
-      this.versions = this.options.staticVersions!;
-      return "done";
-    }
+  private get ids(): { clusterId: string; nodeId: number } | undefined {
+    const { nodeId, clusterId } = this.options;
+    return clusterId !== null && nodeId !== null && nodeId >= 0 ? { clusterId, nodeId } : undefined;
+  }
+
+  /** Sends ApiVersions. */
+  start(timeoutMs: number): void {
     this.hasRetried = false;
-    this.send(ApiVersions.maxVersion, timeoutMs);
-    return "pending";
+    this.send(this.ids ? FIRST_VERSION_WITH_IDS : DEFAULT_VERSION, timeoutMs);
+  }
+
+  /** Repeats the last request, only to see whether the broker still responds. */
+  probe(timeoutMs: number): void {
+    this.send(this.version, timeoutMs);
   }
 
   private send(version: number, timeoutMs: number): void {
-    const { nodeId, clusterId } = this.identity;
-    const hasIds = clusterId !== null && nodeId !== null && nodeId >= 0;
-    this.sentIds = hasIds && version >= FIRST_VERSION_WITH_IDS;
-    const message = { ...SOFTWARE, ...(hasIds && { clusterId, nodeId }) };
-    this.requests.sendInternal(ApiVersions, message, version, timeoutMs);
+    this.version = version;
+    this.requests.sendInternal(ApiVersions, { ...SOFTWARE, ...this.ids }, version, timeoutMs);
   }
 
   /** Like the Java client, falls back to version 0, in which some brokers always respond. */
@@ -80,17 +87,16 @@ export class VersionNegotiator {
     if (isUnsupported && request.apiVersion > 0 && !this.hasRetried) {
       this.hasRetried = true;
       const brokerMax = apiKeys.find(({ apiKey }) => apiKey === ApiVersions.key)?.maxVersion ?? 0;
-      this.send(Math.max(Math.min(brokerMax, ApiVersions.maxVersion), 0), request.timeoutMs);
+      this.send(Math.max(Math.min(brokerMax, request.apiVersion), 0), request.timeoutMs);
       return "pending";
     }
-    const code = `ERROR_${errorCode}`;
     if (errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
       const message = "the address belongs to a different cluster or node than expected";
-      return { reason: "CLUSTER_MISMATCH", code, message };
+      return { reason: "CLUSTER_MISMATCH", errorCode, message };
     }
     if (errorCode !== ErrorCode.NONE) {
       const message = `ApiVersions failed with error code ${errorCode}`;
-      return { reason: "NEGOTIATION_FAILED", code, message };
+      return { reason: "NEGOTIATION_FAILED", errorCode, message };
     }
     this.versions = Object.fromEntries(
       apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => [apiKey, { min, max }]),

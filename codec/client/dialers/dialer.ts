@@ -33,6 +33,9 @@ export interface Duplex {
  * The simplest dialer: a function that opens a connection, with TLS if `target.tls` is present.
  *
  * If it rejects, the error's `code`, or else its `name`, becomes the `code` of the `ClientError`.
+ * Reject with a `ClientError` whose reason is `DIALER_UNSUPPORTED` if retrying cannot help; only
+ * that error's message is passed on.
+ *
  * `signal` aborts when the client no longer needs the connection. If the function still returns
  * one, the client closes it.
  */

@@ -43,16 +43,16 @@ const DRAIN_POLL_MS = 5;
  * broker's. WebSockets have no backpressure for reading, so received data is buffered without limit
  * until the client reads it.
  *
- * Failures have the code `NOT_ENCRYPTED`, `TEXT_FRAME`, or the close code, such as `CLOSE_1006`.
+ * Failures have the code `NOT_ENCRYPTED`, `INVALID_URL`, `TEXT_FRAME`, or the close code, such as `CLOSE_1006`.
  *
  * @param WebSocket The runtime's `WebSocket` class, or a compatible one.
  * @param getUrl Returns the URL of the tunnel to a broker. An IPv6 `host` is in brackets.
  * @example
  * ```ts ignore
- * import { connectCluster, webSocketDialer } from "kafka-wire/client";
+ * import { connectCluster, webSocketDialer } from "kafka-wire";
  *
  * const dialer = webSocketDialer(WebSocket, ({ host, port }) => `wss://tunnel.example/${host}:${port}`);
- * const client = await connectCluster(dialer, { bootstrapServers: "broker-1:9092" });
+ * const client = await connectCluster({ dialer, bootstrapServers: "broker-1:9092" });
  * ```
  */
 export function webSocketDialer(
@@ -70,14 +70,25 @@ export function webSocketDialer(
       const url = getUrl({ ...target, host: bracketIPv6(target.host) });
       if (target.tls && !/^wss:/i.test(url)) {
         throw new ClientError(
-          "The tls option is set. Use a wss: URL for the tunnel.",
+          "The tls option is set, but the URL of the tunnel is not encrypted. Use a wss: URL.",
           {
-            reason: "UNREACHABLE",
+            reason: "DIALER_UNSUPPORTED",
             code: "NOT_ENCRYPTED",
           },
         );
       }
-      const socket = new WebSocket(url);
+      let socket: WebSocketLike;
+      try {
+        socket = new WebSocket(url);
+      } catch (cause) {
+        // The runtime's message quotes the URL, which may contain a token.
+        const message = "The URL of the tunnel is invalid, or this page may not connect to it.";
+        throw new ClientError(message, {
+          reason: "DIALER_UNSUPPORTED",
+          code: "INVALID_URL",
+          cause,
+        });
+      }
       const opened = new Promise<undefined>((resolve) => socket.onopen = () => resolve(undefined));
       const closed = new Promise<number>((resolve) => {
         socket.onclose = (event: { code: number }) => resolve(event.code);

@@ -17,7 +17,7 @@ export interface WorkersSocket extends Duplex {
 }
 
 /**
- * Returns a dialer for Cloudflare Workers.
+ * Returns a dialer for Cloudflare Workers. With `nodejs_compat`, the clients use it by default.
  *
  * The runtime resolves host names itself and trusts only its own certificate authorities. It cannot
  * send one TLS server name and verify another (`TLS_NAMES_DIFFER`). Its errors have no codes, so
@@ -27,9 +27,9 @@ export interface WorkersSocket extends Duplex {
  * @example
  * ```ts ignore
  * import { connect } from "cloudflare:sockets";
- * import { connectCluster, workersDialer } from "kafka-wire/client";
+ * import { connectCluster, workersDialer } from "kafka-wire";
  *
- * const client = await connectCluster(workersDialer(connect), { bootstrapServers: "broker-1:9092" });
+ * const client = await connectCluster({ dialer: workersDialer(connect), bootstrapServers: "broker-1:9092" });
  * ```
  */
 export function workersDialer(
@@ -56,7 +56,7 @@ export function workersDialer(
         throw new ClientError(
           `Cannot send "${serverName}" as the TLS server name and verify "${verifyName}": ` +
             "this runtime uses one name for both.",
-          { reason: "TLS_HANDSHAKE", code: "TLS_NAMES_DIFFER" },
+          { reason: "DIALER_UNSUPPORTED", code: "TLS_NAMES_DIFFER" },
         );
       }
       const options = { expectedServerHostname: verifyName };

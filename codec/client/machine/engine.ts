@@ -5,11 +5,6 @@ import { Timers } from "./timers.ts";
 /** The result of every input that is accepted and has nothing more to return. */
 export const OK: CommandResult = /* @__PURE__ */ Object.freeze({ ok: true });
 
-/** A wake-up this long after its deadline means that the process was paused. */
-export const STALL_THRESHOLD_MS = 1_000;
-/** How long timeouts are postponed after a stall. */
-export const STALL_GRACE_MS = 50;
-
 /** An effect before the engine has assigned its `seq`. */
 export type Unnumbered<Effect> = Effect extends unknown ? Omit<Effect, "seq"> : never;
 
@@ -28,7 +23,6 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
   /** The index of the oldest effect that has not been polled. */
   private head = 0;
   private nextSeq = 0;
-  private graceUsed = false;
 
   /** @param timers The names of the timers. Those with equal deadlines fire in this order. */
   constructor(timers: readonly Timer[], seed: number) {
@@ -49,35 +43,6 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
       throw new RangeError(`Cannot handle ${inputType}: expected a finite time, found ${nowMs}`);
     }
     this.nowMs = Math.max(this.nowMs, nowMs);
-  }
-
-  /**
-   * Detects that the process was paused, for example by a debugger or a sleeping laptop. Responses
-   * may then be waiting in the socket, so the `postponed` timers get a short grace period. There is
-   * no second grace period until a wake-up has been on time.
-   *
-   * @param deadlineMs The machine's deadline before the current input.
-   * @param graceEnd The timer that wakes the machine when the grace period ends.
-   * @returns How late the input is, if a grace period starts.
-   */
-  detectStall(
-    deadlineMs: number,
-    postponed: readonly Timer[],
-    graceEnd: Timer,
-  ): number | undefined {
-    const { nowMs, timers } = this;
-    if (nowMs < deadlineMs) return undefined;
-    const gapMs = nowMs - deadlineMs;
-    if (gapMs < STALL_THRESHOLD_MS) {
-      this.graceUsed = false;
-      return undefined;
-    }
-    const graceEndMs = timers.at(graceEnd);
-    if (this.graceUsed || nowMs < graceEndMs && graceEndMs < Infinity) return undefined;
-    this.graceUsed = true;
-    timers.hold(postponed, nowMs + STALL_GRACE_MS);
-    timers.set(graceEnd, nowMs + STALL_GRACE_MS);
-    return gapMs;
   }
 
   /** Queues an effect. The engine takes over the object and adds `seq` to it. */

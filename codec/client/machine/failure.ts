@@ -5,6 +5,8 @@
  * | --- | --- |
  * | `REDIRECT_REJECTED` | The redirector rejected the address. |
  * | `REDIRECT_INVALID` | The redirector threw or returned an invalid decision. |
+ * | `REDIRECT_FAILED` | The promise of an asynchronous redirector was rejected. |
+ * | `DIALER_UNSUPPORTED` | The dialer cannot or may not make this kind of connection. |
  * | `DNS_FAILED` | The host name did not resolve to a usable address. |
  * | `CONNECT_REFUSED`, `UNREACHABLE` | The TCP connection could not be opened. |
  * | `CONNECT_TIMEOUT` | The TCP connection did not open within `connectTimeoutMs`. |
@@ -12,21 +14,24 @@
  * | `TLS_HANDSHAKE` | The TLS handshake failed. |
  * | `TLS_IDENTITY` | The broker's certificate is untrusted or is for another host. |
  * | `SASL_UNSUPPORTED` | The broker has not enabled the SASL mechanism. |
- * | `AUTH_FAILED` | SASL authentication failed, or the broker rejected the client with a TLS alert. |
+ * | `TOKEN_UNAVAILABLE` | The token provider or SASL mechanism failed before anything was sent. |
+ * | `AUTH_FAILED` | The broker rejected the login or the client certificate, or denied access to the cluster. |
  * | `NEGOTIATION_FAILED` | The broker returned an error for ApiVersions. |
  * | `CLUSTER_MISMATCH` | The address leads to another cluster or node (KIP-1242). |
  * | `REQUEST_TIMEOUT` | A request received no response in time. |
  * | `PEER_CLOSED`, `PEER_RESET` | The broker closed or reset the connection. |
- * | `PEER_IDLE_CLOSE` | The broker closed the connection while no request was in flight. |
+ * | `PEER_IDLE_CLOSE` | The broker or the network dropped the connection while it was idle. |
  * | `PROTOCOL_ERROR` | The broker sent invalid data, or the driver sent an unexpected report. |
  * | `IDLE_EXPIRED` | The connection was idle for `connectionsMaxIdleMs`. |
  * | `DRAIN_TIMEOUT` | Requests were still in flight when the drain timed out. |
  * | `LOCAL_CLOSE` | The application closed the connection. |
- * | `INVALIDATED` | The application reset the connection, or its SASL session expired. |
+ * | `INVALIDATED` | The application reset the connection, or its SASL session could not be renewed. |
  */
 export type FailureReason =
   | "REDIRECT_REJECTED"
   | "REDIRECT_INVALID"
+  | "REDIRECT_FAILED"
+  | "DIALER_UNSUPPORTED"
   | "DNS_FAILED"
   | "CONNECT_REFUSED"
   | "UNREACHABLE"
@@ -35,6 +40,7 @@ export type FailureReason =
   | "TLS_HANDSHAKE"
   | "TLS_IDENTITY"
   | "SASL_UNSUPPORTED"
+  | "TOKEN_UNAVAILABLE"
   | "AUTH_FAILED"
   | "NEGOTIATION_FAILED"
   | "CLUSTER_MISMATCH"
@@ -47,3 +53,9 @@ export type FailureReason =
   | "DRAIN_TIMEOUT"
   | "LOCAL_CLOSE"
   | "INVALIDATED";
+
+/** The failures that only a change of configuration can resolve. They are never retried. */
+export type FatalReason = Extract<
+  FailureReason,
+  "REDIRECT_INVALID" | "DIALER_UNSUPPORTED" | "TLS_IDENTITY" | "SASL_UNSUPPORTED" | "AUTH_FAILED"
+>;

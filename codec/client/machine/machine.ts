@@ -56,6 +56,7 @@ export type CommandResult =
  * | `DUPLICATE_ID` | A request with this `id` is in flight. |
  * | `THROTTLED` | The broker has throttled the client (KIP-219). |
  * | `REAUTHENTICATING` | The SASL session is being renewed (KIP-368). |
+ * | `UNCONFIRMED` | A `probe` is in progress, or a response is overdue. |
  * | `UNSUPPORTED_VERSION` | The broker does not support this version of the API. |
  * | `IN_FLIGHT_FULL` | `maxInFlightRequestsPerConnection` has been reached. |
  * | `WRITE_PENDING` | The previous request has not been reported as `flushed`. |
@@ -70,6 +71,7 @@ export type RejectionReason =
   | "DUPLICATE_ID"
   | "THROTTLED"
   | "REAUTHENTICATING"
+  | "UNCONFIRMED"
   | "UNSUPPORTED_VERSION"
   | "IN_FLIGHT_FULL"
   | "WRITE_PENDING"

@@ -8,6 +8,7 @@ import {
   invalidOption,
   throwOnErrors,
 } from "../../protocol/options/validate.ts";
+import { escapeControls } from "../../protocol/wire/escape.ts";
 
 /** Kafka properties by name, such as `{ "request.timeout.ms": "5000" }`. */
 export type Properties = { readonly [name: string]: string };
@@ -75,10 +76,30 @@ function listInterpretations(text: string): unknown[] {
   return values;
 }
 
-/** Throws an `OptionsError` unless `properties` is an object. Text could contain a password. */
+/** The start of a security setting, or of a password inside one. */
+const SECURITY_SETTING =
+  /(?:sasl|ssl)\.[a-z.]*(?:config|password|secret|key|pem)(?:\s*=|[:\s])|security\.protocol\s*[=:\s]\s*(?:SSL|SASL_)|password\s*=(?!>)/i;
+/** The properties whose values no error quotes. They may contain anything. */
+const SECRET_PROPERTY = /jaas\.config$|password$|secret$|user\.info$/;
+
+/**
+ * Throws an `OptionsError` unless `properties` is an object in which each value is one setting. A
+ * value that has swallowed the next line would lose that setting, and could expose its password in
+ * an error or, as `client.id`, to the broker.
+ */
 export function validateProperties(properties: Properties): void {
-  if (anObject().test(properties)) return;
-  throwOnErrors([invalidOption("properties", "an object", properties, true)]);
+  if (!anObject().test(properties)) {
+    throwOnErrors([invalidOption("properties", "an object", properties, true)]);
+  }
+  const message =
+    "its value contains another setting. Check that its line ends, and not with a backslash";
+  throwOnErrors(
+    Object.keys(properties)
+      .filter((name) =>
+        !SECRET_PROPERTY.test(name) && SECURITY_SETTING.test(getProperty(properties, name) ?? "")
+      )
+      .map((name) => settingError("SYNTAX", escapeControls(name), message)),
+  );
 }
 
 /** Returns the trimmed text of a property. Inherited properties are ignored. */

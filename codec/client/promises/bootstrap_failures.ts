@@ -22,10 +22,10 @@ export class BootstrapFailures {
     }
   }
 
-  /** Returns whether all servers have failed and, with `retry`, none of them in a retriable way. */
-  shouldGiveUp(retry: boolean): boolean {
+  /** Returns whether all servers have failed and, with `retryConnect`, none of them in a retriable way. */
+  shouldGiveUp(retryConnect: boolean): boolean {
     if (!this.#areAllDown) return false;
-    return !retry || ![...this.#failures.values()].some(({ reason }) => isRetriable(reason));
+    return !retryConnect || ![...this.#failures.values()].some(({ reason }) => isRetriable(reason));
   }
 
   /**
@@ -40,11 +40,19 @@ export class BootstrapFailures {
     const lines = all.slice(-MAX_SERVERS_IN_MESSAGE)
       .map(({ detail }) => detail.message.replace(/\.$/, ""));
     if (all.length > lines.length) lines.push(`and ${all.length - lines.length} more`);
-    const { code, advertised, dialled } = last.detail;
+    const { code, errorCode, advertised, dialled } = last.detail;
     const why = `${failure.why}. Connection failures: ${lines.join("; ")}`;
     const isReason = fatal &&
       (failure.reason === "ALL_NODES_DOWN" || failure.reason === fatal.reason);
     const reasons = isReason ? { reason: fatal.reason } : { lastFailure: last.reason };
-    return { ...failure, why, ...reasons, code, advertised, dialled };
+    return {
+      ...failure,
+      why,
+      ...reasons,
+      ...(errorCode !== undefined && { errorCode }),
+      code,
+      advertised,
+      dialled,
+    };
   }
 }

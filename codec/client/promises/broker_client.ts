@@ -1,5 +1,8 @@
 import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
+import { anObject } from "../../protocol/options/validate.ts";
 import { ClientError } from "../client_error.ts";
+import { describeTopicError, isFatalLookupError } from "../cluster/error_codes.ts";
+import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
 import { createSendCommand } from "../connection/calls.ts";
 import { Connection, PHASES } from "../connection/connection.ts";
 import type {
@@ -13,17 +16,19 @@ import type { ConnectionInput, SendCommand } from "../connection/inputs.ts";
 import type { ConnectionOptions } from "../connection/options.ts";
 import { CONNECTION_OPTIONS, CONNECTION_SETTINGS } from "../connection/settings.ts";
 import { addTopicIds, addTopicNames, listRequiredLookups } from "../connection/topic_ids.ts";
-import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { formatAddress } from "../machine/address.ts";
 import { applyDefaults } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/decision.ts";
 import { CallQueue } from "./call_queue.ts";
-import { BaseClient, type Client, CLOSED, MAX_PENDING_CALLS } from "./client.ts";
+import { BaseClient, type Client, CLOSED } from "./client.ts";
 import { type Failure, rejectOperation, withLastFailure } from "./errors.ts";
 import { Call, type Operation } from "./operation.ts";
-import { type ClientConfig, type ClientOptions, configure } from "./options.ts";
+import { type ClientConfig, type ClientOptions, configure, copyOptions } from "./options.ts";
 
-/** The options of `connectBroker`. Only `host` and `port` are required. */
+/**
+ * The options of `connectBroker`. Only `host` and `port` are required. The cluster's settings in the
+ * result of `readClientProperties`, such as `bootstrapServers`, are ignored.
+ */
 export interface BrokerOptions
   extends Omit<ConnectionOptions, keyof ClientOptions | "transport">, ClientOptions {}
 
@@ -31,7 +36,7 @@ export interface BrokerOptions
  * A client for one broker. It keeps one connection, and reconnects when a call needs it.
  *
  * Requests are sent in the order of the calls. While the connection is down, throttled or at its
- * in-flight limit, up to 10,000 calls and 64 MiB are queued. A request is never sent twice: if the
+ * in-flight limit, calls are queued. A request is never sent twice: if the
  * connection is lost, the calls in flight fail and the queued ones use the next connection.
  */
 export interface BrokerClient extends Client<ConnectionEvent> {
@@ -42,45 +47,47 @@ export interface BrokerClient extends Client<ConnectionEvent> {
 /**
  * Connects to one broker, authenticates, and fetches the API versions that it supports.
  *
- * On Node, Bun and Deno, use `connectBroker` from `kafka-wire/node` or `kafka-wire/deno`, which
- * needs no dialer.
- *
- * @param dialer Opens connections: `webSocketDialer()`, `workersDialer()` or a function of your own.
- * @throws {ClientError} If the connection fails. With `retry`, only if the failure is not retriable.
- * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {ClientError} If the connection fails. With `retryConnect`, only if the failure is not retriable.
+ * @throws {OptionsError} If an option is unknown or invalid, or the runtime needs a `dialer`.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { connectBroker } from "kafka-wire/client";
+ * import { connectBroker } from "kafka-wire";
  * import { Metadata } from "kafka-wire/messages/metadata";
  * import { FakeBroker, memoryDial } from "kafka-wire/testing";
  *
  * const dialer = memoryDial(new FakeBroker({ clusterId: "c1" }));
- * const client = await connectBroker(dialer, { host: "localhost", port: 9092 });
+ * const client = await connectBroker({ dialer, host: "localhost", port: 9092 });
  * const { clusterId } = await client.call(Metadata, { topics: [] });
  * await client.close();
  * assert.equal(clusterId, "c1");
  * ```
  */
 export async function connectBroker(
-  dialer: Dial | Dialer,
   options: BrokerOptions,
 ): Promise<BrokerClient> {
-  const [machine, config] = configure(dialer, options, {
+  const [machine, config] = configure(omitClusterSettings(options), {
     machineClass: Connection,
     machineOptions: Object.keys(CONNECTION_OPTIONS),
   });
-  return await new BrokerClientImpl(machine, config, options).connect();
+  return await new BrokerClientImpl(machine, config, options).connect(options.signal);
+}
+
+/** Lets one properties file configure both kinds of client. */
+function omitClusterSettings(options: BrokerOptions): BrokerOptions {
+  if (!anObject().test(options)) return options;
+  const entries = Object.entries(copyOptions(options)).filter(([name]) =>
+    name in CONNECTION_OPTIONS || !(name in CLUSTER_SETTINGS) || name === "defaultApiTimeoutMs"
+  );
+  return Object.fromEntries(entries) as unknown as BrokerOptions;
 }
 
 type EventOf<Type> = Extract<ConnectionEvent, { readonly type: Type }>;
 
-const MAX_QUEUED_BYTES = 64 << 20;
 const MAX_TOPIC_NAMES = 10_000;
-/** Lets a request be validated and measured before the IDs of its topics are known. */
-const PLACEHOLDER_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
 
 class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
+  readonly #machine: Connection;
   readonly #advertised: Endpoint;
   readonly #requestTimeoutMs: number;
   readonly #queue = new CallQueue();
@@ -105,6 +112,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   constructor(machine: Connection, config: ClientConfig, options: BrokerOptions) {
     super(machine, config);
     const settings = applyDefaults<{ requestTimeoutMs: number }>(CONNECTION_SETTINGS, options);
+    this.#machine = machine;
     this.#advertised = { host: options.host, port: options.port };
     this.#requestTimeoutMs = settings.requestTimeoutMs;
   }
@@ -120,20 +128,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
 
   protected override startCall(call: Call, timeoutMs: number): void {
     this.deadlines.add(call, this.config.clock.nowMs(), timeoutMs);
-    if (!this.#queue.first && this.#trySend(call)) return;
-    // Encode now, so that an invalid message fails at once and the queue knows the size.
-    const { api, message } = call;
-    const sample = listRequiredLookups(api, message, this.#versions).length > 0
-      ? addTopicIds(api, message, () => PLACEHOLDER_TOPIC_ID)
-      : message;
-    const { body } = this.#createCommand(call, sample);
-    if (
-      this.#queue.size < MAX_PENDING_CALLS && this.#queue.bytes + body.length <= MAX_QUEUED_BYTES
-    ) {
-      return this.#queue.push(call, body.length);
-    }
-    const why = `the queue has reached its limit of ${MAX_PENDING_CALLS} calls or 64 MiB`;
-    this.fail(call, { reason: "QUEUE_FULL", why });
+    if (this.#queue.first || !this.#trySend(call)) this.#queue.push(call);
   }
 
   protected override advance(): number {
@@ -172,6 +167,11 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
   /** Returns `false` if the call has to wait, and `true` if it was sent or has failed. */
   #trySend(call: Call): boolean {
     if (this.#state !== "ready") return false;
+    const nowMs = this.config.clock.nowMs();
+    const { probe } = this.#machine.load(nowMs);
+    if (probe === "due") this.driver.handle({ type: "probe" });
+    // After a pause, an overdue call waits for its timeout. Sending it would make its outcome unknown.
+    if (probe !== "none" || this.deadlines.get(call) < nowMs) return false;
     try {
       const withIds = this.#messagesWithIds.get(call);
       const names = withIds ? [] : listRequiredLookups(call.api, call.message, this.#versions);
@@ -206,7 +206,11 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
     lookup.promise.then((response) => {
       const ids = new Map<string | null, string>();
       if (this.#topicNames.size > MAX_TOPIC_NAMES) this.#topicNames.clear();
-      for (const { name, topicId } of (response as MetadataResponse).topics) {
+      for (const { name, topicId, errorCode } of (response as MetadataResponse).topics) {
+        if (isFatalLookupError(errorCode)) {
+          const why = describeTopicError(name ?? "", errorCode);
+          return this.fail(call, { reason: "ERROR_RESPONSE", errorCode, why });
+        }
         ids.set(name, topicId);
         this.#topicNames.set(topicId, name ?? "");
       }
@@ -254,7 +258,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
         const failure = { reason: event.reason, why: event.detail.message };
         const isFatal = !isRetriable(event.reason);
         if (isFatal) this.#failQueued(failure);
-        if (this.#connecting && (isFatal || !this.config.retry)) {
+        if (this.#connecting && (isFatal || !this.config.retryConnect)) {
           this.fail(this.#connecting, failure);
         }
       }
@@ -303,6 +307,7 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
       sent: this.#inFlight.has(operation.id) ? "maybe" : "no",
       phase: isClosed ? undefined : this.#lastPhase,
       code: detail?.code,
+      errorCode: detail?.errorCode,
       advertised: { host, port },
       dialled: detail ? detail.dialled : this.#dialled,
       lastFailure: reason === failure.reason ? undefined : reason,

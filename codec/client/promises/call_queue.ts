@@ -2,7 +2,6 @@ import type { Call } from "./operation.ts";
 
 interface Node {
   readonly call: Call;
-  readonly bytes: number;
   previous: Node | undefined;
   next: Node | undefined;
 }
@@ -15,40 +14,28 @@ export class CallQueue {
   readonly #nodes = new Map<Call, Node>();
   #head: Node | undefined;
   #tail: Node | undefined;
-  #bytes = 0;
 
   get first(): Call | undefined {
     return this.#head?.call;
   }
 
-  get size(): number {
-    return this.#nodes.size;
-  }
-
-  /** The total size of the queued requests. */
-  get bytes(): number {
-    return this.#bytes;
-  }
-
-  push(call: Call, bytes: number): void {
-    const node: Node = { call, bytes, previous: this.#tail, next: undefined };
+  push(call: Call): void {
+    const node: Node = { call, previous: this.#tail, next: undefined };
     if (this.#tail) this.#tail.next = node;
     else this.#head = node;
     this.#tail = node;
     this.#nodes.set(call, node);
-    this.#bytes += bytes;
   }
 
   /** Removes a call if it is queued. */
   remove(call: Call): void {
     const node = this.#nodes.get(call);
     if (!node) return;
-    const { previous, next, bytes } = node;
+    const { previous, next } = node;
     if (previous) previous.next = next;
     else this.#head = next;
     if (next) next.previous = previous;
     else this.#tail = previous;
     this.#nodes.delete(call);
-    this.#bytes -= bytes;
   }
 }

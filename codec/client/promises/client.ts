@@ -1,3 +1,4 @@
+import { trackRequest } from "../../platform/workers.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
@@ -6,7 +7,7 @@ import type { Machine, Tick } from "../machine/machine.ts";
 import { Driver, type MachineEvent } from "./driver.ts";
 import type { Failure } from "./errors.ts";
 import { EventHub } from "./event_hub.ts";
-import { AbortListeners, Call, Deadlines, Operation } from "./operation.ts";
+import { AbortListeners, Call, Deadlines, estimateSize, Operation } from "./operation.ts";
 import { CALL_OPTIONS, type CallOptions, type ClientConfig, MAX_TIMEOUT_MS } from "./options.ts";
 
 /** Supports `await using`, if the compiler's libraries declare `Symbol.asyncDispose`. */
@@ -23,6 +24,8 @@ export interface Client<Event = unknown> extends AsyncDisposal {
    * adds the IDs to a copy of `message`, or uses a version that has names.
    *
    * Kafka's error codes are not thrown. Check the `errorCode` fields of the response.
+   *
+   * Up to 10,000 calls and about 64 MiB of requests can be pending.
    *
    * @throws {ClientError} If no response arrives. `sent` is whether a broker may have the request.
    * @throws {EncodeError} If `message` is invalid, or the broker supports no suitable API version.
@@ -59,10 +62,18 @@ type CommonInput = Tick | { readonly type: "close" } | {
   readonly timeoutMs?: number;
 };
 
-/** The number of pending calls above which new ones fail with `QUEUE_FULL`. */
-export const MAX_PENDING_CALLS = 10_000;
+/** The limits above which new calls fail with `QUEUE_FULL`. */
+const MAX_PENDING_CALLS = 10_000;
+const MAX_PENDING_BYTES = 64 << 20;
+/** Smaller requests are limited only by their number, so that large ones cannot block heartbeats. */
+const MIN_LIMITED_BYTES = 4096;
 
 export const CLOSED: Failure = { reason: "CLOSED", why: "the client is closed" };
+
+const OTHER_REQUEST: Failure = {
+  reason: "OTHER_REQUEST",
+  why: "the client was connected while the Worker handled another request",
+};
 
 /** What the Java consumer adds to the rebalance timeout when it waits for a JoinGroup response. */
 const JOIN_GROUP_MARGIN_MS = 5_000;
@@ -81,8 +92,9 @@ function getJoinTimeoutMs(message: unknown, defaultMs: number): number {
 export abstract class BaseClient<Input, Event extends MachineEvent> {
   protected readonly driver: Driver<Input | CommonInput, Event>;
   protected readonly deadlines: Deadlines = new Deadlines();
-  /** Contains credentials, so it must be hidden from `console.log` and `JSON.stringify`. */
-  readonly #config: ClientConfig;
+  /** Only the driver gets the credentials, because `protected` hides nothing at run time. */
+  protected readonly config: Pick<ClientConfig, "clock" | "defaultApiTimeoutMs" | "retryConnect">;
+  readonly #isOtherRequest = trackRequest();
   readonly #events = new EventHub<Event>();
   readonly #abortListeners = new AbortListeners((operations, signal) => {
     for (const operation of operations) this.#abort(operation, signal);
@@ -91,6 +103,8 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
   #closing: Promise<void> | undefined;
   #onMachineClosed = () => {};
   #nextId = 0;
+  #pendingCount = 0;
+  #pendingBytes = 0;
   #isUpdating = false;
   #needsUpdate = false;
 
@@ -98,7 +112,8 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
     machine: Machine<Input | CommonInput, Event | ConnectionAction>,
     config: ClientConfig,
   ) {
-    this.#config = config;
+    const { clock, defaultApiTimeoutMs, retryConnect } = config;
+    this.config = { clock, defaultApiTimeoutMs, retryConnect };
     this.driver = new Driver<Input | CommonInput, Event>(
       machine,
       config,
@@ -120,18 +135,14 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
   /** Advances the pending operations, and returns the latest time at which to call it again. */
   protected abstract advance(): number;
 
-  protected get config(): ClientConfig {
-    return this.#config;
-  }
-
   protected get isClosing(): boolean {
     return this.#closing !== undefined;
   }
 
   /** Resolves when the client is usable. Closes the client if it cannot connect. */
-  async connect(): Promise<this & AsyncDisposal> {
+  async connect(signal: AbortSignal | undefined): Promise<this & AsyncDisposal> {
     try {
-      await this.run("connect", this.config.signal, (operation) => this.startConnecting(operation));
+      await this.run("connect", signal, (operation) => this.startConnecting(operation));
       return this as this & AsyncDisposal;
     } catch (error) {
       await this.close();
@@ -203,8 +214,11 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
   ): Promise<unknown> {
     try {
       if (this.isClosing) this.fail(operation, CLOSED);
-      else if (signal?.aborted) this.#abort(operation, signal);
-      else {
+      else if (this.#isOtherRequest()) {
+        this.fail(operation, OTHER_REQUEST);
+        return operation.promise; // An update would touch the sockets of the other request.
+      } else if (signal?.aborted) this.#abort(operation, signal);
+      else if (this.#admit(operation)) {
         if (signal) this.#abortListeners.add(signal, operation);
         start();
       }
@@ -213,6 +227,31 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
     }
     this.update();
     return operation.promise;
+  }
+
+  /** Counts an operation as pending until it settles, or fails it if too much is pending. */
+  #admit(operation: Operation): boolean {
+    const bytes = operation instanceof Call
+      ? estimateSize(operation.message, MAX_PENDING_BYTES)
+      : 0;
+    // A request of any size is accepted while little else is pending.
+    const isTooLarge = Math.min(bytes, this.#pendingBytes) >= MIN_LIMITED_BYTES &&
+      this.#pendingBytes + bytes > MAX_PENDING_BYTES;
+    if (isTooLarge || this.#pendingCount >= MAX_PENDING_CALLS) {
+      const limit = isTooLarge ? "64 MiB" : `${MAX_PENDING_CALLS} calls`;
+      this.fail(operation, {
+        reason: "QUEUE_FULL",
+        why: `the pending calls are limited to ${limit}`,
+      });
+      return false;
+    }
+    this.#pendingCount++;
+    this.#pendingBytes += bytes;
+    operation.onSettled(() => {
+      this.#pendingCount--;
+      this.#pendingBytes -= bytes;
+    });
+    return true;
   }
 
   #abort(operation: Operation, { reason: cause }: AbortSignal): void {
@@ -247,12 +286,20 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
     } finally {
       this.#isUpdating = false;
     }
-    this.driver.wakeBy(Math.min(wakeMs, this.deadlines.nextCheckMs));
+    this.driver.wakeBy(Math.min(wakeMs, this.#nextExpiryMs));
+  }
+
+  get #nextExpiryMs(): number {
+    return Math.max(this.deadlines.nextCheckMs, this.driver.graceEndMs);
   }
 
   #expire(): void {
-    if (this.deadlines.nextCheckMs === Infinity) return;
-    for (const [operation, timeoutMs] of this.deadlines.takeExpired(this.config.clock.nowMs())) {
+    if (this.deadlines.nextCheckMs === Infinity || this.driver.isBusy) return;
+    const nowMs = this.config.clock.nowMs();
+    if (nowMs < this.#nextExpiryMs) return;
+    this.driver.handle({ type: "tick" }); // If the deadline was missed, this postpones it.
+    if (nowMs < this.#nextExpiryMs) return;
+    for (const [operation, timeoutMs] of this.deadlines.takeExpired(nowMs)) {
       this.fail(operation, { reason: "CALL_TIMEOUT", why: `no response within ${timeoutMs} ms` });
     }
   }

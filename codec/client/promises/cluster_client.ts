@@ -3,22 +3,20 @@ import {
   type Check,
   nullable,
   required,
-  throwOnErrors,
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import { EncodeError } from "../../protocol/wire/mod.ts";
 import { Cluster } from "../cluster/cluster.ts";
 import type { CallFailedEvent, ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
+import { formatErrorCode } from "../cluster/error_codes.ts";
 import type { ClusterInput } from "../cluster/inputs.ts";
 import type { ClusterOptions } from "../cluster/options.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
-import { isRetriable } from "../connection/failure.ts";
 import { aRedirector } from "../connection/settings.ts";
-import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
-import { BaseClient, type Client, CLOSED, MAX_PENDING_CALLS } from "./client.ts";
+import { BaseClient, type Client, CLOSED } from "./client.ts";
 import { type Failure, rejectOperation, withLastFailure } from "./errors.ts";
 import { Call, type Operation } from "./operation.ts";
 import {
@@ -26,7 +24,6 @@ import {
   type ClientConfig,
   type ClientOptions,
   configure,
-  findMissingDecide,
   toRedirector,
 } from "./options.ts";
 
@@ -42,10 +39,11 @@ export type ClusterClientEvent = ClusterEvent | ClusterConnectionEvent;
 
 /**
  * A client for a cluster. It keeps the metadata up to date, sends each call to the node that its
- * `route` selects, and opens connections as they are needed. Up to 10,000 calls can be pending.
+ * `route` selects, and opens connections as they are needed.
  *
  * A request that was not sent, or is marked `idempotent`, is retried until its call times out. Any
- * other request is not resent if a broker may have processed it.
+ * other request is not resent if a broker may have processed it. Each call is retried on its own, so
+ * concurrent calls can reach a broker in another order than they were made in.
  */
 export interface ClusterClient extends Client<ClusterClientEvent> {
   /** Returns a snapshot of the cached metadata. */
@@ -66,8 +64,7 @@ export interface ClusterClient extends Client<ClusterClientEvent> {
    * Replaces the `redirector` option. Connections whose target changes finish their in-flight
    * requests and are then replaced.
    *
-   * @throws {OptionsError} If `redirector` is invalid, the dialer cannot apply the rules, or
-   *   `decide` is missing.
+   * @throws {OptionsError} If `redirector` is invalid, or the dialer cannot apply the rules.
    */
   setRedirector(redirector: ClientOptions["redirector"]): void;
 }
@@ -76,34 +73,29 @@ export interface ClusterClient extends Client<ClusterClientEvent> {
  * Connects to a cluster and fetches its metadata from one of the bootstrap servers. Connections to
  * the other brokers are opened when a call needs them.
  *
- * On Node, Bun and Deno, use `connectCluster` from `kafka-wire/node` or `kafka-wire/deno`, which
- * needs no dialer.
- *
- * @param dialer Opens connections: `webSocketDialer()`, `workersDialer()` or a function of your own.
  * @throws {ClientError} If every bootstrap server fails, or after `defaultApiTimeoutMs`.
- * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {OptionsError} If an option is unknown or invalid, or the runtime needs a `dialer`.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { connectCluster } from "kafka-wire/client";
+ * import { connectCluster } from "kafka-wire";
  * import { FakeCluster, memoryDial } from "kafka-wire/testing";
  *
  * const { brokers, bootstrapServers } = new FakeCluster({ brokers: 3 });
- * const client = await connectCluster(memoryDial(brokers), { bootstrapServers });
+ * const client = await connectCluster({ dialer: memoryDial(brokers), bootstrapServers });
  * assert.deepEqual(client.view().nodes.map(({ nodeId }) => nodeId), [1, 2, 3]);
  * await client.close();
  * ```
  */
 export async function connectCluster(
-  dialer: Dial | Dialer,
   options: ClusterClientOptions,
 ): Promise<ClusterClient> {
-  const [machine, config] = configure(dialer, options, {
+  const [machine, config] = configure(options, {
     machineClass: Cluster,
     machineOptions: Object.keys(CLUSTER_SETTINGS),
     extraChecks: { topics: aTopicList },
   });
-  return await new ClusterClientImpl(machine, config, options.topics).connect();
+  return await new ClusterClientImpl(machine, config, options.topics).connect(options.signal);
 }
 
 const aTopicList: Check = /* @__PURE__ */ (() => nullable(anArrayOf(aTopicName)))();
@@ -143,7 +135,6 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
   setRedirector(option: ClientOptions["redirector"] = null): void {
     const redirector = toRedirector(option);
     validateOptions({ redirector }, { redirector: aRedirector });
-    throwOnErrors(findMissingDecide({ ...this.config, redirector }));
     this.driver.handle({ type: "setRedirector", redirector });
   }
 
@@ -155,7 +146,6 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
   }
 
   #startRefresh(operation: Operation): void {
-    if (this.#failIfFull(operation)) return;
     this.#refreshes.add(operation);
     operation.onSettled(() => this.#refreshes.delete(operation));
     this.deadlines.add(operation, this.config.clock.nowMs(), this.config.defaultApiTimeoutMs);
@@ -164,7 +154,6 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
 
   /** The machine enforces the call's timeout, because it knows what the call was waiting for. */
   protected override startCall(call: Call): void {
-    if (this.#failIfFull(call)) return;
     const { id, api, options: { route = "any", idempotent, retries, timeoutMs } } = call;
     // The machine accepts only objects. `call.api` encodes the original, whatever its type.
     const message = Object(call.message);
@@ -178,16 +167,10 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
     }
   }
 
-  #failIfFull(operation: Operation): boolean {
-    if (this.#calls.size + this.#refreshes.size < MAX_PENDING_CALLS) return false;
-    this.fail(operation, { reason: "QUEUE_FULL", why: `${MAX_PENDING_CALLS} calls are pending` });
-    return true;
-  }
-
   protected override advance(): number {
     let failure: Failure | undefined;
     if (this.isClosing) failure = CLOSED;
-    else if (this.#bootstrapFailures?.shouldGiveUp(this.config.retry ?? false)) {
+    else if (this.#bootstrapFailures?.shouldGiveUp(this.config.retryConnect)) {
       failure = { reason: "ALL_NODES_DOWN", why: "no bootstrap server is usable" };
     } else if (this.#refreshes.size > 0 && this.#machine.rejection) {
       const { reason, detail: { message, ...details } } = this.#machine.rejection;
@@ -220,7 +203,7 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
   }
 
   #handleCallFailed(call: Call, event: CallFailedEvent): void {
-    const { reason, sent, detail, nodeId, errorCode, cause, connectionFailure } = event;
+    const { reason, sent, detail, nodeId, errorCode, lastFailure, connectionFailure } = event;
     if (reason === "ABORTED") this.#abortedCallSent = sent;
     else if (reason === "ENCODE" || reason === "DECODE") call.reject(event.error);
     else if (reason === "UNSUPPORTED_VERSION") {
@@ -228,19 +211,27 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
     } else {
       const { code, advertised, dialled, message } = connectionFailure ?? {};
       const why = withLastFailure(detail, message);
-      const details = { sent, why, nodeId, errorCode, code, advertised, dialled };
-      // A failure that is never retried has the same reason as in a broker client.
-      const isFatal = reason === "RETRIES_EXHAUSTED" && cause !== undefined &&
-        cause !== "CONNECTION_LOST" && cause !== "DECODE" && !isRetriable(cause);
       this.fail(call, {
-        ...details,
-        ...(isFatal ? { reason: cause } : { reason, lastFailure: cause }),
+        reason,
+        sent,
+        why,
+        lastFailure,
+        nodeId,
+        errorCode,
+        code,
+        advertised,
+        dialled,
       });
     }
   }
 
   protected override fail(operation: Operation, failure: Failure): void {
     if (!(operation instanceof Call)) {
+      const errorCode = this.#machine.metadataErrorCode;
+      if (failure.reason === "CALL_TIMEOUT" && errorCode !== undefined) {
+        const why = `the last attempt to fetch metadata returned ${formatErrorCode(errorCode)}`;
+        failure = { ...failure, why, errorCode };
+      }
       return rejectOperation(operation, this.#bootstrapFailures?.addTo(failure) ?? failure);
     }
     const sent = this.#calls.has(operation.id) ? this.#abortCall(operation) : "no";

@@ -1,7 +1,7 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
+import { ClientError } from "../client_error.ts";
 import type { ConnectionAction, ConnectionState } from "../connection/effects.ts";
 import type { CommandResult, Machine } from "../machine/machine.ts";
-import type { RedirectInput } from "../redirect/decision.ts";
 import { startExchange } from "../sasl/mechanisms.ts";
 import { DeadlineTimer } from "./clock.ts";
 import type { ClientConfig } from "./options.ts";
@@ -20,6 +20,10 @@ type Action = ConnectionAction & { readonly connection?: string };
 
 /** How long `waitForTransports` waits before it destroys sockets that have not closed. */
 const LINGER_MS = 1000;
+
+/** The grace period for a deadline is as long as the deadline was missed by, within these limits. */
+const MIN_GRACE_MS = 5;
+const MAX_GRACE_MS = 1000;
 
 const ACTION_TYPES: { readonly [Type in ConnectionAction["type"]]: true } = {
   redirect: true,
@@ -45,6 +49,8 @@ export class Driver<Input, Event extends MachineEvent> {
   readonly #transports = new Map<string, Transport>();
   readonly #closingTransports = new Map<Transport, Promise<void>>();
   #wakeMs = Infinity;
+  #deadlineMs = Infinity;
+  #graceEndMs = -Infinity;
   #isBusy = false;
 
   /**
@@ -72,6 +78,11 @@ export class Driver<Input, Event extends MachineEvent> {
     return this.#isBusy;
   }
 
+  /** Until when timeouts are postponed. */
+  get graceEndMs(): number {
+    return this.#graceEndMs;
+  }
+
   checkNotBusy(): void {
     if (!this.#isBusy) return;
     throw new Error(
@@ -86,7 +97,9 @@ export class Driver<Input, Event extends MachineEvent> {
     let result: CommandResult;
     this.#isBusy = true;
     try {
-      result = this.#machine.handle(input, this.#config.clock.nowMs());
+      const nowMs = this.#config.clock.nowMs();
+      if (nowMs > this.#deadlineMs) this.#postponeTimeouts(nowMs);
+      result = this.#machine.handle(input, nowMs);
     } finally {
       this.#isBusy = false;
     }
@@ -98,10 +111,23 @@ export class Driver<Input, Event extends MachineEvent> {
     return result;
   }
 
+  /**
+   * A missed deadline means that the process was not running: it was busy, stopped in a debugger or
+   * frozen by its platform. Runtimes fire timers before they read sockets, so what a timeout waits
+   * for may have happened long ago. Each deadline gets one grace period to find out.
+   */
+  #postponeTimeouts(nowMs: number): void {
+    if (this.#deadlineMs <= this.#graceEndMs) return;
+    const delayMs = Math.min(Math.max(nowMs - this.#deadlineMs, MIN_GRACE_MS), MAX_GRACE_MS);
+    this.#graceEndMs = nowMs + delayMs;
+    this.#machine.handle({ type: "postponeTimeouts", delayMs } as Input, nowMs);
+  }
+
   /** Makes the timer fire no later than `wakeMs`, even if the machine does not need it. */
   wakeBy(wakeMs: number): void {
     this.#wakeMs = wakeMs;
-    this.#timer.set(Math.min(this.#machine.deadlineMs ?? Infinity, wakeMs));
+    this.#deadlineMs = Math.min(this.#machine.deadlineMs ?? Infinity, wakeMs);
+    this.#timer.set(this.#deadlineMs);
   }
 
   /** Waits for the transports that are closing, and aborts those that take too long. */
@@ -128,7 +154,7 @@ export class Driver<Input, Event extends MachineEvent> {
   #perform(action: Action): void {
     switch (action.type) {
       case "redirect":
-        return void this.#redirect(action, action.input);
+        return void this.#redirect(action);
       case "evaluateChallenge":
         return void this.#evaluateChallenge(action);
       case "resolve":
@@ -154,10 +180,10 @@ export class Driver<Input, Event extends MachineEvent> {
     this.#afterInput();
   }
 
-  async #redirect(action: Action, input: RedirectInput): Promise<void> {
+  async #redirect(action: Action & ActionOf<"redirect">): Promise<void> {
     let report: Report;
     try {
-      report = { type: "redirected", decision: await this.#config.decide!(input) };
+      report = { type: "redirected", decision: await action.decision };
     } catch (error) {
       report = { type: "redirectFailed", message: getMessage(error) };
     }
@@ -171,10 +197,15 @@ export class Driver<Input, Event extends MachineEvent> {
     try {
       if (round === 0) transport.saslExchange = startExchange(this.#config.sasl!, transport.signal);
       const { token, done } = await transport.saslExchange!.respond(challenge);
-      if (!isBytes(token)) throw new TypeError("The SASL token must be a Uint8Array.");
+      if (!isBytes(token)) {
+        throw new ClientError("The SASL token must be a Uint8Array.", { reason: "AUTH_FAILED" });
+      }
       report = { type: "saslToken", round, token, ...(done && { done: true }) };
     } catch (error) {
-      report = { type: "saslFailed", round, message: getMessage(error) };
+      // Before the first token, the broker has no part in the failure, and retrying locks no account.
+      const isFinal = error instanceof ClientError && error.reason === "AUTH_FAILED";
+      const retriable = round === 0 && !isFinal;
+      report = { type: "saslFailed", round, message: getMessage(error), retriable };
     }
     this.#report(action, report);
   }

@@ -2,7 +2,6 @@
 
 import { type Api, isBytes } from "../../protocol/wire/mod.ts";
 import { hasResponse, LENIENT_DECODING } from "../connection/calls.ts";
-import { STALL_GRACE_MS, STALL_THRESHOLD_MS } from "../machine/engine.ts";
 import type { CallOptions } from "./options.ts";
 
 /** A pending connect, metadata refresh or call. It settles once and then runs its cleanups. */
@@ -122,7 +121,6 @@ function checkRequest(api: Api<unknown, unknown>, message: unknown, expectRespon
 export class Deadlines {
   readonly #entries = new Map<Operation, { deadlineMs: number; timeoutMs: number }>();
   #nextCheckMs = Infinity;
-  #isInGracePeriod = false;
 
   /** When `takeExpired` should be called next. Nothing may have expired by then. */
   get nextCheckMs(): number {
@@ -135,27 +133,17 @@ export class Deadlines {
     this.#nextCheckMs = Math.min(this.#nextCheckMs, deadlineMs);
     operation.onSettled(() => {
       this.#entries.delete(operation);
-      if (this.#entries.size > 0) return;
-      this.#nextCheckMs = Infinity;
-      this.#isInGracePeriod = false;
+      if (this.#entries.size === 0) this.#nextCheckMs = Infinity;
     });
   }
 
-  /** Returns the deadline of an operation that has not settled. */
+  /** Returns the deadline of an operation, or `Infinity` if it has none. */
   get(operation: Operation): number {
-    return this.#entries.get(operation)!.deadlineMs;
+    return this.#entries.get(operation)?.deadlineMs ?? Infinity;
   }
 
   /** Returns the expired operations with their timeouts, oldest first. The caller must fail them. */
   takeExpired(nowMs: number): [Operation, timeoutMs: number][] {
-    if (nowMs < this.#nextCheckMs) return [];
-    // After the process was paused, responses may be waiting in the socket. Let them be read first.
-    this.#isInGracePeriod = !this.#isInGracePeriod &&
-      nowMs - this.#nextCheckMs >= STALL_THRESHOLD_MS;
-    if (this.#isInGracePeriod) {
-      this.#nextCheckMs = nowMs + STALL_GRACE_MS;
-      return [];
-    }
     const expired: [Operation, number][] = [];
     this.#nextCheckMs = Infinity;
     for (const [operation, { deadlineMs, timeoutMs }] of this.#entries) {
@@ -192,4 +180,20 @@ export class AbortListeners {
       this.#entries.delete(signal);
     });
   }
+}
+
+/** Deeper than any Kafka message. It ends the walk through a message that contains itself. */
+const MAX_DEPTH = 16;
+
+/** Estimates the size of a message in bytes without encoding it. It stops counting at `maxBytes`. */
+export function estimateSize(value: unknown, maxBytes: number, depth: number = 0): number {
+  if (typeof value === "string") return value.length + 2;
+  if (typeof value !== "object" || value === null || depth > MAX_DEPTH) return 4;
+  if (ArrayBuffer.isView(value)) return value.byteLength + 4;
+  let size = 4;
+  for (const member of Array.isArray(value) ? value : Object.values(value)) {
+    size += estimateSize(member, maxBytes - size, depth + 1);
+    if (size >= maxBytes) break;
+  }
+  return size;
 }

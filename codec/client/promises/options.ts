@@ -1,5 +1,6 @@
 // The options that both clients share, and their validation.
 
+import { findWorkersConnect } from "../../platform/workers.ts";
 import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 import {
   aBoolean,
@@ -9,6 +10,7 @@ import {
   anyValue,
   type Check,
   type Checks,
+  either,
   findOptionIssues,
   invalidOption,
   nullable,
@@ -18,8 +20,11 @@ import type { Route } from "../cluster/inputs.ts";
 import { aRoute } from "../cluster/validate_input.ts";
 import type { ConnectionOptions } from "../connection/options.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
+import { socketDialer } from "../dialers/socket_dialer.ts";
+import type { TlsOptions } from "../dialers/tls.ts";
+import { workersDialer } from "../dialers/workers_dialer.ts";
 import { settingError } from "../machine/settings.ts";
-import type { RedirectDecision, RedirectInput, Redirector } from "../redirect/decision.ts";
+import type { Redirector } from "../redirect/decision.ts";
 import { parseRedirector } from "../redirect/parse.ts";
 import { findSaslIssues, type SaslOptions } from "../sasl/options.ts";
 import { aClock, type Clock, systemClock } from "./clock.ts";
@@ -27,13 +32,23 @@ import { aClock, type Clock, systemClock } from "./clock.ts";
 /** The options that `connectBroker` and `connectCluster` add to those of their state machine. */
 export interface ClientOptions {
   /**
+   * Opens the connections. By default they use the sockets of Node, Deno, Bun, or a Worker with
+   * `nodejs_compat`. Otherwise pass `webSocketDialer()`, `workersDialer()` or a function of your own.
+   */
+  readonly dialer?: Dial | Dialer;
+  /**
+   * Encrypts the connections: `true`, or TLS settings for the sockets of Node, Deno or Bun. Default
+   * `false`, but it is required with `sasl`.
+   */
+  readonly tls?: boolean | TlsOptions;
+  /**
    * The default `timeoutMs` of a call, in milliseconds (`default.api.timeout.ms`). Default 60000, or
    * `requestTimeoutMs` if that is larger.
    */
   readonly defaultApiTimeoutMs?: number;
   /**
-   * Rewrites advertised addresses (`broker.redirector`). It is a function, the result of
-   * `parseRedirector`, or rules for it: `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`.
+   * Rewrites advertised addresses (`broker.redirector`). It is a function, which may be asynchronous,
+   * the result of `parseRedirector`, or rules for it: `"*.internal => localhost"` or `{ "b1:9092": "localhost" }`.
    */
   readonly redirector?: Redirector | string | { readonly [from: string]: string } | null;
   /**
@@ -41,13 +56,11 @@ export interface ClientOptions {
    * the `tls` option, which may be `false`.
    */
   readonly sasl?: SaslOptions;
-  /** An asynchronous redirector. It requires `redirector: "ask-driver"`. */
-  readonly decide?: (input: RedirectInput) => Promise<RedirectDecision | null | undefined>;
   /**
    * Keeps trying to connect, with backoff, as long as the failures are retriable. A cluster client
    * stops after `defaultApiTimeoutMs`, and a broker client when `signal` aborts. Default `false`.
    */
-  readonly retry?: boolean;
+  readonly retryConnect?: boolean;
   /** Aborts connecting. It has no effect once the client is connected. */
   readonly signal?: AbortSignal;
   /** The source of time and timers, for tests. Defaults to the runtime's. */
@@ -72,13 +85,13 @@ export interface CallOptions {
   readonly timeoutMs?: number;
   /** Aborts the call. An unsent request is dropped, and a late response is ignored. */
   readonly signal?: AbortSignal;
-  /** The API version to use. Defaults to the highest that both sides support. */
+  /** The API version to use. Defaults to the highest common one that can carry the request. */
   readonly version?: number;
   /** The node to send the request to. Default `"any"`. */
   readonly route?: Route;
   /** Allows resending a request that a broker may have processed already. Default `false`. */
   readonly idempotent?: boolean;
-  /** The maximum number of retries. By default, a call is retried until it times out. */
+  /** The maximum number of retries. By default, a call is retried until it times out. Later calls overtake it meanwhile. */
   readonly retries?: number;
 }
 
@@ -107,8 +120,13 @@ const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
   defaultApiTimeoutMs: anInteger(1),
   redirector: anyValue, // The machine validates it.
   sasl: anyValue, // The machine validates it.
-  decide: aFunction,
-  retry: aBoolean,
+  dialer: {
+    expected: "a function, or an object with an open() method",
+    test: (value) => aFunction.test(value) || aFunction.test(Object(value).open),
+    secret: true,
+  },
+  tls: { ...either(aBoolean, anObject()), secret: true },
+  retryConnect: aBoolean,
   signal: aSignal,
   clock: aClock,
   seed: { expected: "an integer", test: Number.isSafeInteger },
@@ -117,10 +135,12 @@ const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
 /** The machine options that the client needs to read. */
 type CommonOptions =
   & ClientOptions
-  & Pick<ConnectionOptions, "requestTimeoutMs" | "tls">;
+  & Pick<ConnectionOptions, "requestTimeoutMs">;
 
 /** Validated options with defaults filled in. */
-export interface ClientConfig extends ClientOptions {
+export interface ClientConfig {
+  readonly sasl: SaslOptions | undefined;
+  readonly retryConnect: boolean;
   readonly dialer: Dialer;
   readonly clock: Clock;
   readonly defaultApiTimeoutMs: number;
@@ -134,7 +154,6 @@ export interface ClientConfig extends ClientOptions {
  * @throws {OptionsError} With the issues of both the client's and the machine's options.
  */
 export function configure<MachineOptions, Machine>(
-  dial: Dial | Dialer,
   givenOptions: CommonOptions,
   spec: {
     readonly machineClass: new (options: MachineOptions) => Machine;
@@ -142,13 +161,6 @@ export function configure<MachineOptions, Machine>(
     readonly extraChecks?: { readonly [name: string]: Check };
   },
 ): [Machine, ClientConfig] {
-  const dialer: Dialer = typeof dial === "function" ? { open: dial } : dial;
-  if (typeof dialer?.open !== "function") {
-    throw new TypeError(
-      "Cannot connect: the first argument must be a dialer. " +
-        'To use the sockets of Node or Deno, import from "kafka-wire/node" or "kafka-wire/deno".',
-    );
-  }
   const options = copyOptions(givenOptions);
   const { transport: _, ...machineChecks } = Object.fromEntries(
     spec.machineOptions.map((name) => [name, anyValue]),
@@ -156,7 +168,10 @@ export function configure<MachineOptions, Machine>(
   const checks = { ...machineChecks, ...CLIENT_OPTIONS, ...spec.extraChecks };
   const issues = findOptionIssues(options, checks);
   if (!anObject().test(options)) throwOnErrors(issues);
-  issues.push(...findConflicts(options, dialer));
+  const dialer = selectDialer(options, issues);
+  const { sasl, tls, retryConnect = false } = options;
+  // A machine also accepts a mechanism without credentials, which its driver has to supply.
+  if (sasl && anObject().test(sasl)) issues.push(...findSaslIssues(sasl));
 
   const { clock = systemClock, requestTimeoutMs = 0 } = options;
   // The same rule as in Kafka's admin client: the default must not cut a single request short.
@@ -165,9 +180,10 @@ export function configure<MachineOptions, Machine>(
   const completed = {
     ...options,
     redirector: toRedirector(options.redirector ?? null),
+    tls: anObject().test(tls) || tls,
     defaultApiTimeoutMs,
     seed: options.seed ?? randomSeed(),
-    transport: {
+    transport: dialer && {
       ...dialer.capabilities,
       ...(!dialer.resolve && { resolve: false }),
       ...(!dialer.secure && { tls: "with-open" }),
@@ -176,8 +192,8 @@ export function configure<MachineOptions, Machine>(
   const entries = Object.entries(completed).filter(([name]) => spec.machineOptions.includes(name));
   try {
     const machine = new spec.machineClass(Object.fromEntries(entries) as MachineOptions);
-    if (issues.length === 0) {
-      return [machine, { ...options, dialer, clock, defaultApiTimeoutMs }];
+    if (dialer && issues.length === 0) {
+      return [machine, { dialer, sasl, clock, defaultApiTimeoutMs, retryConnect }];
     }
   } catch (error) {
     if (!(error instanceof OptionsError)) throw error;
@@ -213,9 +229,8 @@ export function copyOptions<Options>(options: Options): Options {
 export function toRedirector(
   option: Exclude<ClientOptions["redirector"], undefined>,
 ): Redirector | null {
-  const isRules = typeof option === "string"
-    ? option !== "ask-driver"
-    : typeof option === "object" && option !== null && typeof option.evaluate !== "function";
+  const isRules = typeof option === "string" ||
+    typeof option === "object" && option !== null && typeof option.evaluate !== "function";
   return isRules ? parseRedirector(option as string) : option as Redirector | null;
 }
 
@@ -223,23 +238,28 @@ export function randomSeed(): number {
   return Math.floor(Math.random() * 2 ** 32);
 }
 
-/** Returns an issue if `redirector` needs a `decide` function that is missing. */
-export function findMissingDecide({ redirector, decide }: CommonOptions): OptionIssue[] {
-  if (redirector !== "ask-driver" || decide) return [];
-  return [settingError("REQUIRED", "redirector", '"ask-driver" requires the decide option')];
-}
-
-/** Finds options that have no effect without another one. */
-function findConflicts(options: CommonOptions, dialer: Dialer): OptionIssue[] {
-  const { redirector, decide, sasl, tls } = options;
-  const issues = findMissingDecide(options);
-  if (decide && redirector !== "ask-driver") {
-    issues.push(invalidOption("redirector", '"ask-driver" because decide is set', redirector));
+/** Returns the given dialer or the runtime's. If there is none, it adds the reason to `issues`. */
+function selectDialer({ dialer, tls }: CommonOptions, issues: OptionIssue[]): Dialer | undefined {
+  const settings = anObject().test(tls) ? copyOptions(tls as TlsOptions) : undefined;
+  if (dialer === undefined) {
+    // The `node:tls` of Workers lacks most settings, so they use their own sockets.
+    const connect = findWorkersConnect<Parameters<typeof workersDialer>[0]>();
+    try {
+      if (!connect) return socketDialer(settings);
+      dialer = workersDialer(connect);
+    } catch (error) {
+      if (!(error instanceof OptionsError)) throw error;
+      issues.push(...error.issues);
+      return undefined;
+    }
   }
-  // A machine also accepts a mechanism without credentials, which its driver has to supply.
-  if (sasl && anObject().test(sasl)) issues.push(...findSaslIssues(sasl));
-  if (dialer.requiresTls && !tls) {
+  const selected: Dialer = typeof dialer === "function" ? { open: dialer } : dialer;
+  if (settings) {
+    const message = "only the sockets of Node, Deno and Bun take TLS settings. Set tls: true, " +
+      "and if your dialer is built on socketDialer(), pass the settings to that function";
+    issues.push(settingError("UNSUPPORTED", "tls", message));
+  } else if (selected?.requiresTls && !tls) {
     issues.push(invalidOption("tls", "true because the dialer has TLS settings", tls));
   }
-  return issues;
+  return selected;
 }

@@ -66,7 +66,7 @@ export class Transport {
       (duplex) =>
         this.#adopt(duplex)
           ? { type: "opened", remote, ...(tls && { secured: true }) }
-          : { type: "openFailed", code: "NOT_A_DUPLEX" },
+          : notADuplex("open"),
       ({ code }) => ({ type: "openFailed", code }),
     );
     this.#report(report);
@@ -74,12 +74,11 @@ export class Transport {
     if (report.type === "opened" && !this.#usesTlsUpgrade) this.#read();
   }
 
-  async secure({ serverName, verifyName, alpn }: TlsNames): Promise<void> {
+  async secure({ serverName, verifyName }: TlsNames): Promise<void> {
     this.#usesTlsUpgrade = true;
     const report = await this.#callDialer(
-      (signal) => this.#dialer.secure!(this.#duplex!, { serverName, verifyName, alpn }, signal),
-      (duplex) =>
-        this.#adopt(duplex) ? { type: "secured" } : { type: "secureFailed", code: "NOT_A_DUPLEX" },
+      (signal) => this.#dialer.secure!(this.#duplex!, { serverName, verifyName }, signal),
+      (duplex) => this.#adopt(duplex) ? { type: "secured" } : notADuplex("secure"),
       ({ code, isUntrusted }) =>
         PEER_CLOSED_CODES.includes(code)
           ? { type: "peerClosed", code }
@@ -138,7 +137,9 @@ export class Transport {
     try {
       return onSuccess(await step(this.#controller.signal));
     } catch (error) {
-      return onError(inspectError(error));
+      const info = inspectError(error);
+      const { code, unsupported: message } = info;
+      return message === undefined ? onError(info) : { type: "unsupported", code, message };
     }
   }
 
@@ -184,6 +185,12 @@ export class Transport {
   }
 }
 
+function notADuplex(method: string): Report {
+  const message =
+    `the dialer's ${method}() must return { readable, writable } streams that are not locked`;
+  return { type: "unsupported", code: "NOT_A_DUPLEX", message };
+}
+
 const released = /* @__PURE__ */ new WeakSet<Duplex>();
 
 /** Closes a duplex at most once. A locked stream has to be closed through its reader or writer. */
@@ -208,15 +215,18 @@ async function ignoreErrors(cleanUp: () => unknown): Promise<void> {
 interface ErrorInfo {
   readonly code: string;
   readonly isUntrusted: boolean;
+  /** Why the dialer can never succeed, if it says so. */
+  readonly unsupported?: string | undefined;
 }
 
-/** Reads any thrown value without throwing. It skips the message, which could contain a secret. */
+/** Reads any thrown value without throwing. It skips foreign messages, which could contain a secret. */
 function inspectError(error: unknown): ErrorInfo {
   try {
-    const { code, name, reason } = Object(error);
+    const { code, name, reason, message } = Object(error);
     return {
       code: [code, name].find((text) => text && typeof text === "string") ?? "UNKNOWN",
       isUntrusted: reason === "TLS_IDENTITY",
+      unsupported: reason === "DIALER_UNSUPPORTED" ? String(message) : undefined,
     };
   } catch {
     return { code: "UNKNOWN", isUntrusted: false };

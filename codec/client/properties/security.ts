@@ -243,8 +243,7 @@ class SecurityProperties {
 }
 
 /** Why the portable parsers reject TLS settings. */
-export const NEEDS_PLATFORM =
-  "TLS settings need readClientProperties() from kafka-wire/node or kafka-wire/deno";
+export const NEEDS_PLATFORM = "TLS settings need readClientProperties()";
 
 /** Returns the blocks with this label, with the line breaks that a properties file removes. */
 function extractPem(text: string, label: string): string {

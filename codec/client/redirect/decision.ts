@@ -12,18 +12,16 @@ export interface Endpoint {
 }
 
 /**
- * The value of the `redirector` option, which chooses the address for each connection attempt. It is
- * one of:
- *
- * - the rules that `parseRedirector` returns;
- * - a synchronous function, which may return `null` or `undefined` to keep the advertised address;
- * - `"ask-driver"`, for asynchronous decisions. A client then calls its `decide` option, and a state
- *   machine emits a `redirect` action.
+ * Chooses the address for each connection attempt: the rules that `parseRedirector` returns, or a
+ * function, which may be asynchronous. A result of `null` or `undefined` keeps the advertised address.
  */
 export type Redirector =
   | RedirectRules
-  | ((input: RedirectInput) => RedirectDecision | null | undefined)
-  | "ask-driver";
+  | ((input: RedirectInput) =>
+    | RedirectDecision
+    | null
+    | undefined
+    | PromiseLike<RedirectDecision | null | undefined>);
 
 /** The connection attempt that a redirector decides on. The host has not been resolved yet. */
 export interface RedirectInput {

@@ -16,8 +16,9 @@ export interface SaslAuthenticator {
 /** The state of one SASL authentication. */
 export interface SaslExchange {
   /**
-   * Returns the next token to send. A rejection fails the connection with `AUTH_FAILED`, and its
-   * message becomes part of that error.
+   * Returns the next token to send. A rejection fails the connection, and its message becomes part
+   * of that error. In the first round the reason is `TOKEN_UNAVAILABLE`, which is retried. It is
+   * `AUTH_FAILED` in later rounds, or if you reject with a `ClientError` that has that reason.
    *
    * Return `done: true` once the broker's last token has been verified. The `token` of that result
    * is not sent.

@@ -1,3 +1,4 @@
+import { ClientError } from "../client_error.ts";
 import type { SaslExchange } from "./authenticator.ts";
 import { isAuthenticator, type OAuthBearerOptions, type SaslOptions } from "./options.ts";
 import { startScram } from "./scram.ts";
@@ -35,8 +36,9 @@ async function getToken(options: OAuthBearerOptions, signal: AbortSignal): Promi
   if (typeof token === "string" && /^[!-~]+$/.test(token)) return token;
   // The value may be a valid token with a line break, so it must not be shown.
   const found = typeof token !== "string" ? `a value of type ${typeof token}` : "another string";
-  throw new Error(
+  throw new ClientError(
     `sasl.token() must return a non-empty ASCII string without spaces, line breaks or "Bearer", ` +
       `but returned ${found}`,
+    { reason: "AUTH_FAILED" },
   );
 }

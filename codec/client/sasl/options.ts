@@ -38,8 +38,9 @@ export interface OAuthBearerOptions {
    * Returns an access token. It is called for every new connection and every re-authentication, so
    * cache the token if it is expensive to get, and replace it well before it expires.
    *
-   * If it throws, the connection fails with `AUTH_FAILED`. If it is still pending at
-   * `socketConnectionSetupTimeoutMs`, the connection fails with `SETUP_TIMEOUT` and `signal` aborts.
+   * If it throws, the connection fails with `TOKEN_UNAVAILABLE` and is retried with backoff. If it
+   * is still pending at `socketConnectionSetupTimeoutMs`, the connection fails with `SETUP_TIMEOUT`
+   * and `signal` aborts.
    */
   readonly token: (signal: AbortSignal) => string | Promise<string>;
   /** SASL extensions to send with the token (KIP-342), such as Confluent's `logicalCluster`. */

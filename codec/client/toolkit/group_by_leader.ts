@@ -38,13 +38,14 @@ export interface LeaderGroup<Partition> {
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { connectCluster, groupByLeader } from "kafka-wire/client";
+ * import { connectCluster } from "kafka-wire";
+ * import { groupByLeader } from "kafka-wire/client";
  * import { FakeCluster, memoryDial } from "kafka-wire/testing";
  *
  * const cluster = new FakeCluster({ brokers: 2 });
  * cluster.createTopic({ name: "orders", assignments: [[1], [2], [1]] });
  * const { brokers, bootstrapServers } = cluster;
- * const client = await connectCluster(memoryDial(brokers), { bootstrapServers, topics: ["orders"] });
+ * const client = await connectCluster({ dialer: memoryDial(brokers), bootstrapServers, topics: ["orders"] });
  *
  * const partitions = [0, 1, 2].map((partition) => ({ topic: "orders", partition }));
  * const [first] = groupByLeader(client.view(), partitions);

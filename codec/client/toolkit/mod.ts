@@ -8,7 +8,6 @@ export {
   encodeSubscription,
   type Subscription,
 } from "../../protocol/consumer/consumer_protocol.ts";
-export { findErrors, type ResponseError } from "../../protocol/response/find_errors.ts";
 export {
   assignRange,
   assignRoundRobin,
@@ -17,4 +16,3 @@ export {
 } from "./assignors.ts";
 export { groupByLeader, type LeaderGroup, type TopicPartition } from "./group_by_leader.ts";
 export { partitionForKey } from "./partitioner.ts";
-export { callWithRetries, throwOnError } from "./response_errors.ts";

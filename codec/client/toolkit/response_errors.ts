@@ -29,7 +29,7 @@ const RETRY_BACKOFF_MAX_MS = 1000;
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { throwOnError } from "kafka-wire/client";
+ * import { throwOnError } from "kafka-wire";
  *
  * const response = { topics: [{ name: "orders", errorCode: 36, errorMessage: null }] };
  * assert.throws(() => throwOnError(response), {
@@ -50,8 +50,10 @@ export function throwOnError<Response extends object>(response: Response): Respo
  * `COORDINATOR_LOAD_IN_PROGRESS`. Each attempt is a call with `idempotent: true`, so a cluster client
  * also retries after a lost connection or a request timeout. A broker client does not.
  *
- * It resends the whole request, so use it only for requests that are safe to repeat. Produce is
- * safe to repeat if its batches have a producer ID and sequence numbers.
+ * It resends the whole request, so use it only for requests that are safe to repeat. Retries reorder
+ * concurrent calls, because later calls overtake the one that is retried. For Produce, await each call
+ * for a partition before you make the next one, and give its batches a producer ID and sequence
+ * numbers. Otherwise records are reordered, duplicated or rejected as `OUT_OF_ORDER_SEQUENCE_NUMBER`.
  *
  * @param options `timeoutMs` covers all attempts, and extends `requestTimeoutMs` as it does for a
  *   call. Without it, no attempt starts after 60 seconds, and each has the client's default timeout.
@@ -61,12 +63,12 @@ export function throwOnError<Response extends object>(response: Response): Respo
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { callWithRetries, connectCluster } from "kafka-wire/client";
+ * import { callWithRetries, connectCluster } from "kafka-wire";
  * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
  * import { FakeCluster, memoryDial } from "kafka-wire/testing";
  *
  * const { brokers, bootstrapServers } = new FakeCluster({ brokers: 3 });
- * const client = await connectCluster(memoryDial(brokers), { bootstrapServers });
+ * const client = await connectCluster({ dialer: memoryDial(brokers), bootstrapServers });
  * const request = { includeClusterAuthorizedOperations: false };
  * assert.equal((await callWithRetries(client, DescribeCluster, request)).brokers.length, 3);
  * await client.close();

@@ -63,7 +63,7 @@ const SUBJECT_FIELDS: Record<keyof Subject, readonly string[]> = {
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { findErrors } from "kafka-wire/client";
+ * import { findErrors } from "kafka-wire";
  *
  * const response = { responses: [{ name: "orders", partitionResponses: [{ index: 2, errorCode: 6 }] }] };
  * const [error] = findErrors(response);

@@ -276,6 +276,12 @@ export function describeUnsupportedField(versions: string): string {
   return `the field exists only in ${noun} ${versions} and must have its default value in this one`;
 }
 
+/** If `describeUnsupportedField` wrote `problem` for a removed field, returns its last version. */
+export function findLastVersionOfField(problem: string): number | undefined {
+  const match = /^the field exists only in versions? (?:\d+-)?(\d+) /.exec(problem);
+  return match ? Number(match[1]) : undefined;
+}
+
 /** Returns whether a value is an empty `Uint8Array`, the default of a bytes field. */
 export function isEmptyBytes(x: unknown): boolean {
   return isBytes(x) && byteCount(x) === 0;

@@ -6,8 +6,6 @@ import process from "node:process";
 import ts from "typescript";
 
 const OUTPUT = "docs/reference/api.md";
-/** These entries may re-export symbols that another entry also exports. */
-const CONVENIENCE_ENTRIES = ["kafka-wire", "kafka-wire/node", "kafka-wire/deno"];
 
 const { exports } = JSON.parse(readFileSync("deno.json", "utf8"));
 const entries = Object.entries<string>(exports)
@@ -20,19 +18,18 @@ const program = ts.createProgram(entries.map(({ file }) => file), {
 const checker = program.getTypeChecker();
 
 const symbols = new Set<ts.Symbol>();
-const entryByName = new Map<string, string>();
+const symbolByName = new Map<string, ts.Symbol>();
 const sections: string[] = [];
 for (const entry of entries) {
   const module = checker.getSymbolAtLocation(program.getSourceFile(entry.file)!)!;
   const lines: string[] = [];
   for (const exported of checker.getExportsOfModule(module)) {
     const { name, flags } = exported;
-    if (!CONVENIENCE_ENTRIES.includes(entry.name)) {
-      const other = entryByName.get(name);
-      if (other) fail(`Both ${other} and ${entry.name} export ${name}.`);
-      entryByName.set(name, entry.name);
-    }
     const symbol = flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
+    if ((symbolByName.get(name) ?? symbol) !== symbol) {
+      fail(`Two different symbols are named ${name}.`);
+    }
+    symbolByName.set(name, symbol);
     if (symbol.declarations![0]!.getSourceFile().fileName.includes("protocol/messages/")) continue;
     symbols.add(symbol);
     lines.push(`- \`${name}\` (${describeKind(symbol)})`);

@@ -1,6 +1,6 @@
 // Rewrites the broker addresses in a decoded response.
 
-import { explainRedirect, type RedirectInput, type RedirectRules } from "kafka-wire/client";
+import { explainRedirect, type RedirectInput, type RedirectRules } from "kafka-wire";
 
 interface Struct {
   readonly [field: string]: unknown;

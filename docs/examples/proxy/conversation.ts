@@ -12,10 +12,10 @@ import {
   encodeResponseFrame,
   peekRequestFrame,
   peekResponseFrame,
+  type RedirectRules,
   type ServerApi,
 } from "kafka-wire";
 import { registry } from "kafka-wire/messages";
-import type { RedirectRules } from "kafka-wire/client";
 import { rewriteAddresses } from "./addresses.ts";
 
 /** The traffic statistics of one API. */

@@ -4,13 +4,13 @@
 //   kafka-wire tunnel --allow-origin none --allow-broker localhost:9092
 //   deno run --allow-net docs/examples/web_socket/client.ts ws://127.0.0.1:8080 localhost:9092
 
-import { connectBroker, webSocketDialer } from "kafka-wire/client";
+import { connectBroker, webSocketDialer } from "kafka-wire";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 const [tunnel, address] = Deno.args;
 const { hostname: host, port } = new URL(`kafka://${address}`);
 const dialer = webSocketDialer(WebSocket, ({ host, port }) => `${tunnel}/${host}:${port}`);
-const client = await connectBroker(dialer, { host, port: Number(port) });
+const client = await connectBroker({ dialer, host, port: Number(port) });
 const { clusterId, brokers } = await client.call(DescribeCluster, {});
 console.log(`cluster ${clusterId}`);
 for (const { brokerId, host, port } of brokers) console.log(`${brokerId} at ${host}:${port}`);

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Finding } from "../../../codec/analysis/mod.ts";
-import { connectCluster } from "../../../codec/client/mod.ts";
+import { connectCluster, explainRedirect, Metadata, parseRedirector } from "../../../mod.ts";
 import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
-import { explainRedirect, Metadata, parseRedirector } from "../../../mod.ts";
 import { diagnose, every, Scenario } from "./scenario.ts";
 
 const ONE = { brokers: { 1: "10.0.0.1:9092" } };
@@ -25,10 +24,14 @@ describe("unreachable-advertised-listener", () => {
     expect(finding!.title).toBe("Broker 1 advertises 172.17.0.2:9092, which clients cannot reach");
 
     const dial = memoryDial(new FakeBroker({ nodeId: 1, host: "172.17.0.2", port: 9092 }));
-    const client = await connectCluster((target, ...rest) => {
-      if (target.host !== "127.0.0.1" || target.port !== 19_092) throw new Error("Unreachable");
-      return dial({ ...target, host: "172.17.0.2", port: 9092 }, ...rest);
-    }, { bootstrapServers: "127.0.0.1:19092", redirector: parseRedirector(readRule(finding!)) });
+    const client = await connectCluster({
+      dialer: (target, ...rest) => {
+        if (target.host !== "127.0.0.1" || target.port !== 19_092) throw new Error("Unreachable");
+        return dial({ ...target, host: "172.17.0.2", port: 9092 }, ...rest);
+      },
+      bootstrapServers: "127.0.0.1:19092",
+      redirector: parseRedirector(readRule(finding!)),
+    });
     const { brokers } = await client.call(Metadata, { topics: [] }, { route: { node: 1 } });
     await client.close();
     expect(brokers[0]!.host).toBe("172.17.0.2");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Diagnosis, formatDiagnosis } from "../../../codec/analysis/mod.ts";
 import { decodeCapture } from "../../../codec/capture/mod.ts";
-import { findErrors } from "../../../codec/client/mod.ts";
+import { findErrors } from "../../../mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { connectionEvent, request, response } from "../events.ts";
 import { HEALTHY, INCIDENTS, readCapture } from "./captures.ts";

@@ -40,7 +40,6 @@ describe("Connection TLS", () => {
         attempt: 1,
         serverName: "b1.internal",
         verifyName: "b1.internal",
-        alpn: [],
       },
       { type: "stateChanged", from: "tcp", to: "tls", cause: expect.any(String) },
     ]);
@@ -52,7 +51,7 @@ describe("Connection TLS", () => {
   it("passes the TLS names with the open action to a with-open transport", () => {
     const conn = openingConnection({ ...TLS, transport: { tls: "with-open" } });
     expect(conn.lastAction("open")).toMatchObject({
-      tls: { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] },
+      tls: { serverName: "b1.internal", verifyName: "b1.internal" },
     });
     expect(conn.machine.deadlineMs).toBe(5_000);
     expect(effectTypes(conn.opened({ secured: true }))).toEqual(["write", "tcp>negotiating"]);

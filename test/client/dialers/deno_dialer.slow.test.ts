@@ -12,7 +12,7 @@ const results = JSON.parse(
 /** EAI_AGAIN occurs on machines without a DNS server. */
 const UNKNOWN_HOST = expect.stringMatching(/^(ENOTFOUND|EAI_AGAIN)$/);
 
-describe("denoDialer", () => {
+describe("socketDialer", () => {
   it("opens a TCP connection", () => {
     expect(results.echo).toBe("hello");
   });

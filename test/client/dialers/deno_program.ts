@@ -1,19 +1,19 @@
-// Probes denoDialer and prints the results as JSON, for deno_dialer.slow.test.ts.
+// Probes socketDialer and prints the results as JSON, for deno_dialer.slow.test.ts.
 
-import { denoDialer } from "../../../codec/deno.ts";
+import { socketDialer } from "../../../codec/client/mod.ts";
 import { getFailure, LOCALHOST, type Ports, Probe } from "./probe.ts";
 
 const [ports, ca] = JSON.parse(Deno.args[0]!) as [Ports, string];
-const probe = new Probe(denoDialer({ ca }), ports);
-const withoutCa = new Probe(denoDialer(), ports);
-const otherName = { serverName: "other.example", verifyName: "other.example", alpn: [] };
+const probe = new Probe(socketDialer({ ca }), ports);
+const withoutCa = new Probe(socketDialer(), ports);
+const otherName = { serverName: "other.example", verifyName: "other.example" };
 
 console.log(JSON.stringify({
   echo: await probe.echo(),
   cannotOpen: [await getFailure(probe.open("closed")), await probe.unknownHost()],
   tls: [
     await probe.echoOverTls(LOCALHOST),
-    await probe.echoOverTls({ serverName: null, verifyName: "127.0.0.1", alpn: [] }),
+    await probe.echoOverTls({ serverName: null, verifyName: "127.0.0.1" }),
   ],
   twoNames: await probe.echoOverTls({ ...LOCALHOST, serverName: "router.example" }),
   badCertificates: [

@@ -4,16 +4,17 @@ import { mock } from "node:test";
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
 import * as portable from "../../../codec/client/mod.ts";
-import { connectBroker, connectCluster, nodeDialer } from "../../../codec/node.ts";
+import { connectBroker, connectCluster } from "../../../mod.ts";
+import { socketDialer } from "../../../codec/client/mod.ts";
 import { readPem, startServers } from "./loopback.ts";
 import { failed, getFailure, LOCALHOST, MB, Probe, untrusted } from "./probe.ts";
 
 const { ports } = await startServers();
-const probe = new Probe(nodeDialer({ ca: readPem("ca") }), ports);
-const withoutCa = new Probe(nodeDialer(), ports);
+const probe = new Probe(socketDialer({ ca: readPem("ca") }), ports);
+const withoutCa = new Probe(socketDialer(), ports);
 const { signal } = new AbortController();
 
-describe("nodeDialer", () => {
+describe("socketDialer", () => {
   it("opens a TCP connection", async () => {
     expect(await probe.echo()).toBe("hello");
   });
@@ -21,7 +22,7 @@ describe("nodeDialer", () => {
   it("connects to the resolved address without Nagle's algorithm or Happy Eyeballs", async () => {
     const connect = mock.method(Socket.prototype, "connect");
     const target = { host: "b1.internal", address: "127.0.0.1", port: ports.echo };
-    (await nodeDialer().open(target, signal)).close?.();
+    (await socketDialer().open(target, signal)).close?.();
     const [options] = connect.mock.calls[0]!.arguments.flat();
     connect.mock.restore();
     expect(options).toEqual({
@@ -34,12 +35,12 @@ describe("nodeDialer", () => {
   });
 
   it("resolves a host name to its addresses", async () => {
-    expect(await nodeDialer().resolve!("localhost", "any", signal)).toContain("127.0.0.1");
+    expect(await socketDialer().resolve!("localhost", "any", signal)).toContain("127.0.0.1");
   });
 
   it("rejects with Node's code for a refused connection, a bad port or an unknown host", async () => {
     expect(await getFailure(probe.open("closed"))).toEqual(failed("ECONNREFUSED"));
-    const opening = nodeDialer().open({ host: "127.0.0.1", address: null, port: 70_000 }, signal);
+    const opening = socketDialer().open({ host: "127.0.0.1", address: null, port: 70_000 }, signal);
     expect(await getFailure(opening)).toEqual(failed("ERR_SOCKET_BAD_PORT"));
     // EAI_AGAIN occurs on machines without a DNS server.
     expect(["ENOTFOUND", "EAI_AGAIN"]).toContain((await probe.unknownHost()).code);
@@ -53,7 +54,7 @@ describe("nodeDialer", () => {
         ["router.example", "localhost"],
       ] as const
     ) {
-      const result = await probe.echoOverTls({ serverName, verifyName, alpn: [] });
+      const result = await probe.echoOverTls({ serverName, verifyName });
       expect(result).toEqual({ text: "secret", serverName });
     }
   });
@@ -73,7 +74,7 @@ describe("nodeDialer", () => {
   });
 
   it("reports a disconnect if the socket closes while it loads the TLS module", async () => {
-    const dialer = nodeDialer();
+    const dialer = socketDialer();
     const duplex = await dialer.open({ host: "127.0.0.1", address: null, port: ports.tls }, signal);
     const securing = dialer.secure!(duplex, LOCALHOST, signal);
     duplex.close!();
@@ -139,13 +140,13 @@ describe("kafka-wire/node", () => {
     .export({ type: "pkcs8", format: "pem", cipher: "aes-128-cbc", passphrase: "right" });
 
   it("rejects a dialer with TLS settings for a client without TLS", async () => {
-    await expect(portable.connectBroker(nodeDialer({ cert, key }), address))
+    await expect(portable.connectBroker({ dialer: socketDialer({ cert, key }), ...address }))
       .rejects.toThrow("Invalid tls: expected true because the dialer has TLS settings");
   });
 
   it("rejects missing options, and TLS options that it would otherwise ignore", async () => {
     await expect(connectBroker(undefined as never)).rejects.toThrow("an object");
-    expect(() => nodeDialer({ pfx: "" } as never)).toThrow('Unknown option "tls.pfx".');
+    expect(() => socketDialer({ pfx: "" } as never)).toThrow('Unknown option "tls.pfx".');
     await expect(
       connectCluster({ bootstrapServers: "b:1", tls: { rejectUnauthorized: false } as never }),
     )
@@ -167,7 +168,7 @@ describe("kafka-wire/node", () => {
         const connect of [
           () => connectBroker(broker),
           () => connectCluster(cluster),
-          () => portable.connectBroker(nodeDialer(), broker),
+          () => portable.connectBroker({ dialer: socketDialer(), ...broker }),
         ]
       ) await expect(connect()).rejects.toMatchObject({ reason: "TLS_IDENTITY" });
     }

@@ -46,7 +46,7 @@ export interface Failure {
 type TlsNames = Parameters<NonNullable<Dialer["secure"]>>[1];
 
 /** The name in the test certificate. */
-export const LOCALHOST: TlsNames = { serverName: "localhost", verifyName: "localhost", alpn: [] };
+export const LOCALHOST: TlsNames = { serverName: "localhost", verifyName: "localhost" };
 
 export class Probe {
   readonly #dialer: Dialer;
@@ -210,7 +210,7 @@ export class Probe {
   async connectFailure(server: Server, options: Partial<BrokerOptions> = {}): Promise<unknown[]> {
     const port = this.#ports[server];
     const dialer = { ...this.#dialer, requiresTls: false }; // Some of the servers have no TLS.
-    const error = await connectBroker(dialer, { host: "localhost", port, ...options })
+    const error = await connectBroker({ dialer, host: "localhost", port, ...options })
       .then((client) => client.close(), (error) => error);
     if (!(error instanceof ClientError)) throw new Error(`Expected a ClientError, got ${error}.`);
     return [error.reason, error.code];

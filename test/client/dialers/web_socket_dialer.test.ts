@@ -95,7 +95,7 @@ describe("webSocketDialer.open", () => {
   });
 
   it("requires a wss: URL when the target needs TLS", async () => {
-    const tls = { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] };
+    const tls = { serverName: "b1.internal", verifyName: "b1.internal" };
     sockets = [];
     expect(await getFailure(dialer.open({ ...target, tls }, signal))).toEqual(
       failed("NOT_ENCRYPTED"),
@@ -216,7 +216,7 @@ describe("webSocketDialer shutdown", () => {
 
 it("connectBroker reports a failed WebSocket as UNREACHABLE with the close code", async () => {
   sockets = [];
-  const connecting = connectBroker(dialer, { host: "b1.internal", port: 9092 })
+  const connecting = connectBroker({ dialer, host: "b1.internal", port: 9092 })
     .catch(({ reason, code }) => [reason, code]);
   sockets[0]!.end(1006);
   expect(await connecting).toEqual(["UNREACHABLE", "CLOSE_1006"]);

@@ -63,7 +63,7 @@ class TestSocket implements WorkersSocket {
 }
 
 const target: DialTarget = { host: "b1.internal", address: null, port: 9093 };
-const names = { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] };
+const names = { serverName: "b1.internal", verifyName: "b1.internal" };
 const { signal } = new AbortController();
 
 describe("workersDialer.open", () => {
@@ -171,7 +171,8 @@ describe("workersDialer.secure", () => {
 
 it("connectBroker reports a certificate failure on Workers as TLS_IDENTITY", async () => {
   const platform = new Platform();
-  const connecting = connectBroker(workersDialer(platform.connect), {
+  const connecting = connectBroker({
+    dialer: workersDialer(platform.connect),
     host: "b1.internal",
     port: 9093,
     tls: true,

@@ -6,8 +6,8 @@ import {
   type ClusterClientOptions,
   connectBroker,
   connectCluster,
-  type OAuthBearerOptions,
-} from "../../../codec/client/mod.ts";
+} from "../../../mod.ts";
+import { type OAuthBearerOptions } from "../../../codec/client/mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, memoryDial, VirtualClock } from "../../../codec/testing/mod.ts";
 import { getRejection, never } from "./kit.ts";
@@ -35,8 +35,8 @@ function createWorld(kind: "broker" | "cluster", sessionLifetimeMs = 0) {
       sasl: { mechanism: "OAUTHBEARER", ...sasl },
     } as const;
     return kind === "broker"
-      ? clock.run(connectBroker(dial, { host: "localhost", port: 9092, ...options }))
-      : clock.run(connectCluster(dial, { bootstrapServers: "localhost:9092", ...options }));
+      ? clock.run(connectBroker({ dialer: dial, host: "localhost", port: 9092, ...options }))
+      : clock.run(connectCluster({ dialer: dial, bootstrapServers: "localhost:9092", ...options }));
   };
   return { clock, received, connect };
 }
@@ -134,11 +134,16 @@ describe("a host name with control characters in metadata", () => {
       const clock = new VirtualClock();
       const dial = memoryDial(new FakeBroker({ host }), { clock });
       let dials = 0;
-      const client = await clock.run(connectCluster(
-        (target, signal) =>
-          dials++ ? Promise.reject({ code: host }) : dial({ ...target, host }, signal),
-        { bootstrapServers: "localhost:9092", clock, metadataRecoveryStrategy: "none", ...options },
-      ));
+      const client = await clock.run(
+        connectCluster({
+          dialer: (target, signal) =>
+            dials++ ? Promise.reject({ code: host }) : dial({ ...target, host }, signal),
+          bootstrapServers: "localhost:9092",
+          clock,
+          metadataRecoveryStrategy: "none",
+          ...options,
+        }),
+      );
       const events = client.events();
       const call = client.call(Metadata, { topics: [] }, { route: { node: 1 }, timeoutMs: 300 });
       const error = await getError(clock.run(call));

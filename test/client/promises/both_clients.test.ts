@@ -19,7 +19,13 @@ for (const kind of ["broker", "cluster"] as const) {
     world.run<Client>(
       kind === "cluster"
         ? world.connecting({ bootstrapServers: "b1:9091", ...options })
-        : connectBroker(world.dial, { host: "b1", port: 9091, clock: world.clock, ...options }),
+        : connectBroker({
+          dialer: world.dial,
+          host: "b1",
+          port: 9091,
+          clock: world.clock,
+          ...options,
+        }),
     );
 
   describe(`a ${kind} client`, () => {

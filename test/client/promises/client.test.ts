@@ -19,9 +19,10 @@ import { getRejection, never, track, TrackedAbortController } from "./kit.ts";
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 
 const CLIENTS: Record<string, (dial: Dial, options: object) => Promise<Client>> = {
-  BrokerClient: (dial, options) => connectBroker(dial, { host: "b1", port: 9091, ...options }),
+  BrokerClient: (dial, options) =>
+    connectBroker({ dialer: dial, host: "b1", port: 9091, ...options }),
   ClusterClient: (dial, options) =>
-    connectCluster(dial, { bootstrapServers: "b1:9091", ...options }),
+    connectCluster({ dialer: dial, bootstrapServers: "b1:9091", ...options }),
 };
 
 for (const [name, connect] of Object.entries(CLIENTS)) {

@@ -25,7 +25,7 @@ describe("the timer of a BrokerClient", () => {
     const broker = new TestBroker();
     let isDown = false;
     const world = await connected(
-      { ...ONE_IN_FLIGHT, retry: true, reconnectBackoffMaxMs: 1000 },
+      { ...ONE_IN_FLIGHT, retryConnect: true, reconnectBackoffMaxMs: 1000 },
       broker,
       (target, signal) =>
         isDown ? Promise.reject(platformError("ECONNREFUSED")) : broker.dial(target, signal),
@@ -83,7 +83,8 @@ describe("the timer of a BrokerClient", () => {
       },
     };
     const broker = new TestBroker();
-    const client = await connectBroker(broker.dial, {
+    const client = await connectBroker({
+      dialer: broker.dial,
       ...NO_JITTER,
       ...ONE_IN_FLIGHT,
       clock: twice,

@@ -123,7 +123,7 @@ describe("connectCluster when the bootstrap servers fail", () => {
     const repaired = world.brokers.map((broker) =>
       broker.injectFault({ kind: "refuse", times: Infinity })
     );
-    const connecting = track(world.connecting({ retry: true }));
+    const connecting = track(world.connecting({ retryConnect: true }));
     await world.clock.advance(20_000);
     expect(connecting.state).toBe("pending");
     expect(world.dialled.length).toBeGreaterThan(20);
@@ -155,7 +155,7 @@ describe("connectCluster when the bootstrap servers fail", () => {
     const world = faulty("refuse", 1, 2, 3);
     const message = String(
       await getRejection(world.run(
-        world.connecting({ retry: true, defaultApiTimeoutMs: 500 }),
+        world.connecting({ retryConnect: true, defaultApiTimeoutMs: 500 }),
       )),
     );
     expect(message).toContain("no response within 500 ms");
@@ -190,7 +190,7 @@ describe("connectCluster with SASL", () => {
   it("keeps retrying while one server has a retriable failure", async () => {
     const world = withSasl({}, {}, { sasl: { users: { alice: "wrong" } } });
     const repair = world.broker(3).injectFault({ kind: "refuse", times: Infinity });
-    const connecting = track(world.connecting({ ...plain("wrong"), retry: true }));
+    const connecting = track(world.connecting({ ...plain("wrong"), retryConnect: true }));
     await world.clock.advance(5_000);
     expect(connecting.state).toBe("pending");
     repair();

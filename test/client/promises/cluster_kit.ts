@@ -64,7 +64,7 @@ export class ClusterWorld {
     options: Partial<ClusterClientOptions> = {},
     dial: Dial | Dialer = this.dial,
   ): Promise<ClusterClient> {
-    return connectCluster(dial, optionsFor(this.clock, options));
+    return connectCluster({ dialer: dial, ...optionsFor(this.clock, options) });
   }
 
   /** Connects the client. */

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import * as net from "node:net";
 import { expect, it } from "vitest";
-import { connectCluster } from "../../../codec/node.ts";
+import { connectCluster } from "../../../mod.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
 import { FakeBroker, FakeCluster, serve } from "../../../codec/testing/mod.ts";

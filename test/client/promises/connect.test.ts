@@ -79,7 +79,9 @@ describe("connectBroker", () => {
     const names = "seed clock tls sasl decide retry signal redirector";
     const absent = Object.fromEntries(names.split(" ").map((name) => [name, undefined]));
     const broker = new TestBroker();
-    const client = await connectBroker(broker.dial, { ...ADVERTISED, ...absent } as BrokerOptions);
+    const client = await connectBroker(
+      { dialer: broker.dial, ...ADVERTISED, ...absent } as BrokerOptions,
+    );
     await client.close();
     expect(broker.session.isClosed).toBe(true);
   });
@@ -118,9 +120,10 @@ describe("connectBroker without the retry option", () => {
       nowMs: () => (clock.jump(5), clock.nowMs()),
     };
     const options = { ...NO_JITTER, reconnectBackoffMs: 0, clock: racingClock };
-    expect((await getFailure(connectBroker(refusing(broker), options)))["reason"]).toBe(
-      "CONNECT_REFUSED",
-    );
+    expect((await getFailure(connectBroker({ dialer: refusing(broker), ...options })))["reason"])
+      .toBe(
+        "CONNECT_REFUSED",
+      );
     expect(broker.targets.length).toBe(1);
     expectNothingLeft({ clock, broker });
   });
@@ -185,7 +188,7 @@ describe("connectBroker with the retry option", () => {
   it("retries with exponential backoff until it connects", async () => {
     const dialledMs: number[] = [];
     const attempt = await connecting(
-      { retry: true, reconnectBackoffMs: 50, reconnectBackoffMaxMs: 1000 },
+      { retryConnect: true, reconnectBackoffMs: 50, reconnectBackoffMaxMs: 1000 },
       (broker, clock) => (target, signal) => {
         dialledMs.push(clock.nowMs());
         return (dialledMs.length < 8 ? refusing(broker) : broker.dial)(target, signal);
@@ -212,7 +215,7 @@ describe("connectBroker with the retry option", () => {
       () => broker.session.send(new TextEncoder().encode("SSH-2.0-OpenSSH\r\n")),
     ];
     broker.respondsToApiVersions = false;
-    const attempt = await connecting({ retry: true }, ({ dial }) => dial, broker);
+    const attempt = await connecting({ retryConnect: true }, ({ dial }) => dial, broker);
     for (const fail of failures) {
       fail();
       await attempt.clock.advance(60);
@@ -231,7 +234,7 @@ describe("connectBroker with the retry option", () => {
 
   it("dials at most once per millisecond if the backoff is 0", async () => {
     const attempt = await connecting(
-      { retry: true, reconnectBackoffMs: 0 },
+      { retryConnect: true, reconnectBackoffMs: 0 },
       (broker) => refusing(broker),
     );
     const { broker, clock } = attempt;
@@ -280,7 +283,7 @@ describe("connectBroker with a signal", () => {
   it("stops retrying and reports the last connection failure", async () => {
     const controller = new AbortController();
     const attempt = await connecting(
-      { signal: controller.signal, retry: true },
+      { signal: controller.signal, retryConnect: true },
       (broker) => refusing(broker),
     );
     await attempt.clock.advance(500);
@@ -321,10 +324,15 @@ describe("connectBroker with a signal", () => {
     const controller = new AbortController();
     const clock = new TestClock();
     const broker = new TestBroker();
-    const promise = connectBroker((target, signal) => {
-      controller.abort();
-      return broker.dial(target, signal);
-    }, { ...NO_JITTER, clock, signal: controller.signal });
+    const promise = connectBroker({
+      dialer: (target, signal) => {
+        controller.abort();
+        return broker.dial(target, signal);
+      },
+      ...NO_JITTER,
+      clock,
+      signal: controller.signal,
+    });
     expect((await getFailure(promise))["reason"]).toBe("ABORTED");
     await flush();
     expectNothingLeft({ clock, broker });

@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import { connectBroker, connectCluster } from "../../../codec/client/mod.ts";
-import * as node from "../../../codec/node.ts";
+import { connectBroker, connectCluster } from "../../../mod.ts";
+import * as node from "../../../mod.ts";
 import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
 import { getRejection } from "./kit.ts";
 
@@ -36,8 +36,8 @@ describe("a password", () => {
       const dial = memoryDial(new FakeBroker({ sasl: { users: { alice: PASSWORD } } }));
       const options = { tls: false, ...credentials } as const;
       const clients = [
-        await connectBroker(dial, { host: "localhost", port: 9092, ...options }),
-        await connectCluster(dial, { bootstrapServers: "localhost:9092", ...options }),
+        await connectBroker({ dialer: dial, host: "localhost", port: 9092, ...options }),
+        await connectCluster({ dialer: dial, bootstrapServers: "localhost:9092", ...options }),
       ];
       const printed = clients.map(print).join();
       await Promise.all(clients.map((client) => client.close()));
@@ -53,7 +53,7 @@ describe("a password", () => {
     "the tls option": () => node.connectBroker({ ...address, tls: text }),
     "the sasl option": () => node.connectBroker({ ...address, sasl: text }),
     "the tls option of a portable client": () =>
-      connectBroker(memoryDial(new FakeBroker()), { ...address, tls: text }),
+      connectBroker({ dialer: memoryDial(new FakeBroker()), ...address, tls: text }),
     "a fake broker's sasl option": () => new FakeBroker({ sasl: text }),
     "a fake broker's users": () => new FakeBroker({ sasl: { users: text } }),
   };

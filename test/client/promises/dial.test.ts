@@ -56,7 +56,7 @@ async function connectFailure(other: Partial<Dialer>, options: Partial<BrokerOpt
 
 const DIALLED = { host: ADDRESS, port: 9092 };
 const SSL: Partial<BrokerOptions> = { tls: true };
-const NAMES: TlsNames = { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] };
+const NAMES: TlsNames = { serverName: "b1.internal", verifyName: "b1.internal" };
 
 describe("connectBroker with a dialer that has resolve(), open() and secure()", () => {
   it("calls them in that order", async () => {
@@ -114,7 +114,7 @@ describe("connectBroker with a dialer that has resolve(), open() and secure()", 
           ? broker.dial(target, signal)
           : Promise.reject(platformError("EHOSTUNREACH")),
     });
-    const attempt = await connecting({ retry: true }, () => dialer, broker);
+    const attempt = await connecting({ retryConnect: true }, () => dialer, broker);
     await attempt.clock.advance(50);
     expect(broker.targets).toEqual([{ host: "b1.internal", address: "10.0.0.2", port: 9092 }]);
     expect(calls.resolved.length).toBe(1);
@@ -196,7 +196,7 @@ describe("a dialer failure", () => {
     const error = platformError("CERT_HAS_EXPIRED", { reason: "TLS_IDENTITY" });
     const identity = await connectFailure({ secure: () => Promise.reject(error) }, {
       ...SSL,
-      retry: true,
+      retryConnect: true,
     });
     expect(identity).toEqual({
       ...common,
@@ -249,7 +249,7 @@ describe("a dial function", () => {
       host: "10.1.2.3",
       address: "10.1.2.3",
       port: 9092,
-      tls: { serverName: null, verifyName: "10.1.2.3", alpn: [] },
+      tls: { serverName: null, verifyName: "10.1.2.3" },
     }]);
     await client.close();
   });
@@ -276,7 +276,7 @@ describe("connectBroker with a redirector", () => {
       host: "gw.example.com",
       address: null,
       port: 19093,
-      tls: { serverName: "gw.example.com", verifyName: "gw.example.com", alpn: [] },
+      tls: { serverName: "gw.example.com", verifyName: "gw.example.com" },
     }]);
     await client.close();
   });
@@ -329,7 +329,7 @@ describe("connectBroker with a redirector", () => {
       { type: "to", host: "10.9.9.9", port: 1234 },
     ];
     const attempt = await connecting({
-      retry: true,
+      retryConnect: true,
       redirector: "ask-driver",
       decide: (input) => {
         inputs.push(input);
@@ -388,7 +388,7 @@ describe("connectBroker with a redirector", () => {
     ];
     for (const decision of decisions) {
       const attempt = await connecting({
-        retry: true,
+        retryConnect: true,
         redirector: "ask-driver",
         decide: () => Promise.resolve(decision as never),
       });
@@ -421,7 +421,7 @@ describe("connectBroker with a redirector", () => {
         })),
     ];
     for (const decide of fails) {
-      const attempt = await connecting({ retry: true, redirector: "ask-driver", decide });
+      const attempt = await connecting({ retryConnect: true, redirector: "ask-driver", decide });
       const { reason, code } = getDetails(attempt.connecting.error);
       messages.push(String(attempt.connecting.error));
       expect({ reason, code }).toEqual({ reason: "REDIRECT_INVALID", code: "THREW" });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, connectCluster } from "../../../codec/client/mod.ts";
+import { connectBroker, connectCluster } from "../../../mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
@@ -8,9 +8,9 @@ import { getRejection } from "./kit.ts";
 
 const bootstrapServers = "localhost:9092";
 const openBroker = () =>
-  connectBroker(memoryDial(new FakeBroker()), { host: "localhost", port: 9092 });
+  connectBroker({ dialer: memoryDial(new FakeBroker()), host: "localhost", port: 9092 });
 const openCluster = (options: object = {}) =>
-  connectCluster(memoryDial(new FakeBroker()), { bootstrapServers, ...options });
+  connectCluster({ dialer: memoryDial(new FakeBroker()), bootstrapServers, ...options });
 
 for (const [name, open] of [["broker", openBroker], ["cluster", openCluster]] as const) {
   describe(`a ${name} client`, () => {

@@ -378,7 +378,12 @@ export async function connecting(
   broker: TestBroker = new TestBroker(),
 ): Promise<Attempt> {
   const clock = new TestClock();
-  const promise = connectBroker(getDialer(broker, clock), { ...NO_JITTER, clock, ...options });
+  const promise = connectBroker({
+    dialer: getDialer(broker, clock),
+    ...NO_JITTER,
+    clock,
+    ...options,
+  });
   const attempt = { clock, broker, connecting: track(promise) };
   await flush();
   return attempt;
@@ -467,7 +472,7 @@ export async function connected(
   dialer: Dial | Dialer = broker.dial,
 ): Promise<World> {
   const clock = new TestClock();
-  const client = await connectBroker(dialer, { ...NO_JITTER, clock, ...options });
+  const client = await connectBroker({ dialer, ...NO_JITTER, clock, ...options });
   return { client, clock, broker };
 }
 

@@ -127,7 +127,7 @@ describe("BrokerClient SASL", () => {
     const attempt = await connecting({
       tls: false,
       sasl,
-      retry: true,
+      retryConnect: true,
     });
     await handshake(attempt);
     await until(() => tokens(attempt).length === 1);
@@ -147,7 +147,7 @@ describe("BrokerClient SASL", () => {
   });
 
   it("does not retry a rejected password, and keeps it out of the error", async () => {
-    const attempt = await connecting({ ...PLAIN, retry: true });
+    const attempt = await connecting({ ...PLAIN, retryConnect: true });
     await handshake(attempt);
     await token(attempt, "", { errorCode: 58, errorMessage: "Authentication failed" });
     expect(failure(attempt)).toEqual({
@@ -163,7 +163,7 @@ describe("BrokerClient SASL", () => {
   it("does not retry an unsupported mechanism", async () => {
     const attempt = await connecting({
       ...mechanism(() => never()),
-      retry: true,
+      retryConnect: true,
     });
     await handshake(attempt, 33);
     expect(failure(attempt)).toEqual({

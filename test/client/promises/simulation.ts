@@ -52,7 +52,10 @@ class Run {
   async run(): Promise<Outcome> {
     if (this.#random.chance(60)) this.#fault();
     const dial = memoryDial(this.#broker, { clock: this.#clock });
-    const client = await this.#settled("connect", connectBroker(dial, this.#options));
+    const client = await this.#settled(
+      "connect",
+      connectBroker({ dialer: dial, ...this.#options }),
+    );
     if (client) await this.#use(client);
     this.#checkForLeaks();
     return { violations: this.#violations, counts: this.#counts };

@@ -42,9 +42,9 @@ async function withClient(
   options: FakeNodeOptions = {},
 ): Promise<void> {
   const world = new ClusterWorld(options, [{}]);
-  const client = kind === "cluster"
-    ? (await world.begin()).client
-    : await world.run(connectBroker(world.dial, { host: "b1", port: 9091, clock: world.clock }));
+  const client = kind === "cluster" ? (await world.begin()).client : await world.run(
+    connectBroker({ dialer: world.dial, host: "b1", port: 9091, clock: world.clock }),
+  );
   await test(world, client);
   await world.run(client.close());
   world.expectNothingLeft();

@@ -11,7 +11,8 @@ function createCluster(nodes: number) {
   const clock = new VirtualClock();
   const kafka = new FakeCluster({ brokers: nodes, controllers: nodes, clock });
   const dial = memoryDial([...kafka.brokers, ...kafka.controllers], { clock });
-  const connect = (options: object) => clock.run(connectCluster(dial, { ...options, clock }));
+  const connect = (options: object) =>
+    clock.run(connectCluster({ dialer: dial, ...options, clock }));
   return { clock, kafka, connect };
 }
 

@@ -3,14 +3,15 @@ import {
   callWithRetries,
   ClientError,
   connectCluster,
+  ErrorCode,
+  OptionsError,
   throwOnError,
-} from "../../../codec/client/mod.ts";
+} from "../../../mod.ts";
 import {
   InitProducerId,
   InitProducerIdServer,
 } from "../../../codec/protocol/messages/init-producer-id.ts";
 import { FakeCluster, memoryDial, VirtualClock } from "../../../codec/testing/mod.ts";
-import { ErrorCode, OptionsError } from "../../../mod.ts";
 
 function catchError(response: object): ClientError {
   try {
@@ -67,7 +68,7 @@ describe("callWithRetries", () => {
       producerEpoch: 0,
     }));
     const client = await clock.run(
-      connectCluster(memoryDial(brokers), { bootstrapServers, clock }),
+      connectCluster({ dialer: memoryDial(brokers), bootstrapServers, clock }),
     );
     const call = (options = {}) =>
       clock.run(callWithRetries(client, InitProducerId, request, { clock, ...options }));

@@ -1,13 +1,13 @@
 // Runs in Chromium for tunnel_page.ts, which calls these functions.
 
-import { type ClientError, connectCluster, webSocketDialer } from "../../../codec/client/mod.ts";
+import { type ClientError, connectCluster, webSocketDialer } from "../../../mod.ts";
 import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { encodeBatch, readBatches, readRecords } from "../../../codec/protocol/records/mod.ts";
 
 function connect(tunnel: string, bootstrapServers: string) {
   const dialer = webSocketDialer(WebSocket, ({ host, port }) => `${tunnel}/${host}:${port}`);
-  return connectCluster(dialer, { bootstrapServers });
+  return connectCluster({ dialer, bootstrapServers });
 }
 
 /** Produces a value to partition 0 of an empty topic, and returns the values that it fetches. */

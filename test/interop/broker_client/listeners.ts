@@ -1,4 +1,4 @@
-import type { BrokerOptions } from "../../../codec/node.ts";
+import type { BrokerOptions } from "../../../mod.ts";
 
 /** The listeners of a `Broker`, as JSON that can be passed to a Deno process. */
 export interface BrokerListeners {

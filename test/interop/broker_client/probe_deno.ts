@@ -1,6 +1,6 @@
 // Runs probeBroker on Deno. It takes its arguments and prints its results as JSON.
 
-import { connectBroker } from "../../../codec/deno.ts";
+import { connectBroker } from "../../../mod.ts";
 import { probeBroker } from "./probe.ts";
 
 const { listeners, topic } = JSON.parse(Deno.args[0]!);

@@ -1,7 +1,7 @@
 // Logs in to a real broker in every way, and reports what happens. It runs on Node, Deno and Bun.
 
 import { inspect } from "node:util";
-import type * as node from "../../../codec/node.ts";
+import type * as node from "../../../mod.ts";
 import { CreateDelegationToken } from "../../../codec/protocol/messages/create-delegation-token.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { formatBase64 } from "../../../codec/protocol/wire/base64.ts";
@@ -137,7 +137,7 @@ async function tryLogin(
   const visible: unknown[] = [];
   let outcome = { reason: "OK", message: "" };
   try {
-    const options = { ...security, redirector, retry: true };
+    const options = { ...security, redirector, retryConnect: true };
     const client = await connect(platform, kind, advertisedHost, port, options);
     const events = client.events();
     visible.push(print(client));

@@ -1,6 +1,6 @@
 // The checks that every runtime runs against the installed package. They use only web APIs.
 
-import { callWithRetries } from "kafka-wire/client";
+import { callWithRetries } from "kafka-wire";
 import { formatJson } from "kafka-wire/json";
 import { Fetch, findMessage, findShape, Produce } from "kafka-wire/messages";
 

@@ -1,6 +1,6 @@
 // For browsers. It posts its result to the server, so the browser needs no driver.
 
-import { connectCluster } from "kafka-wire/client";
+import { connectCluster } from "kafka-wire";
 import * as records from "kafka-wire/records";
 import { FakeCluster, memoryDial } from "kafka-wire/testing";
 import { checkBroker, checkVectors } from "./checks.js";
@@ -8,6 +8,6 @@ import { checkBroker, checkVectors } from "./checks.js";
 const vectors = checkVectors(await (await fetch("/vectors.json")).json());
 const kafka = new FakeCluster({ brokers: 3, topics: [{ name: "orders" }] });
 const { bootstrapServers } = kafka;
-const client = await connectCluster(memoryDial(kafka.brokers), { bootstrapServers });
+const client = await connectCluster({ dialer: memoryDial(kafka.brokers), bootstrapServers });
 const codecs = await checkBroker(client, records);
 await fetch("/result", { method: "POST", body: JSON.stringify({ vectors, codecs }) });

@@ -40,7 +40,7 @@ class Fixture {
   ): Promise<this> {
     const { clock } = this;
     const dial = memoryDial(this.broker, { clock });
-    this.client = await connectBroker(dial, { host: "localhost", port: 9092, clock });
+    this.client = await connectBroker({ dialer: dial, host: "localhost", port: 9092, clock });
     const config = { seed: 1, clientId: "shop", role, config: STATIC, clock, ...options };
     this.follower = followConfig(this.client, config);
     void this.#listen(this.follower.events());

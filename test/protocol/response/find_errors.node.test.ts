@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { findErrors } from "../../../codec/client/mod.ts";
+import { findErrors } from "../../../mod.ts";
 
 interface Field {
   name: string;

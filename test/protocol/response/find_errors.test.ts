@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { findErrors } from "../../../codec/client/mod.ts";
-import { ErrorCode, ZERO_UUID } from "../../../mod.ts";
+import { ErrorCode, findErrors, ZERO_UUID } from "../../../mod.ts";
 
 describe("findErrors", () => {
   it("returns nothing for a successful response", () => {

@@ -4,10 +4,15 @@ import { join } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
-import { createRegistry, encodeRequestFrame, encodeResponseFrame } from "kafka-wire";
+import {
+  connectBroker,
+  connectCluster,
+  createRegistry,
+  encodeRequestFrame,
+  encodeResponseFrame,
+} from "kafka-wire";
 import { EventFormatter, NdjsonFormatter } from "kafka-wire/analysis";
 import { type CaptureEvent, decodeCapture, decodeStreams } from "kafka-wire/capture";
-import { connectBroker, connectCluster } from "kafka-wire/client";
 import { findShape, messages } from "kafka-wire/messages";
 import { encodeBatch, encodeMetadataRecord } from "kafka-wire/records";
 import { FakeBroker, FakeCluster, memoryDial } from "kafka-wire/testing";
@@ -125,7 +130,7 @@ describe("generated code with the clients and the fake broker", () => {
     for (const broker of brokers) {
       broker.on(custom.LeaseServer, (_, { node }) => ({ errorCode: 0, token: `${node.nodeId}` }));
     }
-    const client = await connectCluster(memoryDial(brokers), { bootstrapServers });
+    const client = await connectCluster({ dialer: memoryDial(brokers), bootstrapServers });
     const response = await client.call(custom.Lease, { resource: "a" }, { route: { node: 2 } })
       .finally(() => client.close());
     expect(response).toEqual({ errorCode: 0, token: "2" });
@@ -141,7 +146,11 @@ describe("generated code with the clients and the fake broker", () => {
       const response = context.next(request)!;
       return { ...response, brokers: response.brokers.map((node) => ({ ...node, zone: "z1" })) };
     });
-    const client = await connectBroker(memoryDial(broker), { host: "localhost", port: 9092 });
+    const client = await connectBroker({
+      dialer: memoryDial(broker),
+      host: "localhost",
+      port: 9092,
+    });
     const responses = await Promise.all([
       client.call(custom.OffsetDelete, { groupId: "g", topics: [] }),
       client.call(custom.Metadata, { topics: [] }),

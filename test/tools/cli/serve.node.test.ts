@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { connectBroker } from "../../../codec/node.ts";
+import { connectBroker } from "../../../mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { startCluster } from "../../../codec/testing/mod.ts";
 import { eventually } from "../../interop/eventually.ts";

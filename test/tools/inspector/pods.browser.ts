@@ -26,7 +26,7 @@ async function createMisplacedLog(): Promise<Uint8Array> {
   );
   controller.register(...brokers);
   const dial = memoryDial([controller, ...brokers]);
-  const client = await connectBroker(dial, { host: "localhost", port: 9100 });
+  const client = await connectBroker({ dialer: dial, host: "localhost", port: 9100 });
   // Regular partition 2 has a replica in the canary pod. Canary partition 3 has one outside it.
   const replicas = [[0, 1], [2, 3], [1, 2], [0, 3]];
   const assignments = replicas.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));

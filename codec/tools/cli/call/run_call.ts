@@ -8,7 +8,7 @@ import {
   connectCluster,
   readClientProperties,
   type Route,
-} from "../../../node.ts";
+} from "../../../../mod.ts";
 import { clientApis } from "../../../protocol/catalog/client_apis.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { findShape } from "../../../protocol/catalog/shapes.ts";

@@ -2,7 +2,7 @@
 
 const { DecodeError } = require("kafka-wire");
 const { decodeMetadataResponse, Metadata } = require("kafka-wire/messages/metadata");
-const { connectCluster } = require("kafka-wire/node");
+const { connectCluster } = require("kafka-wire");
 const { encodeBatch, openBatch, readBatches } = require("kafka-wire/records");
 const { startCluster } = require("kafka-wire/testing");
 

@@ -1,0 +1,99 @@
+import type { FailureDetail } from "../connection/effects.ts";
+import type { FailureReason } from "../machine/failure.ts";
+
+/** Why a connection to a node failed. */
+export interface NodeFailure {
+  readonly reason: FailureReason;
+  readonly detail: FailureDetail;
+}
+
+/** Remembers how the nodes have behaved recently, by node ID. */
+export class NodeHealth {
+  readonly #lastAttemptsMs = new Map<number, number>();
+  readonly #failures = new Map<number, NodeFailure>();
+  readonly #down = new Set<number>();
+  readonly #rejecting = new Set<number>();
+  readonly #withBadMetadata = new Set<number>();
+
+  /** Returns when the last connection attempt started. */
+  getLastAttemptMs(nodeId: number): number {
+    return this.#lastAttemptsMs.get(nodeId) ?? -Infinity;
+  }
+
+  /**
+   * Returns the earliest time for the next connection attempt. Without this minimum of one
+   * millisecond, a backoff of 0 and an immediate failure would loop without time ever advancing.
+   */
+  getNextAttemptMs(nodeId: number): number {
+    return this.getLastAttemptMs(nodeId) + 1;
+  }
+
+  /** Returns the most recent connection failure, unless a connection has become ready since. */
+  findFailure(nodeId: number): NodeFailure | undefined {
+    return this.#failures.get(nodeId);
+  }
+
+  /** Returns whether a connection to the node has failed since any connection last became ready. */
+  isDown(nodeId: number): boolean {
+    return this.#down.has(nodeId);
+  }
+
+  /**
+   * Returns whether the node has rejected the credentials since the last call or refresh. It is then
+   * not tried again in the background, which could lock the account.
+   */
+  hasRejectedClient(nodeId: number): boolean {
+    return this.#rejecting.has(nodeId);
+  }
+
+  /** Returns whether the node's last metadata was unusable or out of date. Others are asked first. */
+  hasBadMetadata(nodeId: number): boolean {
+    return this.#withBadMetadata.has(nodeId);
+  }
+
+  recordAttempt(nodeId: number, nowMs: number): void {
+    this.#lastAttemptsMs.set(nodeId, nowMs);
+  }
+
+  recordReady(nodeId: number): void {
+    this.#failures.delete(nodeId);
+    this.#rejecting.delete(nodeId);
+    for (const id of this.#down) {
+      // A bootstrap address of the wrong kind becomes ready before it fails. If that cleared the
+      // others, two such addresses would never be reported as down.
+      if (id >= 0 || this.findFailure(id)?.reason !== "CLUSTER_MISMATCH") this.#down.delete(id);
+    }
+  }
+
+  recordFailure(nodeId: number, { reason, detail }: NodeFailure): void {
+    this.#failures.set(nodeId, { reason, detail });
+    this.#down.add(nodeId);
+    if (reason === "AUTH_FAILED" || reason === "SASL_UNSUPPORTED") this.#rejecting.add(nodeId);
+    else this.#rejecting.delete(nodeId);
+  }
+
+  recordGoodMetadata(): void {
+    this.#withBadMetadata.clear();
+  }
+
+  recordBadMetadata(nodeId: number): void {
+    this.#withBadMetadata.add(nodeId);
+  }
+
+  /** Allows another login, because the application has made a new request. */
+  forgetRejections(): void {
+    if (this.#rejecting.size > 0) this.#rejecting.clear();
+  }
+
+  /** Drops everything about nodes that the cluster no longer has. */
+  forget(nodeIds: Iterable<number>): void {
+    const tables = [
+      this.#lastAttemptsMs,
+      this.#failures,
+      this.#down,
+      this.#rejecting,
+      this.#withBadMetadata,
+    ];
+    for (const id of nodeIds) for (const table of tables) table.delete(id);
+  }
+}

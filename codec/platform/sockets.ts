@@ -1,0 +1,52 @@
+// The runtime's means to open TCP and TLS connections.
+
+import { findBuiltin } from "./builtins.ts";
+
+/** The parts of a `net.Socket` that a client uses. */
+export interface Socket {
+  readonly destroyed: boolean;
+  on(event: string, listener: (value: never) => void): this;
+  pause(): this;
+  resume(): this;
+  write(bytes: Uint8Array, done: (error?: unknown) => void): unknown;
+  end(done: (error?: unknown) => void): unknown;
+  destroy(): unknown;
+}
+
+/** The parts of `node:crypto` that check a client certificate. */
+interface Keys {
+  createPrivateKey(options: { key: string; passphrase?: string | undefined }): PrivateKey;
+  X509Certificate: new (pem: string) => { checkPrivateKey(key: PrivateKey): boolean };
+}
+
+export interface PrivateKey {
+  export(options: { type: "pkcs8"; format: "pem" }): string;
+}
+
+/** The modules that sockets need, with the members that the library uses. */
+interface SocketModules {
+  "node:net": { connect(options: object): Socket };
+  "node:dns/promises": {
+    lookup(host: string, options: object): Promise<{ readonly address: string }[]>;
+  };
+  "node:tls": {
+    connect(options: object): Socket;
+    checkServerIdentity(name: string, certificate: unknown): Error | undefined;
+  };
+  "node:stream": { Duplex: { fromWeb(streams: object): Socket } };
+  "node:crypto": Keys;
+}
+
+/** Returns whether the runtime has Node's sockets, as Node, Deno and Bun do. */
+export function hasSockets(): boolean {
+  return findBuiltin("node:net") !== undefined;
+}
+
+/** Loads a module of a runtime that `hasSockets`. `node:tls` is slow to load, so ask late. */
+export function getSocketModule<Name extends keyof SocketModules>(name: Name): SocketModules[Name] {
+  return findBuiltin(name)!;
+}
+
+export function isDeno(): boolean {
+  return "Deno" in globalThis;
+}
