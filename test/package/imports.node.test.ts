@@ -33,14 +33,12 @@ describe("imports", () => {
     expect(violations).toEqual([]);
   });
 
-  it("of the library name no package, and only platform code names Node modules", () => {
-    const violations = libraryFiles.flatMap((file) => {
-      const isPlatformCode = /^codec\/(node|deno)\.ts/.test(file);
-      return imports.get(file)!
+  it("of the library name no package and no Node module", () => {
+    const violations = libraryFiles.flatMap((file) =>
+      imports.get(file)!
         .filter((target) => !imports.has(target))
-        .filter((target) => !(isPlatformCode && target.startsWith("node:")))
-        .map((target) => `${file} -> ${target}`);
-    });
+        .map((target) => `${file} -> ${target}`)
+    );
     expect(violations).toEqual([]);
   });
 
