@@ -69,7 +69,7 @@ class Run {
       port: 9092,
       clock: this.#clock,
       seed: random.uint32(),
-      retry: random.chance(50),
+      retryConnect: random.chance(50),
       requestTimeoutMs: random.one([50, 1_000, 30_000]),
       connectTimeoutMs: random.one([null, 100, 5_000]),
       socketConnectionSetupTimeoutMs: 2_000,

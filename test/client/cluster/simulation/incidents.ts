@@ -10,7 +10,11 @@ import { NAMES, type World } from "./world.ts";
 export type Incident = (
   world: World,
   random: Random,
-  client: { readonly clock: FaultyClock; handle(input: ClusterInput): void },
+  client: {
+    readonly clock: FaultyClock;
+    handle(input: ClusterInput): void;
+    idle(ms: number): void;
+  },
 ) => void;
 
 const BROKER_FAULTS: readonly Fault[] = [
@@ -118,7 +122,7 @@ export const INCIDENTS: { readonly [name: string]: Incident } = {
     network.breakSockets(how, random.chance(70) ? pickHosts(random) : undefined);
   },
   dropIdleSockets: ({ network }, random) =>
-    network.idleTimeoutMs = random.one([Infinity, 100, 2_000]),
+    network.idleTimeoutMs = random.one([Infinity, 100, 2_000, 10_000, 10_000]),
   swapAddresses({ network }, random) {
     const [first, second] = pickHosts(random);
     network.swapAddresses(random.chance(30) ? "foreign-1" : first, second);
@@ -134,9 +138,9 @@ export const INCIDENTS: { readonly [name: string]: Incident } = {
     }
   },
   changeRedirector(_, random, client) {
-    if (random.chance(30)) client.handle({ type: "refreshRedirects" });
-    else client.handle({ type: "setRedirector", redirector: random.one(REDIRECTORS) });
+    client.handle({ type: "setRedirector", redirector: random.one(REDIRECTORS) });
   },
+  idle: (_, random, client) => client.idle(random.one([9_000, 11_000, 11_000, 70_000])),
   jumpClock: (_, random, { clock }) =>
     clock.jump(random.one([-60_000, -500, 500, 60_000, 3_600_000])),
 };

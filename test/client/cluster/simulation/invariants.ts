@@ -11,6 +11,7 @@ import type { ClusterSettings } from "../../../../codec/client/cluster/settings.
 import type { CommandResult } from "../../../../codec/client/machine/machine.ts";
 import { ApiKey, ErrorCode } from "../../../../codec/protocol/catalog/constants.ts";
 import { FrameReader, peekRequestFrame } from "../../../../codec/protocol/frame/mod.ts";
+import { ZERO_UUID } from "../../../../codec/protocol/wire/mod.ts";
 import { type NetworkReport, toKey } from "../../../support/network/network_emulator.ts";
 import { readFrameToken, readResult, readToken, requiresRetry } from "./messages.ts";
 import type { Check } from "./report.ts";
@@ -52,14 +53,14 @@ interface TrackedSocket {
    * The number of reports passed while effects were still unpolled. Each may cause one more abort.
    */
   allowedAborts: number;
+  lastTrafficMs: number;
   readonly reader: FrameReader;
   /** The requests without a response, by correlation ID. */
   readonly requests: Map<number, TrackedCall | "refresh" | undefined>;
 }
 
 const CONNECTING_STATES = ["redirecting", "resolving", "tcp", "tls", "sasl", "negotiating"];
-/** After a wake-up that is a second late, timeouts are postponed by this much. */
-export const STALL_GRACE_MS = 50;
+const PROBE_AFTER_MS = 10_000;
 const MAX_IDLE_WAKES_PER_SECOND = 200;
 
 /** Observes the inputs, effects and views of a cluster, and checks its invariants. */
@@ -69,6 +70,8 @@ export class InvariantChecker {
   usesAnyNodeOnly: boolean;
   /** Whether all effects of earlier inputs have been polled. Some checks need exact times. */
   isCaughtUp = true;
+  /** Until when timeouts are postponed. */
+  graceEndMs = -Infinity;
   readonly #settings: ClusterSettings;
   readonly #world: World;
   readonly #check: Check;
@@ -76,7 +79,7 @@ export class InvariantChecker {
   readonly #callsByToken = new Map<number, TrackedCall>();
   readonly #connections = new Map<string, TrackedConnection>();
   readonly #sockets = new Map<string, TrackedSocket>();
-  readonly #epochs = new Map<string, number>();
+  readonly #epochs = new Map<string, { epoch: number; generation: number }>();
   readonly #topicUseTimes = new Map<string, number>();
   #previousView: ClusterView | undefined;
   #view: ClusterView | undefined;
@@ -84,8 +87,7 @@ export class InvariantChecker {
   #clusterId: string | null = null;
   #wasRedirected: boolean;
   #nowMs = -Infinity;
-  #deadlineMs = Infinity;
-  #graceEndMs = -Infinity;
+
   #nextSeq = 0;
   #lastRefreshMs = -Infinity;
   #lastRebootstrapMs = -Infinity;
@@ -110,8 +112,8 @@ export class InvariantChecker {
 
   recordInput(input: ClusterInput, nowMs: number, result: CommandResult, machine: Cluster): void {
     this.#nowMs = Math.max(this.#nowMs, nowMs);
-    if (this.#nowMs >= this.#deadlineMs + 1_000) this.#graceEndMs = this.#nowMs + STALL_GRACE_MS;
-    const deadlineMs = this.#deadlineMs = machine.deadlineMs ?? Infinity;
+    if (input.type === "postponeTimeouts") this.graceEndMs = this.#nowMs + input.delayMs;
+    const deadlineMs = machine.deadlineMs ?? Infinity;
     const isValidDeadline = this.isClosed ? deadlineMs === Infinity : deadlineMs > this.#nowMs;
     this.#check(
       "the deadline is in the future and timers do not spin",
@@ -181,6 +183,7 @@ export class InvariantChecker {
       if (!socket.isEnded && !this.isCaughtUp) socket.allowedAborts++;
       this.#endSocket(socket);
     } else if (report.type === "received" && !socket.isEnded) {
+      socket.lastTrafficMs = this.#nowMs;
       for (const frame of readFrames(socket.reader, report.bytes)) {
         const correlationId = new DataView(frame.buffer, frame.byteOffset).getInt32(4);
         const call = socket.requests.get(correlationId);
@@ -270,7 +273,12 @@ export class InvariantChecker {
           () => `${key} reopened`,
         );
         const state = { isOpen: false, isEnded: false, requiredAborts: 0, allowedAborts: 0 };
-        this.#sockets.set(key, { ...state, reader: new FrameReader(), requests: new Map() });
+        this.#sockets.set(key, {
+          ...state,
+          lastTrafficMs: this.#nowMs,
+          reader: new FrameReader(),
+          requests: new Map(),
+        });
         connection.attempt = effect.attempt;
         connection.address = `${effect.host}:${effect.port}`;
         return;
@@ -312,10 +320,21 @@ export class InvariantChecker {
     const { apiKey, correlationId } = peekRequestFrame(write.bytes);
     const isRefresh = apiKey === ApiKey.Metadata || apiKey === ApiKey.DescribeCluster;
     const call = this.#callsByToken.get(readFrameToken(apiKey, write.bytes) ?? -1);
+    const socket = this.#sockets.get(toKey(write))!;
+    const idleMs = socket.requests.size > 0 ? 0 : this.#nowMs - socket.lastTrafficMs;
+    socket.lastTrafficMs = this.#nowMs;
     if (isRefresh) this.#checkRefresh();
     else if (call) this.#checkAttempt(call);
     else return;
-    this.#sockets.get(toKey(write))!.requests.set(correlationId, call ?? "refresh");
+    socket.requests.set(correlationId, call ?? "refresh");
+    if (this.isCaughtUp) {
+      this.#check(
+        "a connection that was idle is probed before it is used",
+        idleMs < PROBE_AFTER_MS,
+        describe,
+      );
+      this.#check("an overdue call is not sent", !call || this.#nowMs <= call.deadlineMs, describe);
+    }
     this.#check(
       "nothing is sent to an address that its node has left",
       write.attempt > connection.obsoleteAttempt,
@@ -400,7 +419,7 @@ export class InvariantChecker {
     const { throttleTimeMs = 0 } = Object(event.response);
     if (throttleTimeMs <= 0 || event.apiVersion < (api.throttlesFrom ?? Infinity)) return;
     const untilMs = call.startMs + event.latencyMs +
-      Math.min(throttleTimeMs, this.#settings.throttleMaxMs ?? Infinity);
+      throttleTimeMs;
     respondedOn.throttledUntilMs = Math.max(respondedOn.throttledUntilMs, untilMs);
   }
 
@@ -463,7 +482,7 @@ export class InvariantChecker {
     this.isCaughtUp = true;
     if (this.isClosed) return;
     for (
-      const { token, deadlineMs } of this.#nowMs < this.#graceEndMs ? [] : this.#pending.values()
+      const { token, deadlineMs } of this.#nowMs < this.graceEndMs ? [] : this.#pending.values()
     ) {
       this.#check(
         "a call ends by its deadline, and times out no earlier",
@@ -471,7 +490,7 @@ export class InvariantChecker {
         () => `call ${token} is overdue`,
       );
     }
-    const { clusterCheck, connectConcurrentMax, requestTimeoutMs, sasl } = this.#settings;
+    const { metadataClusterCheckEnable, requestTimeoutMs, sasl } = this.#settings;
     // With SASL, connections also reconnect on their own when a session expires.
     if (this.usesAnyNodeOnly && !sasl) {
       const { length } = [...this.#connections.values()]
@@ -479,13 +498,13 @@ export class InvariantChecker {
           isConnecting && this.#nowMs - attemptStartMs < requestTimeoutMs
         );
       this.#check(
-        "at most connectConcurrentMax attempts run for any node",
-        length <= connectConcurrentMax,
+        "calls for any node start one connection attempt at a time",
+        length <= 2, // One for a node, and one for a bootstrap address.
         () => `${length}`,
       );
     }
     const view = this.#view!;
-    if (clusterCheck === "reject") {
+    if (metadataClusterCheckEnable) {
       const isMixed = new Set(view.nodes.map(({ host }) => host.startsWith("foreign"))).size > 1;
       const isSame = this.#clusterId === null || this.#clusterId === view.clusterId;
       this.#check(
@@ -504,10 +523,20 @@ export class InvariantChecker {
     this.#epochs.clear();
     for (const topic of view.topics) {
       for (const { partition, leaderEpoch } of view.partitionsOf(topic)) {
-        const key = `${topic}-${partition}`;
-        const isValid = leaderEpoch === -1 || leaderEpoch >= (previous.get(key) ?? -1);
-        this.#check("leader epochs never decrease", isValid, () => `${key} has ${leaderEpoch}`);
-        this.#epochs.set(key, leaderEpoch);
+        const key = `${topic} ${view.topicIdOf(topic)} ${partition}`;
+        const old = previous.get(key) ?? { epoch: -1, generation: 0 };
+        const responses = view.topicIdOf(topic) === ZERO_UUID ? 4 : 30;
+        const isValid = leaderEpoch === -1 || leaderEpoch >= old.epoch ||
+          view.generation - old.generation >= responses;
+        this.#check(
+          "leader epochs decrease only if several responses agree",
+          isValid,
+          () => `${key} has ${leaderEpoch}`,
+        );
+        this.#epochs.set(
+          key,
+          leaderEpoch === old.epoch ? old : { epoch: leaderEpoch, generation: view.generation },
+        );
       }
     }
   }

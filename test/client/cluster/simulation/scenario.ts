@@ -28,7 +28,7 @@ export interface Scenario {
   readonly pauses: number;
 }
 
-/** The API versions of Kafka 4.4, 4.1, 3.6, 2.8 and 1.0. */
+/** The API versions of Kafka 4.4, 4.1, 3.6, 2.8, 2.4 and 1.0. */
 export const RELEASES: readonly NonNullable<FakeNodeOptions["versions"]>[] = [
   {},
   { ApiVersions: { max: 4 }, DescribeCluster: { max: 2 } },
@@ -46,6 +46,7 @@ export const RELEASES: readonly NonNullable<FakeNodeOptions["versions"]>[] = [
     Metadata: { max: 11 },
     Produce: { max: 9 },
   },
+  { ApiVersions: { max: 3 }, DescribeCluster: null, Metadata: { max: 9 }, Produce: { max: 8 } },
   {
     ApiVersions: { max: 1 },
     CreateTopics: { min: 0, max: 2 },
@@ -128,7 +129,7 @@ export function createScenario(seed: number, isLongRun = false): Scenario {
     startMs: random.one([0, 1_000, 123_456.75, -5_000, 2_147_483_000, 1_700_000_000_000]),
     commandIntervals: isLongRun
       ? [100, 1_000, 10_000, 30_000]
-      : random.one([[0, 1, 5, 30], [0, 20, 100, 400], [5, 300, 1_000, 4_000]]),
+      : random.one([[0, 1, 5, 30], [0, 20, 100, 400], [5, 300, 1_000, 4_000], [0, 5, 100, 12_000]]),
     incidentIntervals: [20, 200, 1_000, 3_000].map((ms) =>
       ms * (isLongRun ? 300 : isFast ? 1 : 20)
     ),
@@ -143,22 +144,24 @@ function createOptions(random: Random, isFast: boolean, isHealthy: boolean): Clu
   const triggers = isHealthy ? [4_000, 300_000] : isFast ? [0, 500, 4_000] : [20_000, 300_000];
   return {
     seed: random.below(2 ** 31),
-    metadataMaxAgeMs: random.one(isFast ? [10, 300, 2_000, 60_000] : [1_000, 300_000, 300_000]),
+    metadataMaxAgeMs: random.one(
+      isFast ? [10, 300, 2_000, 60_000, 60_000] : [1_000, 300_000, 300_000],
+    ),
     metadataRecoveryRebootstrapTriggerMs: random.one(triggers),
     maxInFlightRequestsPerConnection: random.one([1, 2, 5, 5, 5, 8]),
     ...isFast && SHORT_TIMEOUTS,
     ...maybe(15, { metadataRecoveryStrategy: "none" }),
-    ...maybe(15, { clusterCheck: random.one(["rebootstrap", "accept"] as const) }),
+
     ...maybe(15, { metadataClusterCheckEnable: false }),
     ...maybe(20, { retryBackoffMs: random.one(isFast ? [0, 1, 10] : [10]) }),
     ...maybe(20, { retryBackoffMs: 20, retryBackoffMaxMs: 300 }),
-    ...maybe(25, { connectConcurrentMax: random.one([1, 3]) }),
+
     ...maybe(15, { metadataMaxIdleMs: 500 }),
-    ...maybe(20, { throttleMaxMs: 60 }),
+
     ...maybe(10, { connectTimeoutMs: null }),
     ...maybe(15, { reconnectBackoffMs: random.one([0, 1, 300]) }),
-    ...maybe(20, { drainTimeoutMs: 90 }),
-    ...maybe(10, { connectionsMaxIdleMs: -1 }),
+
+    ...maybe(40, { connectionsMaxIdleMs: -1 }),
     ...maybe(15, { transport: { resolve: false } }),
     ...maybe(8, {
       tls: false,

@@ -16,7 +16,7 @@ import { timerDelayMs } from "../../../../codec/client/machine/machine.ts";
 import { FaultyClock } from "../../../support/network/faulty_clock.ts";
 import { Random } from "../../../support/random.ts";
 import { INCIDENTS } from "./incidents.ts";
-import { InvariantChecker, STALL_GRACE_MS } from "./invariants.ts";
+import { InvariantChecker } from "./invariants.ts";
 import { createRequest } from "./messages.ts";
 import { type Check, Report } from "./report.ts";
 import { createScenario, PODS, type Scenario } from "./scenario.ts";
@@ -26,6 +26,7 @@ const INPUTS_PER_SEED = 300;
 const MAX_INPUTS_TO_SETTLE = 30_000;
 const MAX_REBOOTSTRAP_BACKOFF_MS = 36_000;
 const DRAIN_TIMEOUT_MS = 400;
+const MAX_GRACE_MS = 1_000;
 
 const CONTROLLER_ROUTES: readonly Route[] = ["any", "controllerQuorum", "controller", {
   node: 100,
@@ -147,10 +148,10 @@ class Simulation {
 
   /** Returns whether the options allow the client to reconnect to its cluster. */
   #canRecover(): boolean {
-    const { metadataRecoveryStrategy, clusterCheck } = this.#settings;
+    const { metadataRecoveryStrategy, metadataClusterCheckEnable } = this.#settings;
     const { clusterId, nodes } = this.#machine.view();
     const isOwnCluster = clusterId === null || clusterId === this.#world.kafka.clusterId;
-    const acceptsAnyCluster = clusterCheck === "rebootstrap" && nodes.length === 0;
+    const acceptsAnyCluster = !metadataClusterCheckEnable && nodes.length === 0;
     return metadataRecoveryStrategy === "rebootstrap" && (isOwnCluster || acceptsAnyCluster);
   }
 
@@ -164,7 +165,7 @@ class Simulation {
     this.#handle(
       seed % 2 === 0 ? { type: "drain", timeoutMs: DRAIN_TIMEOUT_MS } : { type: "close" },
     );
-    const limitMs = seed % 2 === 0 ? DRAIN_TIMEOUT_MS + 1 + STALL_GRACE_MS : 0;
+    const limitMs = seed % 2 === 0 ? DRAIN_TIMEOUT_MS + 1 + MAX_GRACE_MS : 0;
     const isInTime = this.#runUntil(() => this.#checker.isClosed) &&
       this.#nowMs - startMs <= limitMs;
     this.#check("drain and close finish in time", isInTime, () => `${this.#nowMs - startMs} ms`);
@@ -221,7 +222,7 @@ class Simulation {
       ...BROKER_ROUTES,
       { node: 1 + random.below(6) },
       { leader: "trades", partition: random.below(2) },
-      { pod: random.one(PODS) ?? "missing", podless: random.one(["exclude", "include"] as const) },
+      { pod: random.one(PODS) ?? "missing" },
     ]);
   }
 
@@ -230,6 +231,21 @@ class Simulation {
   #handle(input: ClusterInput): void {
     this.#inputCount++;
     const clockMs = this.#clock.read(this.#nowMs);
+    const { deadlineMs: missedMs = Infinity } = this.#machine;
+    if (clockMs > missedMs && missedMs > this.#checker.graceEndMs) {
+      const postpone = {
+        type: "postponeTimeouts",
+        delayMs: Math.min(Math.max(clockMs - missedMs, 5), MAX_GRACE_MS),
+      } as const;
+      this.#report.seen.add(postpone.type);
+      this.#checker.recordInput(
+        postpone,
+        clockMs,
+        this.#machine.handle(postpone, clockMs),
+        this.#machine,
+      );
+      this.#poll();
+    }
     this.#checker.recordInput(input, clockMs, this.#machine.handle(input, clockMs), this.#machine);
     this.#poll();
     const { deadlineMs } = this.#machine;
@@ -254,6 +270,7 @@ class Simulation {
       if (effect.type === "disconnected" || effect.type === "callFailed") {
         this.#report.seen.add(effect.reason);
       }
+      if (effect.type === "disconnected") this.#report.seen.add(`${effect.detail.code}`);
       if (effect.type === "callCompleted" || effect.type === "callFailed") {
         this.#results.set(effect.id, effect.type === "callCompleted");
       }
@@ -312,6 +329,7 @@ class Simulation {
     INCIDENTS[name]!(this.#world, this.#random, {
       clock: this.#clock,
       handle: (input) => this.#handle(input),
+      idle: (ms) => this.#commandMs = this.#incidentMs = this.#nowMs + ms,
     });
   }
 }
