@@ -186,3 +186,28 @@ describe("parseClusterProperties", () => {
     }
   });
 });
+
+describe("a line that is joined to the next one by mistake", () => {
+  const firsts = [
+    "sasl.mechanism=PLAIN",
+    "client.id=a",
+    "request.timeout.ms=1",
+    "bootstrap.servers=b:1",
+    "broker.redirector=a => b",
+    "ssl.ca.location=ca.pem",
+    "acks=all",
+  ];
+  for (const first of firsts) {
+    it(`is reported without a password after ${first}`, () => {
+      for (const separator of ["\\\n", " "]) {
+        for (const next of [USER, "ssl.key.password=secret", "sasl.password = secret", SSL]) {
+          const parse = () => read(SASL, USER, first + separator + next);
+          expect(parse).toThrow(
+            `Invalid ${first.split("=")[0]}: its value contains another setting`,
+          );
+          expect(parse).not.toThrow(/secret/);
+        }
+      }
+    });
+  }
+});

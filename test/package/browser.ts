@@ -11,6 +11,9 @@ import { Program } from "../support/program.ts";
 
 const CONTENT_TYPES: Record<string, string> = { ".html": "text/html", ".js": "text/javascript" };
 
+/** It forbids `eval` and WebAssembly. Only the scripts that the tests write inline have the nonce. */
+const POLICY = "default-src 'self'; script-src 'self' 'nonce-test'";
+
 /** Each function starts a browser with an empty profile and no background traffic. */
 export const BROWSERS = {
   Chromium: (profile: string, url: string): Program =>
@@ -38,12 +41,13 @@ export const BROWSERS = {
   },
 };
 
-/** Returns a page that posts its first error, such as a module that cannot be loaded. */
+/** Returns a page that posts its first error, such as a violation of its security policy. */
 export function createPage(scripts: string): string {
-  return `<!doctype html><meta charset="utf-8"><script>
+  return `<!doctype html><meta charset="utf-8"><script nonce="test">
     const report = (error) => fetch("/result", { method: "POST", body: JSON.stringify({ error }) });
     addEventListener("error", ({ message }) => report(message ?? "Cannot load a script"), true);
     addEventListener("unhandledrejection", ({ reason }) => report(String(reason)));
+    addEventListener("securitypolicyviolation", ({ blockedURI }) => report(`Blocked ${blockedURI}`));
   </script>${scripts}`;
 }
 
@@ -59,7 +63,8 @@ export async function openPage(
       const { pathname } = new URL(request.url!, "http://localhost");
       if (pathname === "/result") resolve(await text(request));
       const file = await readFile(join(folder, pathname)).catch(() => undefined);
-      const headers = { "content-type": CONTENT_TYPES[extname(pathname)] ?? "text/plain" };
+      const headers = {
+ "content-type": CONTENT_TYPES[extname(pathname)] ?? "text/plain", "content-security-policy": POLICY };
       response.writeHead(file ? 200 : 404, headers).end(file);
     });
   });

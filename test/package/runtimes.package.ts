@@ -3,7 +3,8 @@
 import { build as esbuild } from "esbuild";
 import { createRequire } from "node:module";
 import process from "node:process";
-import { build as vite } from "vite";
+import { promisify } from "node:util";
+import { build as vite, createLogger } from "vite";
 import { describe, expect, it } from "vitest";
 import { startCluster } from "../../codec/testing/mod.ts";
 import { goldenBodies } from "../support/golden.ts";
@@ -23,6 +24,37 @@ const vectors = (await Promise.all(files.map(goldenBodies))).flat()
   .map(({ body, json, ...rest }) => ({ ...rest, hex: toHex(body), json: normalizeJson(json) }));
 project.write("vectors.json", JSON.stringify(vectors));
 
+type Bundler = (entry: string) => Promise<{ page: string; warnings: readonly unknown[] }>;
+
+function writePage(script: string): string {
+  project.write("index.html", createPage(`<script type="module" src="/${script}"></script>`));
+  return "index.html";
+}
+
+/** Each builds for production, with nothing configured but the files. */
+const BUNDLERS: Record<string, Bundler> = {
+  async Vite(entry) {
+    const warnings: string[] = [];
+    const warn = (message: string) => void warnings.push(message);
+    const customLogger = { ...createLogger("error"), warn, warnOnce: warn };
+    writePage(entry);
+    await vite({ root: folder, base: "./", configFile: false, logLevel: "warn", customLogger });
+    return { page: "dist/index.html", warnings };
+  },
+  async webpack(entry) {
+    const output = { path: folder, filename: "bundle.js" };
+    const options = { mode: "production", context: folder, entry: `./${entry}`, output };
+    const { errors, warnings } = (await promisify(require("webpack"))(options)).toJson();
+    expect(errors).toEqual([]);
+    return { page: writePage("bundle.js"), warnings };
+  },
+  async esbuild(entry) {
+    const files = { entryPoints: [`${folder}/${entry}`], outfile: `${folder}/bundle.js` };
+    const { warnings } = await esbuild({ ...files, bundle: true, format: "esm" });
+    return { page: writePage("bundle.js"), warnings };
+  },
+};
+
 describe("the installed package", () => {
   for (const major of [20, 22, 24]) {
     it(`works on Node ${major}`, async () => {
@@ -34,7 +66,7 @@ describe("the installed package", () => {
   }
 
   it("works on Deno", async () => {
-    const output = await project.run("deno", "run", "-RNS", "server.js");
+    const output = await project.run("deno", "run", "-RN", "server.js");
     expect(JSON.parse(output)).toEqual(EXPECTED);
   });
 
@@ -45,70 +77,74 @@ describe("the installed package", () => {
     expect(JSON.parse(await project.run(bun, "server.js"))).toEqual(EXPECTED);
   });
 
-  it("works on workerd, over TCP", async () => {
-    const contents = `import { connect } from "cloudflare:sockets";
-      import { createWorker } from "./worker.js";
-      export default createWorker(connect);`;
-    await esbuild({
-      stdin: { contents, resolveDir: folder },
-      bundle: true,
-      format: "esm",
-      external: ["cloudflare:sockets"],
-      outfile: `${folder}/worker_bundle.js`,
+  for (const hasNodeCompat of [false, true]) {
+    it(`serves many requests on workerd ${hasNodeCompat ? "with" : "without"} nodejs_compat`, async () => {
+      const contents = `import { connect } from "cloudflare:sockets";
+        import { workersDialer } from "kafka-wire";
+        import { createWorker } from "./worker.js";
+        const { worker, Owner } = createWorker(${hasNodeCompat} ? {} : { dialer: workersDialer(connect) });
+        export { Owner, worker as default };`;
+      await esbuild({
+        stdin: { contents, resolveDir: folder },
+        bundle: true,
+        format: "esm",
+        external: ["cloudflare:sockets"],
+        outfile: `${folder}/worker_bundle.js`,
+      });
+      await using kafka = await startCluster({ brokers: 3, topics: [{ name: "orders" }] });
+      project.write(
+        "workerd.capnp",
+        `using Workerd = import "/workerd/workerd.capnp";
+        const config :Workerd.Config = (services = [
+          (name = "internet", network = (allow = ["local"])),
+          (name = "main", worker = (
+            modules = [(name = "main.js", esModule = embed "worker_bundle.js")],
+            compatibilityDate = "2025-01-01",
+            compatibilityFlags = [${hasNodeCompat ? '"nodejs_compat"' : ""}],
+            durableObjectNamespaces = [(className = "Owner", uniqueKey = "owner")],
+            durableObjectStorage = (inMemory = void),
+            bindings = [
+              (name = "self", service = "main"),
+              (name = "owner", durableObjectNamespace = "Owner"),
+              (name = "vectors", json = embed "vectors.json"),
+              (name = "bootstrapServers", text = "${kafka.bootstrapServers}")]))]);`,
+      );
+      const output = await project.run(require("workerd").default, "test", "workerd.capnp");
+      const requests = { own: ["ok"], shared: ["ok", "OTHER_REQUEST"], durable: ["ok", "ok"] };
+      expect(output).toContain(JSON.stringify({ ...EXPECTED, requests }));
     });
-    await using kafka = await startCluster({ brokers: 3, topics: [{ name: "orders" }] });
-    project.write(
-      "workerd.capnp",
-      `using Workerd = import "/workerd/workerd.capnp";
-      const config :Workerd.Config = (services = [
-        (name = "internet", network = (allow = ["local"])),
-        (name = "main", worker = (
-          modules = [(name = "main.js", esModule = embed "worker_bundle.js")],
-          compatibilityDate = "2025-01-01",
-          bindings = [
-            (name = "vectors", json = embed "vectors.json"),
-            (name = "bootstrapServers", text = "${kafka.bootstrapServers}")]))]);`,
-    );
-    const output = await project.run(require("workerd").default, "test", "workerd.capnp");
-    expect(output).toContain(JSON.stringify(EXPECTED));
-  });
+  }
 
   for (const browser of ["Chromium", "Firefox"] as const) {
     it(`works in ${browser} without a bundler`, async () => {
       const imports = Object.fromEntries(
-        ["client", "json", "messages", "records", "testing"]
-          .map((entry) => [`kafka-wire/${entry}`, `/node_modules/kafka-wire/dist/esm/${entry}.js`]),
+        ["index", "json", "messages", "records", "testing"]
+          .map((
+            entry,
+          ) => [
+            `kafka-wire/${entry}`.replace("/index", ""),
+            `/node_modules/kafka-wire/dist/esm/${entry}.js`,
+          ]),
       );
-      const scripts = `<script type="importmap">${JSON.stringify({ imports })}</script>
+      const scripts = `<script type="importmap" nonce="test">${JSON.stringify({ imports })}</script>
         <script type="module" src="/page.js"></script>`;
       project.write("plain.html", createPage(scripts));
       expect(await openPage(browser, folder, "plain.html")).toEqual(EXPECTED);
     });
   }
 
-  it("works in a page that Vite has built", async () => {
-    project.write("index.html", createPage('<script type="module" src="/page.js"></script>'));
-    await vite({ root: folder, base: "./", configFile: false, logLevel: "error" });
-    expect(await openPage("Chromium", folder, "dist/index.html")).toEqual(EXPECTED);
-  });
-
-  it("works in a page that webpack has built", async () => {
-    const options = {
-      mode: "production",
-      context: folder,
-      entry: "./page.js",
-      output: { path: folder, filename: "webpack_bundle.js" },
-      optimization: { minimize: false },
-      performance: false,
-    };
-    const report = await new Promise((resolve, reject) => {
-      require("webpack")(options, (error: Error | null, stats: { toJson(): unknown }) => {
-        if (error) reject(error);
-        else resolve(stats.toJson());
-      });
+  for (const [name, bundle] of Object.entries(BUNDLERS)) {
+    it(`works in a page that ${name} has built`, async () => {
+      const { page } = await bundle("page.js");
+      expect(await openPage("Chromium", folder, page)).toEqual(EXPECTED);
     });
-    expect(report).toMatchObject({ errors: [], warnings: [] });
-    project.write("webpack.html", createPage('<script src="/webpack_bundle.js"></script>'));
-    expect(await openPage("Chromium", folder, "webpack.html")).toEqual(EXPECTED);
-  });
+
+    it(`has a connectCluster that ${name} bundles without a warning`, async () => {
+      const { page, warnings } = await bundle("connect_page.js");
+      expect(warnings).toEqual([]);
+      expect(await openPage("Chromium", folder, page)).toContain(
+        "In a browser, pass webSocketDialer",
+      );
+    });
+  }
 });

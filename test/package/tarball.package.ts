@@ -75,7 +75,7 @@ describe("the packed package", () => {
 
   it("satisfies attw", async () => {
     // It does not expand wildcards, and every entry point is built in the same way.
-    const entries = ["--entrypoints", ".", "node", "testing", "messages/metadata"];
+    const entries = ["--entrypoints", ".", "client", "testing", "messages/metadata"];
     const output = await project.run(`${TOOLCHAINS}/.bin/attw`, resolve(TARBALL), ...entries);
     expect(output).toContain("No problems found");
   });

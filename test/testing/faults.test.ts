@@ -44,7 +44,8 @@ async function getOutcome(call: Promise<unknown>, clock: VirtualClock): Promise<
   const error = outcome!.reason;
   if (!(error instanceof ClientError)) throw error;
   return [
-    [error.reason, error.lastFailure ?? error.code, error.sent].filter(Boolean).join(" "),
+    [error.reason, error.lastFailure ?? error.code ?? error.errorCode, error.sent].filter(Boolean)
+      .join(" "),
     tookMs,
   ];
 }
@@ -96,7 +97,7 @@ describe("A fault during connection setup", () => {
     [{ kind: "silence", api: "ApiVersions" }, "REQUEST_TIMEOUT no", REQUEST_TIMEOUT_MS],
     [{ kind: "garbage", api: "ApiVersions" }, "PROTOCOL_ERROR PEER_SPEAKS_HTTP no", 0],
     [{ kind: "unsupportedVersion" }, "ok", 0],
-    [{ kind: "unsupportedVersion", times: 9 }, "NEGOTIATION_FAILED ERROR_35 no", 0],
+    [{ kind: "unsupportedVersion", times: 9 }, "NEGOTIATION_FAILED 35 no", 0],
   ];
   for (const [fault, outcome, tookMs] of rows) {
     it(`${JSON.stringify(fault)} ends the attempt with "${outcome}" after ${tookMs} ms`, async () => {

@@ -189,7 +189,7 @@ describe("FakeBroker with the versions option", () => {
     const requests = broker.requests.slice(-3).map(({ apiName, apiVersion }) =>
       `${apiName} ${apiVersion}`
     );
-    expect(requests).toEqual(["ApiVersions 5", "ApiVersions 2", "Metadata 8"]);
+    expect(requests).toEqual(["ApiVersions 3", "ApiVersions 2", "Metadata 8"]);
   });
   it("rejects an unknown API name and suggests the nearest one", () => {
     expect(() => new FakeBroker({ versions: { Fech: null } }))

@@ -29,7 +29,7 @@ export const COMMANDS: readonly Command[] = [
 ];
 
 /**
- * Runs the CLI and returns its exit status. It never rejects: a failure is printed as one line on
+ * Runs the CLI and returns its exit status. It never rejects: each problem is printed as one line on
  * standard error.
  *
  * @param argv The command-line arguments, without the program name.
@@ -41,7 +41,8 @@ export async function run(argv: readonly string[], io: CliIo): Promise<number> {
   } catch (error) {
     if (error instanceof BrokenPipeError) return ExitStatus.SUCCESS;
     if (error instanceof CliError || error instanceof OptionsError) {
-      output.printError(error.message);
+      const lines = error instanceof OptionsError ? error.message.split("\n") : [error.message];
+      for (const line of lines) output.printError(line);
       return error instanceof CliError ? error.status : ExitStatus.USAGE;
     }
     const message = error instanceof Error ? error.message : error;

@@ -1,20 +1,33 @@
-// Uses the platform entry of the current runtime, for programs.slow.test.ts. It must exit by itself.
+// Connects with the sockets of the current runtime, for programs.slow.test.ts. It must exit by itself.
 
 import process from "node:process";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-
-const { connectBroker, connectCluster, parseRedirector } = "Deno" in globalThis
-  ? await import("../../../codec/deno.ts")
-  : await import("../../../codec/node.ts");
+import { socketDialer } from "../../../codec/client/mod.ts";
+import {
+  connectBroker,
+  connectCluster,
+  type Dialer,
+  Metadata,
+  parseRedirector,
+} from "../../../mod.ts";
 
 const [plainPort, tlsPort, ca] = JSON.parse(process.argv[2]!) as [number, number, string];
 const tlsOptions = { tls: { ca } } as const;
 const redirector = parseRedirector(`localhost:9092 => 127.0.0.1:${tlsPort}`);
+// Stands for a proxy: it has its own streams, and borrows only TLS.
+const sockets = socketDialer({ ca });
+const dialer: Dialer = {
+  ...sockets,
+  async open(target, signal) {
+    const duplex = await sockets.open(target, signal);
+    return { ...duplex, readable: duplex.readable.pipeThrough(new TransformStream()) };
+  },
+};
 
 for (
   const client of [
     await connectBroker({ host: "127.0.0.1", port: plainPort }),
     await connectBroker({ host: "127.0.0.1", port: tlsPort, ...tlsOptions }),
+    await connectBroker({ host: "127.0.0.1", port: tlsPort, dialer, tls: true }),
     await connectCluster({ bootstrapServers: "localhost:9092", redirector, ...tlsOptions }),
   ]
 ) {

@@ -5,7 +5,7 @@ import { createServer as createTlsServer } from "node:tls";
 import { expect, it } from "vitest";
 import { FakeBroker, serve } from "../../../codec/testing/mod.ts";
 import { listen, readPem } from "./loopback.ts";
-import { runDeno, runNode } from "./run.ts";
+import { DENO, run, runDeno, runNode } from "./run.ts";
 
 const broker = new FakeBroker({ clusterId: "c1" });
 const plainServer = createServer(accept);
@@ -23,10 +23,19 @@ function accept(socket: Socket): void {
   socket.on("error", () => {}).on("close", () => peer.closed());
 }
 
-for (const [entry, run] of [["kafka-wire/node", runNode], ["kafka-wire/deno", runDeno]] as const) {
-  it(`${entry} connects with and without TLS, and lets the process exit after close`, async () => {
+for (const [runtime, runProgram] of [["Node", runNode], ["Deno", runDeno]] as const) {
+  it(`${runtime} connects in plaintext and with TLS, also over other streams, and lets the process exit after close`, async () => {
     const input = JSON.stringify([plainPort, tlsPort, readPem("ca")]);
-    const output = await run("test/client/dialers/entry_program.ts", input);
-    expect(output).toBe("c1\nc1\nc1\nTLS_IDENTITY\n");
+    const output = await runProgram("test/client/dialers/entry_program.ts", input);
+    expect(output).toBe("c1\nc1\nc1\nc1\nTLS_IDENTITY\n");
   });
 }
+
+it("Deno needs no permission until it connects, and then names the missing one", async () => {
+  const output = await run(DENO, [
+    "run",
+    "--no-prompt",
+    "test/client/dialers/no_permission_program.ts",
+  ]);
+  expect(output).toMatch(/^DIALER_UNSUPPORTED .* --allow-net=127\.0\.0\.1:9092\.\n$/);
+});

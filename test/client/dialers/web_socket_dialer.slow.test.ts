@@ -35,7 +35,7 @@ describe("webSocketDialer with Deno's WebSocket and a real tunnel", () => {
   it("lets connectBroker distinguish a refused tunnel from an unencrypted one", () => {
     expect(results.connectFailures).toEqual([
       ["UNREACHABLE", "CLOSE_0"], // Deno uses code 0 for a socket that never opened.
-      ["UNREACHABLE", "NOT_ENCRYPTED"],
+      ["DIALER_UNSUPPORTED", "NOT_ENCRYPTED"],
     ]);
   });
 

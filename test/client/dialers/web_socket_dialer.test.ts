@@ -118,7 +118,7 @@ describe("webSocketDialer.open", () => {
 
   it("rejects an invalid URL", async () => {
     const { open } = webSocketDialer(TestSocket, () => "nonsense");
-    expect(await getMessage(open(target, signal))).toBe("Invalid URL");
+    expect(await getMessage(open(target, signal))).toContain("The URL of the tunnel is invalid");
   });
 
   it("closes the socket when the signal aborts", async () => {

@@ -3,6 +3,7 @@
 import { callWithRetries } from "kafka-wire";
 import { formatJson } from "kafka-wire/json";
 import { Fetch, findMessage, findShape, Produce } from "kafka-wire/messages";
+import { encodeBatch, readFetchedRecords } from "kafka-wire/records";
 
 /** Returns the number of golden vectors that round-trip to Kafka's bytes and JSON. */
 export function checkVectors(vectors) {
@@ -19,10 +20,8 @@ export function checkVectors(vectors) {
 /**
  * Produces a large record with each codec to the topic `orders`, and closes the client. Returns
  * the codecs whose record it has fetched unchanged.
- *
- * @param records The entry point that has the record functions.
  */
-export async function checkBroker(client, { encodeBatch, readFetchedRecords }) {
+export async function checkBroker(client) {
   const options = { route: { leader: "orders", partition: 0 } };
   const createValue = (codec) => `${codec} `.repeat(20_000);
   for (const codec of ["none", "gzip", "snappy", "lz4"]) {

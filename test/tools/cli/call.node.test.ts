@@ -205,6 +205,22 @@ describe("kafka-wire call", () => {
     expect(JSON.stringify(results)).not.toContain("-secret");
   });
 
+  it("prints each problem of --command-config on its own line, in Kafka's terms", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "kafka-wire-"));
+    const path = join(folder, "client.properties");
+    writeFileSync(
+      path,
+      "security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER\nrequest.timeout.ms=x",
+    );
+    const { status, err } = await call("Metadata", { topics: [] }, "--command-config", path);
+    rmSync(folder, { recursive: true });
+    expect(status).toBe(2);
+    expect(splitLines(err)).toEqual([
+      expect.stringMatching(/Invalid sasl\.mechanism: .* or SCRAM-SHA-512$/),
+      expect.stringContaining("Invalid request.timeout.ms"),
+    ]);
+  });
+
   for (
     const [api, request, problem] of [
       ["Metdata", "{}", "Unknown API Metdata. Did you mean Metadata?"],

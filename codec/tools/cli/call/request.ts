@@ -4,7 +4,7 @@
 // Here a misspelt field must be an error, and every field that the encoder can do without is
 // optional. Errors never contain a value, because a request can contain passwords.
 
-import { INTEGER_RANGES, isDefault } from "../../../protocol/json/fields.ts";
+import { INTEGER_RANGES } from "../../../protocol/json/fields.ts";
 import { JsonReader } from "../../../protocol/json/reader.ts";
 import type { FieldShape, Shape, StructShape } from "../../../protocol/json/shape.ts";
 import { toKafkaUuid } from "../../../protocol/uuids.ts";
@@ -14,17 +14,17 @@ import { describeUnknown } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 
 /**
- * Returns the request, and the highest version that has all the fields that it sets.
+ * Returns the request.
  *
  * @throws {CliError} If the text is not valid JSON for the request.
  */
-export function parseRequest(shape: Shape, text: string): { message: object; maxVersion: number } {
+export function parseRequest(shape: Shape, text: string): object {
   const reader = new JsonReader(shape.name, text);
-  const parser = new RequestParser(reader, shape.maxVersion);
+  const parser = new RequestParser(reader);
   try {
     const message = parser.parseStruct(shape);
     reader.expectEnd();
-    return { message, maxVersion: parser.maxVersion };
+    return message;
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
     const location = `${formatPath([shape.name, ...error.path])} at character ${error.offset}`;
@@ -43,11 +43,9 @@ export function parseRequest(shape: Shape, text: string): { message: object; max
 
 class RequestParser {
   readonly #reader: JsonReader;
-  maxVersion: number;
 
-  constructor(reader: JsonReader, maxVersion: number) {
+  constructor(reader: JsonReader) {
     this.#reader = reader;
-    this.maxVersion = maxVersion;
   }
 
   parseStruct({ fields }: StructShape): object {
@@ -66,9 +64,6 @@ class RequestParser {
       r.path.push(key);
       struct[key] = this.#parseField(field);
       r.path.pop();
-      if (!field.ignorable && !isDefault(field, struct[key])) {
-        this.maxVersion = Math.min(this.maxVersion, field.versions[1]);
-      }
     });
     const missing = fields.filter(({ name, required }) => required && !Object.hasOwn(struct, name));
     if (missing.length === 0) return struct;

@@ -6,6 +6,7 @@ import {
   ClientError,
   type ClusterClientOptions,
   connectCluster,
+  OptionsError,
   readClientProperties,
   type Route,
 } from "../../../../mod.ts";
@@ -49,7 +50,7 @@ export async function runCall(args: Arguments, io: CliIo, output: Output): Promi
   const [timeoutMs] = args.getIntegers("timeout", 1, MAX_INT32);
   const options = readClientOptions(args, timeoutMs);
   const text = json === "-" ? await readStandardInput(io) : json;
-  const { message, maxVersion } = parseRequest(findShape(`${api.name}Request`)!, text);
+  const message = parseRequest(findShape(`${api.name}Request`)!, text);
   // Brokers reject ApiVersions without a software name.
   if (api.key === ApiKey.ApiVersions) Object.assign(message, { ...SOFTWARE, ...message });
 
@@ -69,13 +70,12 @@ export async function runCall(args: Arguments, io: CliIo, output: Output): Promi
       return ExitStatus.SUCCESS;
     }
     let usedVersion = 0;
-    const limitedApi: Api<object, object> = {
+    const observedApi: Api<object, object> = {
       ...api,
-      maxVersion,
       decodeResponse: (body, version, options) =>
         api.decodeResponse(body, usedVersion = version, options),
     };
-    const response = await client.call(limitedApi, message, callOptions).catch(rethrowAsCliError);
+    const response = await client.call(observedApi, message, callOptions).catch(rethrowAsCliError);
     const shape = findShape(`${api.name}Response`)!;
     await output.print(formatResponse(shape, response, usedVersion, !args.has("no-redact")));
     return reportErrors(response, output);
@@ -100,7 +100,12 @@ function findApi(name: string): Api<object, object> {
 function readClientOptions(args: Arguments, timeoutMs: number | undefined): ClusterClientOptions {
   args.rejectCombination("bootstrap-server", "bootstrap-controller");
   const path = args.get("command-config");
-  const file = path === undefined ? {} : readClientProperties(path);
+  let file: ClusterClientOptions = {};
+  try {
+    if (path !== undefined) file = readClientProperties(path);
+  } catch (error) {
+    rethrowAsCliError(error);
+  }
   const { bootstrapServers, bootstrapControllers, ...settings } = file;
   const isGiven = args.has("bootstrap-server") || args.has("bootstrap-controller");
   const servers = isGiven ? args.get("bootstrap-server") : bootstrapServers;
@@ -134,10 +139,17 @@ async function readStandardInput(io: CliIo): Promise<string> {
 /** Replaces the library's option names in error messages with the options of this command. */
 const OPTION_NAMES: readonly (readonly [RegExp, string])[] = [
   [/\bconnectTimeoutMs\b/g, "--connect-timeout"],
-  [/\bthe tls (?:and sasl options|option)\b/g, "security.protocol in --command-config"],
+  [
+    /\bthe (?:tls and sasl options|tls option|sasl option)\b/g,
+    "security.protocol in --command-config",
+  ],
   [/\btls\.ca\b/g, "ssl.truststore.location"],
   [/\bsocketConnectionSetupTimeoutMs\b/g, "--connect-timeout"],
-  [/\bNotCapable\b.*/, "permission denied. Run Deno with --allow-net."],
+  [/\btls\.cert\b/g, "ssl.keystore.certificate.chain"],
+  [/\btls\.key\b/g, "ssl.keystore.key"],
+  [/\btls\.passphrase\b/g, "ssl.key.password"],
+  [/\breceiveMaxFrameBytes\b/g, "receive.max.frame.bytes in --command-config"],
+  [/, or pass a token provider .*/, ""],
   [/\badd a redirect rule\b/g, "add a --redirect rule"],
   [/\bthe redirector option\b/g, "--redirect"],
   [/\bincrease (?:the timeout|requestTimeoutMs)\b/g, "increase --timeout"],
@@ -150,10 +162,9 @@ const OPTION_NAMES: readonly (readonly [RegExp, string])[] = [
 function rethrowAsCliError(error: unknown): never {
   if (error instanceof EncodeError) throw new CliError(error.message, ExitStatus.USAGE);
   if (error instanceof DecodeError) throw new CliError(error.message);
-  if (!(error instanceof ClientError)) throw error;
-  throw new CliError(
-    OPTION_NAMES.reduce((text, [pattern, name]) => text.replace(pattern, name), error.message),
-  );
+  if (!(error instanceof ClientError || error instanceof OptionsError)) throw error;
+  for (const [pattern, name] of OPTION_NAMES) error.message = error.message.replace(pattern, name);
+  throw error instanceof ClientError ? new CliError(error.message) : error;
 }
 
 /** Lists the error codes of a response on standard error, and returns the exit status. */

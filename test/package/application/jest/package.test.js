@@ -1,8 +1,7 @@
 // Jest without configuration. It runs tests in a sandbox with its own globals, and has no ES modules.
 
-const { DecodeError } = require("kafka-wire");
+const { connectCluster, DecodeError } = require("kafka-wire");
 const { decodeMetadataResponse, Metadata } = require("kafka-wire/messages/metadata");
-const { connectCluster } = require("kafka-wire");
 const { encodeBatch, openBatch, readBatches } = require("kafka-wire/records");
 const { startCluster } = require("kafka-wire/testing");
 

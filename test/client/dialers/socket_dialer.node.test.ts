@@ -3,9 +3,8 @@ import { Socket } from "node:net";
 import { mock } from "node:test";
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import * as portable from "../../../codec/client/mod.ts";
-import { connectBroker, connectCluster } from "../../../mod.ts";
 import { socketDialer } from "../../../codec/client/mod.ts";
+import { connectBroker, connectCluster } from "../../../mod.ts";
 import { readPem, startServers } from "./loopback.ts";
 import { failed, getFailure, LOCALHOST, MB, Probe, untrusted } from "./probe.ts";
 
@@ -28,6 +27,8 @@ describe("socketDialer", () => {
     expect(options).toEqual({
       host: "127.0.0.1",
       port: ports.echo,
+      keepAlive: true,
+      keepAliveInitialDelay: 60_000,
       noDelay: true,
       allowHalfOpen: true,
       autoSelectFamily: false,
@@ -73,11 +74,11 @@ describe("socketDialer", () => {
     expect(await getFailure(probe.openTls("reset"))).toEqual(failed("ECONNRESET"));
   });
 
-  it("reports a disconnect if the socket closes while it loads the TLS module", async () => {
+  it("reports a disconnect if the socket has closed before the handshake", async () => {
     const dialer = socketDialer();
     const duplex = await dialer.open({ host: "127.0.0.1", address: null, port: ports.tls }, signal);
-    const securing = dialer.secure!(duplex, LOCALHOST, signal);
     duplex.close!();
+    const securing = dialer.secure!(duplex, LOCALHOST, signal);
     expect(await getFailure(securing)).toEqual(failed("ECONNRESET"));
   });
 
@@ -131,7 +132,7 @@ describe("socketDialer", () => {
   });
 });
 
-describe("kafka-wire/node", () => {
+describe("the tls option", () => {
   const address = { host: "localhost", port: ports.closed };
 
   const connect = (tls: unknown) => connectBroker({ ...address, tls: tls as never });
@@ -140,8 +141,13 @@ describe("kafka-wire/node", () => {
     .export({ type: "pkcs8", format: "pem", cipher: "aes-128-cbc", passphrase: "right" });
 
   it("rejects a dialer with TLS settings for a client without TLS", async () => {
-    await expect(portable.connectBroker({ dialer: socketDialer({ cert, key }), ...address }))
+    await expect(connectBroker({ dialer: socketDialer({ cert, key }), ...address }))
       .rejects.toThrow("Invalid tls: expected true because the dialer has TLS settings");
+  });
+
+  it("rejects TLS settings that a given dialer would ignore", async () => {
+    await expect(connectBroker({ dialer: socketDialer(), tls: { cert, key }, ...address }))
+      .rejects.toThrow("Invalid tls: only the sockets of Node, Deno and Bun take TLS settings");
   });
 
   it("rejects missing options, and TLS options that it would otherwise ignore", async () => {
@@ -168,7 +174,6 @@ describe("kafka-wire/node", () => {
         const connect of [
           () => connectBroker(broker),
           () => connectCluster(cluster),
-          () => portable.connectBroker({ dialer: socketDialer(), ...broker }),
         ]
       ) await expect(connect()).rejects.toMatchObject({ reason: "TLS_IDENTITY" });
     }
@@ -176,10 +181,10 @@ describe("kafka-wire/node", () => {
 
   it("explains TLS settings that cannot work, without showing them", async () => {
     const cases: [tls: unknown, message: string][] = [
-      [null, "tls: expected an object"],
-      [Promise.resolve({ ca: cert }), "tls: expected an object, found a promise"],
-      [new Map([["ca", cert]]), "tls: expected an object, found a Map"],
-      [new TextEncoder().encode(key), "tls: expected an object, found bytes"],
+      [null, "tls: expected true or false, or an object"],
+      [Promise.resolve({ ca: cert }), "tls: expected true or false, or an object, found a promise"],
+      [new Map([["ca", cert]]), "tls: expected true or false, or an object, found a Map"],
+      [new TextEncoder().encode(key), "tls: expected true or false, or an object, found bytes"],
       [{ ca: "ca.pem" }, "tls.ca: expected the contents of a PEM file"],
       [{ ca: [] }, "tls.ca: expected"],
       [{ ca: key }, "tls.ca: expected"],

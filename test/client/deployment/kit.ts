@@ -1,0 +1,56 @@
+import {
+  FakeCluster,
+  type FakeClusterOptions,
+  memoryDial,
+  VirtualClock,
+} from "../../../codec/testing/mod.ts";
+import {
+  type BrokerOptions,
+  ClientError,
+  type ClusterClientOptions,
+  connectBroker,
+  connectCluster,
+} from "../../../mod.ts";
+
+/** A fake cluster in virtual time, used only through the public API, as an application would. */
+export class Deployment {
+  readonly clock = new VirtualClock();
+  readonly kafka: FakeCluster;
+
+  constructor(options: FakeClusterOptions = {}) {
+    this.kafka = new FakeCluster({ brokers: 1, topics: [{ name: "t" }], ...options });
+  }
+
+  get #common() {
+    const { clock } = this;
+    return { dialer: memoryDial(this.kafka.brokers, { clock }), clock, seed: 1 };
+  }
+
+  connectCluster(options: ClusterClientOptions = {}) {
+    const { bootstrapServers } = this.kafka;
+    return this.clock.run(connectCluster({ ...this.#common, bootstrapServers, ...options }));
+  }
+
+  connectBroker(options: Partial<BrokerOptions> = {}) {
+    const { host, port } = this.kafka.broker(1);
+    return this.clock.run(connectBroker({ ...this.#common, host, port, ...options }));
+  }
+
+  /** Returns how many requests of an API the brokers have received. */
+  count(api: string): number {
+    return this.kafka.brokers.flatMap(({ requests }) => requests)
+      .filter(({ apiName }) => apiName === api).length;
+  }
+}
+
+export const BOTH_CLIENTS = ["connectBroker", "connectCluster"] as const;
+export const TO_LEADER = { route: { leader: "t", partition: 0 }, idempotent: true };
+export const LIST_OFFSETS = {
+  topics: [{ name: "t", partitions: [{ partitionIndex: 0, timestamp: -1n }] }],
+};
+
+export async function getError(promise: Promise<unknown>): Promise<ClientError> {
+  const error = await promise.then(() => new Error("Expected a failure."), (error) => error);
+  if (error instanceof ClientError) return error;
+  throw error;
+}

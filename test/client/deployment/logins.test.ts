@@ -1,0 +1,99 @@
+import { describe, expect, it } from "vitest";
+import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
+import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
+import { ErrorCode } from "../../../mod.ts";
+import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
+
+const PASSWORD = "hunter2-secret";
+const users = { alice: PASSWORD };
+const mechanisms = { OAUTHBEARER: () => () => ({ principal: "alice" }) };
+
+function login(mechanism: "PLAIN" | "SCRAM-SHA-256", password: string = PASSWORD) {
+  return { tls: false, sasl: { mechanism, username: "alice", password } };
+}
+
+/** Lists every string that can be reached through properties and getters, also inherited ones. */
+function listStrings(value: unknown, seen = new Set<unknown>()): string[] {
+  if (typeof value === "string") return [value];
+  if (typeof value !== "object" || value === null || seen.has(value)) return [];
+  seen.add(value);
+  const names: string[] = [];
+  for (let it = value; it && it !== Object.prototype; it = Object.getPrototypeOf(it)) {
+    names.push(...Object.getOwnPropertyNames(it));
+  }
+  return names.flatMap((name) => listStrings(Object(value)[name], seen));
+}
+
+for (const connect of BOTH_CLIENTS) {
+  describe(connect, () => {
+    it("retries a token provider that fails, with backoff, and reports its error", async () => {
+      const site = new Deployment({ sasl: { mechanisms } });
+      const attemptsMs: number[] = [];
+      const token = () => {
+        if (attemptsMs.push(site.clock.nowMs()) <= 2) throw new Error("HTTP 503");
+        return "token";
+      };
+      const options = { tls: false, sasl: { mechanism: "OAUTHBEARER", token } } as const;
+      const error = await getError(site[connect](options));
+      expect(error.lastFailure ?? error.reason).toBe("TOKEN_UNAVAILABLE");
+      expect(error.message).toContain("HTTP 503");
+      expect(error.message).not.toContain("credentials");
+
+      await site[connect]({ ...options, retryConnect: true });
+      expect(attemptsMs[2]).toBeGreaterThan(attemptsMs[1]!);
+    });
+
+    it("reports a wrong password with the broker's error code, and does not retry", async () => {
+      const site = new Deployment({ sasl: { users } });
+      const error = await getError(
+        site[connect]({ ...login("PLAIN", "wrong"), retryConnect: true }),
+      );
+      expect(error).toMatchObject({
+        reason: "AUTH_FAILED",
+        errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED,
+      });
+      expect(site.count("SaslAuthenticate")).toBe(1);
+    });
+
+    it("logs in again on a new connection if only the renewal is rejected", async () => {
+      const site = new Deployment({ sasl: { users, sessionLifetimeMs: 5_000 } });
+      const client = await site[connect](login("PLAIN"));
+      site.kafka.injectFault({ kind: "slow", api: "ListGroups", delayMs: 4_500 });
+      const first = client.call(ListGroups, {});
+      await site.clock.advance(4_200);
+      site.kafka.injectFault({ kind: "error", api: "SaslAuthenticate", errorCode: 58 });
+      const responses = await site.clock.run(Promise.all([first, client.call(ListGroups, {})]));
+      expect(responses.map(({ errorCode }) => errorCode)).toEqual([0, 0]);
+    });
+
+    it("has no property that leads to the password", async () => {
+      const client = await new Deployment({ sasl: { users } })[connect](login("PLAIN"));
+      expect(listStrings(client)).not.toContain(PASSWORD);
+    });
+
+    const echoes: [
+      mechanism: "PLAIN" | "SCRAM-SHA-256",
+      echo: (token: string) => string | undefined,
+    ][] = [
+      ["SCRAM-SHA-256", (token) => token.includes(",p=") ? token : undefined],
+      ["SCRAM-SHA-256", (token) => token.split(",p=")[1]],
+      ["PLAIN", (token) => btoa(token)],
+    ];
+    for (const [i, [mechanism, echo]] of echoes.entries()) {
+      it(`hides ${mechanism} credentials that the broker quotes, in form ${i + 1}`, async () => {
+        const site = new Deployment({ sasl: { users } });
+        site.kafka.broker(1).on(SaslAuthenticateServer, (request, context) => {
+          const quoted = echo(new TextDecoder().decode(request.authBytes));
+          if (quoted === undefined) return context.next(request);
+          return {
+            errorCode: 58,
+            errorMessage: `Bad token ${quoted}`,
+            authBytes: new Uint8Array(),
+          };
+        });
+        const error = await getError(site[connect](login(mechanism)));
+        expect(error.message).toContain("Bad token [redacted] (error 58)");
+      });
+    }
+  });
+}

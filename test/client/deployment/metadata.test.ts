@@ -1,0 +1,183 @@
+import { describe, expect, it } from "vitest";
+import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
+import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
+import { DeleteTopics } from "../../../codec/protocol/messages/delete-topics.ts";
+import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
+import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
+import { memoryDial } from "../../../codec/testing/mod.ts";
+import {
+  connectCluster,
+  DescribeCluster,
+  ErrorCode,
+  MetadataServer,
+  throwOnError,
+} from "../../../mod.ts";
+import { BOTH_CLIENTS, Deployment, getError, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
+
+describe("cached metadata", () => {
+  for (const max of [7, 8, 9, 13]) {
+    it(`gives way when a topic is recreated with another leader, with Metadata v${max}`, async () => {
+      const site = new Deployment({ brokers: 2, topics: [], versions: { Metadata: { max } } });
+      const { kafka, clock } = site;
+      const topic = { name: "t", assignments: [[2, 1]] };
+      kafka.createTopic(topic);
+      kafka.setLeader("t", 0, 1);
+      const client = await site.connectCluster();
+      await clock.run(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER));
+      expect(client.view().partitionsOf("t")[0]!.leaderEpoch).toBe(max < 9 ? -1 : 1);
+
+      kafka.deleteTopic("t");
+      kafka.createTopic(topic);
+      throwOnError(await clock.run(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER), 5_000));
+      expect(client.view().partitionsOf("t")[0]!.leaderId).toBe(2);
+    });
+  }
+
+  /** Makes a broker report that node 1 leads every partition, with this leader epoch. */
+  function reportLeader1(site: Deployment, nodeId: number, getEpoch: () => number | undefined) {
+    site.kafka.broker(nodeId).on(MetadataServer, (request, context) => {
+      const response = context.next(request)!;
+      const leaderEpoch = getEpoch();
+      if (leaderEpoch === undefined) return response;
+      const topics = response.topics.map((topic) => ({
+        ...topic,
+        partitions: topic.partitions.map((it) => ({ ...it, leaderId: 1, leaderEpoch })),
+      }));
+      return { ...response, topics };
+    });
+  }
+
+  const topics = [{ name: "t", assignments: [[1, 2]] }];
+
+  it("gives way after one response with a far too high leader epoch", async () => {
+    const site = new Deployment({ brokers: 2, topics });
+    site.kafka.setLeader("t", 0, 2);
+    const epochs = [1_000];
+    for (const nodeId of [1, 2]) reportLeader1(site, nodeId, () => epochs.pop());
+    const client = await site.connectCluster({ topics: ["t"] });
+    expect(client.view().partitionsOf("t")[0]!.leaderId).toBe(1);
+    throwOnError(await site.clock.run(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER)));
+  });
+
+  it("never gives way to one broker that lags behind", async () => {
+    const site = new Deployment({ brokers: 2, topics, versions: { Metadata: { max: 9 } } });
+    site.kafka.setLeader("t", 0, 2);
+    let epoch: number | undefined = undefined;
+    reportLeader1(site, 1, () => epoch);
+    const client = await site.connectCluster({ topics: ["t"] });
+    await site.clock.run(client.call(DescribeCluster, {}, { route: { node: 1 } }));
+    epoch = 0;
+    for (let i = 0; i < 50; i++) {
+      const view = await site.clock.run(client.refreshMetadata());
+      expect(view.partitionsOf("t")[0]!.leaderId).toBe(2);
+    }
+  });
+});
+
+describe("an error code of a lookup", () => {
+  for (const name of ["TOPIC_AUTHORIZATION_FAILED", "INVALID_TOPIC_EXCEPTION"] as const) {
+    it(`fails a call at once if it is ${name}, and only while it lasts`, async () => {
+      const site = new Deployment();
+      const errorCode = ErrorCode[name];
+      const client = await site.connectCluster();
+      const heal = site.kafka.injectFault({ kind: "error", api: "Metadata", errorCode, times: 99 });
+      const call = () => site.clock.run(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER), 2_000);
+      const error = await getError(call());
+      expect(error).toMatchObject({ reason: "ERROR_RESPONSE", errorCode, sent: "no" });
+      expect(error.message).toContain(`${name} for topic "t"`);
+      expect(error.message).not.toContain("timeout");
+      expect(site.count("Metadata")).toBe(2);
+      expect(client.view().errorCodeOf("t")).toBe(errorCode);
+
+      heal();
+      throwOnError(await call());
+      expect(client.view().errorCodeOf("t")).toBeUndefined();
+    });
+  }
+
+  for (const connect of BOTH_CLIENTS) {
+    it(`fails a call of ${connect} that needs the ID of a denied topic`, async () => {
+      const site = new Deployment();
+      const client = await site[connect]();
+      site.kafka.injectFault({ kind: "error", api: "Metadata", errorCode: 29, times: 99 });
+      const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 }];
+      const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] };
+      const error = await getError(site.clock.run(client.call(Fetch, request, { version: 17 })));
+      expect(error).toMatchObject({ reason: "ERROR_RESPONSE", errorCode: 29 });
+    });
+  }
+
+  for (const route of [{ leader: "typo", partition: 0 }, { leader: "t", partition: 7 }]) {
+    it(`explains the timeout of a call to ${route.leader}-${route.partition}`, async () => {
+      const site = new Deployment();
+      const client = await site.connectCluster();
+      const call = client.call(ListOffsets, LIST_OFFSETS, { route, timeoutMs: 3_000 });
+      const error = await getError(site.clock.run(call));
+      expect(error).toMatchObject({ reason: "CALL_TIMEOUT", errorCode: 3 });
+      expect(error.message).toMatch(/UNKNOWN_TOPIC_OR_PARTITION.*topic and the partition exist\.$/);
+    });
+  }
+
+  for (
+    const [name, reason] of [
+      ["GROUP_AUTHORIZATION_FAILED", "ERROR_RESPONSE"],
+      ["COORDINATOR_NOT_AVAILABLE", "CALL_TIMEOUT"],
+    ] as const
+  ) {
+    it(`is reported if FindCoordinator returns ${name}`, async () => {
+      const site = new Deployment();
+      const errorCode = ErrorCode[name];
+      const client = await site.connectCluster();
+      site.kafka.injectFault({ kind: "error", api: "FindCoordinator", errorCode, times: Infinity });
+      const route = { coordinator: "group", key: "g" } as const;
+      const call = client.call(OffsetFetch, { groups: [{ groupId: "g", topics: null }] }, {
+        route,
+      });
+      const error = await getError(site.clock.run(call));
+      expect(error).toMatchObject({ reason, errorCode, sent: "no" });
+      expect(error.message).toContain(name);
+    });
+  }
+
+  for (const [errorCode, reason] of [[31, "AUTH_FAILED"], [-1, "CALL_TIMEOUT"]] as const) {
+    it(`is reported if a controller rejects DescribeCluster with ${errorCode}`, async () => {
+      const { kafka, clock } = new Deployment({ controllers: 1 });
+      const api = "DescribeCluster";
+      kafka.controller.injectFault({ kind: "error", api, errorCode, times: Infinity });
+      const dialer = memoryDial(kafka.controllers, { clock });
+      const { bootstrapControllers } = kafka;
+      const error = await getError(
+        clock.run(connectCluster({ dialer, clock, bootstrapControllers })),
+      );
+      expect(error).toMatchObject({ reason, errorCode });
+    });
+  }
+});
+
+describe("the version of a request", () => {
+  const old = { OffsetFetch: { max: 7 }, FindCoordinator: { max: 3 } };
+  for (const connect of BOTH_CLIENTS) {
+    for (const [age, versions] of [["a new", {}], ["an old", old]] as const) {
+      it(`is one that has the request's fields, with ${connect} and ${age} broker`, async () => {
+        const site = new Deployment({ versions });
+        const { clock } = site;
+        const client = await site[connect]();
+        const topics = [{ name: "t", partitionIndexes: [0] }];
+        const offsets = await clock.run(client.call(OffsetFetch, { groupId: "g", topics }));
+        expect(offsets.topics[0]?.partitions[0]?.committedOffset).toBe(-1n);
+        expect((await clock.run(client.call(FindCoordinator, { key: "g" }))).nodeId).toBe(1);
+        throwOnError(
+          await clock.run(client.call(DeleteTopics, { topics: [{ name: "t" }], timeoutMs: 1 })),
+        );
+        expect(site.kafka.topic("t")).toBeUndefined();
+      });
+    }
+  }
+
+  it("is not lowered below the one that the caller has chosen", async () => {
+    const site = new Deployment();
+    const client = await site.connectCluster();
+    await expect(site.clock.run(client.call(FindCoordinator, { key: "g" }, { version: 4 })))
+      .rejects.toThrow("exists only in versions 0-3");
+  });
+});
