@@ -47,7 +47,7 @@ export function createPage(scripts: string): string {
     const report = (error) => fetch("/result", { method: "POST", body: JSON.stringify({ error }) });
     addEventListener("error", ({ message }) => report(message ?? "Cannot load a script"), true);
     addEventListener("unhandledrejection", ({ reason }) => report(String(reason)));
-    addEventListener("securitypolicyviolation", ({ blockedURI }) => report(`Blocked ${blockedURI}`));
+    addEventListener("securitypolicyviolation", ({ blockedURI }) => report("Blocked " + blockedURI));
   </script>${scripts}`;
 }
 
@@ -64,7 +64,9 @@ export async function openPage(
       if (pathname === "/result") resolve(await text(request));
       const file = await readFile(join(folder, pathname)).catch(() => undefined);
       const headers = {
- "content-type": CONTENT_TYPES[extname(pathname)] ?? "text/plain", "content-security-policy": POLICY };
+        "content-type": CONTENT_TYPES[extname(pathname)] ?? "text/plain",
+        "content-security-policy": POLICY,
+      };
       response.writeHead(file ? 200 : 404, headers).end(file);
     });
   });

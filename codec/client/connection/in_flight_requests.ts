@@ -208,7 +208,9 @@ export class InFlightRequests {
     try {
       return reader.next()?.subarray(SIZE_BYTES);
     } catch (error) {
-      if (error instanceof DecodeError) return frameSizeFailure(error, reader.maxSize);
+      if (error instanceof DecodeError) {
+        return frameSizeFailure(error, reader.maxSize, this.options.tls);
+      }
       throw error;
     }
   }
@@ -366,7 +368,11 @@ function decodePrefix<T>(decode: (options: DecodeOptions) => T): { message: T; l
   return { message, length: reader!.position };
 }
 
-function frameSizeFailure({ reason, offset, message }: DecodeError, maxSize: number): Failure {
+function frameSizeFailure(
+  { reason, offset, message }: DecodeError,
+  maxSize: number,
+  usesTls: boolean,
+): Failure {
   if (reason === "length-out-of-range") {
     return protocolFailure("NEGATIVE_SIZE", "received a frame with a negative size");
   }
@@ -375,7 +381,10 @@ function frameSizeFailure({ reason, offset, message }: DecodeError, maxSize: num
   }
   const protocol = reason === "not-kafka" && offset === 0 && /TLS|HTTP|SSH/.exec(message)?.[0];
   if (protocol) {
-    const advice = protocol === "TLS" ? "set the tls option" : "check the host and port";
+    let advice = "check the host and port";
+    if (protocol === "TLS") {
+      advice = usesTls ? "the dialer has not started TLS" : "set the tls option";
+    }
     return protocolFailure(
       `PEER_SPEAKS_${protocol}`,
       `the server responded with ${protocol}; ${advice}`,

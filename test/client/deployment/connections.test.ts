@@ -92,6 +92,14 @@ for (const connect of BOTH_CLIENTS) {
       expect(error.message).toMatch(/TypeError\. The dialer threw this error/);
     });
 
+    it("blames a dialer that has ignored the tls option", async () => {
+      const site = new Deployment();
+      site.kafka.injectFault({ kind: "garbage", bytes: Uint8Array.of(21, 3, 3, 0, 2, 2, 80) });
+      expect((await getError(site[connect]({ tls: true }))).message).toContain(
+        "the dialer has not started TLS",
+      );
+    });
+
     it("retries an asynchronous redirector whose lookup fails", async () => {
       const failures = [new Error("HTTP 503")];
       const redirector = () =>
