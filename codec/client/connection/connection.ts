@@ -574,16 +574,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   /** Moves on once an authentication or reauthentication has succeeded or failed. */
   private continueSasl(result: StepResult): void {
     if (result === "pending") return;
-    if (this.state === "sasl") {
-      return result === "done" ? this.negotiate("authenticated") : this.fail(result);
-    }
-    // A broker rejects a renewal as another principal, such as a cloud role with a new session name,
-    // although it accepts a new login. So only the next connection can tell whether this is fatal.
-    if (result !== "done") {
-      return this.fail(
-        result.reason === "AUTH_FAILED" ? { ...result, reason: "INVALIDATED" } : result,
-      );
-    }
+    if (result !== "done") return this.fail(result);
+    if (this.state === "sasl") return this.negotiate("authenticated");
     this.engine.timers.clear("setupTimeout");
     this.session.scheduleRenewal();
   }

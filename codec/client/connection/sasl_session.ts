@@ -161,13 +161,13 @@ export class SaslSession {
       text = text.replaceAll(secret, "[redacted]");
     }
     text = text.slice(0, MAX_BROKER_MESSAGE_LENGTH);
-    if (errorCode === undefined) return { reason: "AUTH_FAILED", code: "MECHANISM", message: text };
     const isUnsupported = errorCode === ErrorCode.UNSUPPORTED_SASL_MECHANISM;
-    return {
-      reason: isUnsupported ? "SASL_UNSUPPORTED" : "AUTH_FAILED",
-      errorCode,
-      message: `${text} (error ${errorCode})`,
-    };
+    const fatalReason = isUnsupported ? "SASL_UNSUPPORTED" : "AUTH_FAILED";
+    // A broker rejects a renewal as another principal, such as a cloud role with a new session name,
+    // although it accepts a new login. So only the next connection can tell whether this is fatal.
+    const reason = this.renewal === "running" ? "INVALIDATED" : fatalReason;
+    if (errorCode === undefined) return { reason, code: "MECHANISM", message: text };
+    return { reason, errorCode, message: `${text} (error ${errorCode})` };
   }
 
   /** Handles the driver's reply to an `evaluateChallenge` action. */
