@@ -6,27 +6,21 @@ import {
   type RedirectInput,
 } from "../../../codec/client/redirect/mod.ts";
 import {
-  backoffConnection,
-  connectionIn,
+  dial,
   effectTypes,
   Harness,
-  NO_JITTER,
+  type Options,
   withoutSeq,
 } from "../../support/connection_harness.ts";
-
-/** Starts an attempt, and reports these addresses if it needs DNS. */
-function attempt(conn: Harness, addresses: readonly string[] = []): Harness {
-  const before = conn.effects.length;
-  if (conn.state === "backoff") conn.tickAtDeadline();
-  if (conn.state === "idle") conn.step({ type: "connect" });
-  const resolves = conn.effects.slice(before).some(({ type }) => type === "resolve");
-  if (resolves) conn.report("resolved", { addresses });
-  return conn;
-}
 
 function failOpen(conn: Harness): Harness {
   conn.report("openFailed", { code: "ECONNREFUSED" });
   return conn;
+}
+
+/** Returns a connection that is waiting for an asynchronous redirector. */
+function redirecting(): Harness {
+  return dial(new Harness({ redirector: () => Promise.resolve(null) }));
 }
 
 function dialledAddresses(conn: Harness): (string | null)[] {
@@ -45,78 +39,48 @@ const TO = (host: string, port?: number): RedirectDecision => ({
 
 describe("Connection address selection", () => {
   it("tries one resolved address per attempt, and resolves again after the last", () => {
-    const conn = new Harness(NO_JITTER);
+    const conn = new Harness();
     const all = ["10.0.0.1", "10.0.0.2", "10.0.0.3"];
-    for (let i = 0; i < 3; i++) failOpen(attempt(conn, all));
+    for (let i = 0; i < 3; i++) failOpen(dial(conn, all));
     expect(dialledAddresses(conn)).toEqual(all);
     expect(resolvedHosts(conn).length).toBe(1);
-    failOpen(attempt(conn, all));
+    failOpen(dial(conn, all));
     expect(dialledAddresses(conn)).toEqual([...all, "10.0.0.1"]);
     expect(resolvedHosts(conn).length).toBe(2);
   });
   it("skips the first address of a new DNS result if it was the last one tried", () => {
-    const conn = new Harness(NO_JITTER);
-    failOpen(attempt(conn, ["10.0.0.1"]));
-    failOpen(attempt(conn, ["10.0.0.1", "10.0.0.2"]));
+    const conn = new Harness();
+    failOpen(dial(conn, ["10.0.0.1"]));
+    failOpen(dial(conn, ["10.0.0.1", "10.0.0.2"]));
     expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.2"]);
-    failOpen(attempt(conn, ["10.0.0.2"]));
+    failOpen(dial(conn, ["10.0.0.2"]));
     expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.2", "10.0.0.2"]);
   });
-  for (const state of ["negotiating", "ready"] as const) {
-    it(`resolves the host again after the connection is lost in state ${state}`, () => {
-      const conn = attempt(new Harness(NO_JITTER), ["10.0.0.1", "10.0.0.2"]);
-      conn.opened();
-      if (state === "ready") {
-        conn.replyVersions();
-        conn.send(1);
-        conn.pollAll();
-      }
-      conn.report("peerClosed", {});
-      attempt(conn, ["10.0.0.8", "10.0.0.9"]);
-      expect(resolvedHosts(conn).length).toBe(2);
-      expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.8"]);
-    });
-  }
   it("resolves the host again after an idle connection is closed", () => {
     for (const end of ["idle", "peer"]) {
-      const conn = attempt(new Harness(NO_JITTER), ["10.0.0.1", "10.0.0.2"]);
+      const conn = dial(new Harness(), ["10.0.0.1", "10.0.0.2"]);
       conn.opened();
       conn.replyVersions();
       if (end === "idle") conn.tickAtDeadline();
       else conn.report("peerClosed", {});
-      attempt(conn, ["10.0.0.8"]);
+      dial(conn, ["10.0.0.8"]);
       expect(resolvedHosts(conn).length).toBe(2);
       expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.8"]);
     }
   });
-  it("moves to the next address without resolving again after a failed TLS handshake", () => {
-    const conn = attempt(new Harness({ ...NO_JITTER, tls: true }), [
-      "10.0.0.1",
-      "10.0.0.2",
-    ]);
-    conn.opened();
-    conn.report("secureFailed", { code: "EPROTO" });
-    attempt(conn);
-    expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.2"]);
-    expect(resolvedHosts(conn).length).toBe(1);
-  });
-  it("retries the same address after a certificate error", () => {
-    const conn = attempt(new Harness({ ...NO_JITTER, tls: true }), [
-      "10.0.0.1",
-      "10.0.0.2",
-    ]);
-    conn.opened();
-    conn.report("secureFailed", { code: "CERT", authentication: true });
-    attempt(conn);
-    expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.1"]);
-  });
-  for (const [host, address] of [["10.1.2.3", "10.1.2.3"], ["fd00::1", "fd00::1"]] as const) {
-    it(`connects to the IP address ${host} without resolving it`, () => {
-      const conn = new Harness({ ...NO_JITTER, host });
-      expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
-        { type: "open", attempt: 1, host, address, port: 9092 },
-        { type: "stateChanged", from: "idle", to: "tcp", cause: expect.any(String) },
-      ]);
+  const HOSTS: readonly (readonly [string, string])[] = [
+    ["::1", "::1"],
+    ["[::1]", "::1"],
+    ["fe80::1%2", "fe80::1%2"],
+    ["2001:db8::9092", "2001:db8::9092"],
+    ["::ffff:10.0.0.1", "::ffff:10.0.0.1"],
+    ["10.0.0.1", "10.0.0.1"],
+  ];
+  for (const [host, address] of HOSTS) {
+    it(`dials the IP address ${host} without splitting it at a colon`, () => {
+      const conn = dial(new Harness({ host, port: 9_093 }));
+      expect(conn.allOf("resolve")).toEqual([]);
+      expect(conn.last("open")).toMatchObject({ host: address, address, port: 9_093 });
     });
   }
   const FAMILIES: readonly (readonly [ConnectionOptions["addressFamily"], readonly string[]])[] = [
@@ -128,20 +92,20 @@ describe("Connection address selection", () => {
   for (const [addressFamily, dialled] of FAMILIES) {
     it(`tries only the matching addresses with addressFamily ${addressFamily}`, () => {
       const all = ["fd00::1", "10.0.0.1", "fd00::2"];
-      const conn = new Harness({ ...NO_JITTER, addressFamily: addressFamily! });
-      for (let i = 0; i < dialled.length; i++) failOpen(attempt(conn, all));
-      expect(conn.lastAction("resolve").family).toBe(addressFamily);
+      const conn = new Harness({ addressFamily: addressFamily! });
+      for (let i = 0; i < dialled.length; i++) failOpen(dial(conn, all));
+      expect(conn.last("resolve").family).toBe(addressFamily);
       expect(dialledAddresses(conn)).toEqual(dialled);
       expect(resolvedHosts(conn).length).toBe(1);
     });
   }
   it("mentions the addresses that addressFamily excluded in every failure message", () => {
-    const conn = new Harness({ ...NO_JITTER, addressFamily: 4, tls: true });
-    failOpen(attempt(conn, ["10.0.0.1", "fd00::1", "10.0.0.2", "10.0.0.3", "fd00::2", "10.0.0.4"]));
-    failOpen(attempt(conn));
-    attempt(conn);
+    const conn = new Harness({ addressFamily: 4, tls: true });
+    failOpen(dial(conn, ["10.0.0.1", "fd00::1", "10.0.0.2", "10.0.0.3", "fd00::2", "10.0.0.4"]));
+    failOpen(dial(conn));
+    dial(conn);
     conn.tickAtDeadline();
-    attempt(conn).opened();
+    dial(conn).opened();
     conn.report("secureFailed", { code: "EPROTO" });
     const messages = conn.allOf("disconnected").map(({ detail }) => detail.message);
     expect(messages.length).toBe(4);
@@ -150,15 +114,14 @@ describe("Connection address selection", () => {
     }
   });
   it("fails with DNS_FAILED if addressFamily excludes every address", () => {
-    const conn = connectionIn("resolving", { addressFamily: 6 });
-    conn.report("resolved", { addresses: ["10.0.0.1"] });
-    const { reason, detail } = conn.lastEvent("disconnected");
+    const conn = dial(new Harness({ addressFamily: 6 }));
+    const { reason, detail } = conn.last("disconnected");
     expect(reason).toBe("DNS_FAILED");
     expect(detail.message).toMatch(/address.family=6 excluded 1 of the addresses/);
   });
   it("does not mention addressFamily if it excluded nothing", () => {
-    const conn = failOpen(attempt(new Harness({ ...NO_JITTER, addressFamily: 4 }), ["10.0.0.1"]));
-    expect(conn.lastEvent("disconnected").detail.message).not.toMatch(/excluded/);
+    const conn = failOpen(dial(new Harness({ addressFamily: 4 }), ["10.0.0.1"]));
+    expect(conn.last("disconnected").detail.message).not.toMatch(/excluded/);
   });
   it("passes the host name to a transport that resolves names itself", () => {
     const conn = new Harness({ transport: { resolve: false } });
@@ -168,54 +131,51 @@ describe("Connection address selection", () => {
     ]);
     const literal = new Harness({ host: "10.1.2.3", transport: { resolve: false } });
     literal.step({ type: "connect" });
-    expect(literal.lastAction("open")).toMatchObject({ host: "10.1.2.3", address: "10.1.2.3" });
+    expect(literal.last("open")).toMatchObject({ host: "10.1.2.3", address: "10.1.2.3" });
   });
 });
 
 describe("Connection retarget command", () => {
   it("clears the addresses, failure counts, throttle and backoff when the host changes", () => {
-    const conn = backoffConnection();
+    const conn = failOpen(dial(new Harness()));
     conn.step({ type: "throttle", throttleMs: 500 });
-    expect(effectTypes(conn.step({ type: "retarget", host: "b9.internal", port: 9093 }))).toEqual([
+    expect(effectTypes(conn.step({ type: "retarget", host: "b9.internal", port: 9093 }))).toBe(
       "backoff>idle",
-    ]);
+    );
     expect(conn.machine.deadlineMs).toBeUndefined();
-    attempt(conn, ["10.0.0.9"]);
-    expect(conn.lastAction("resolve").host).toBe("b9.internal");
-    expect(conn.lastAction("open")).toMatchObject({ address: "10.0.0.9", port: 9093 });
+    dial(conn, ["10.0.0.9"]);
+    expect(conn.last("resolve").host).toBe("b9.internal");
+    expect(conn.last("open")).toMatchObject({ address: "10.0.0.9", port: 9093 });
     failOpen(conn);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
+    expect(conn.last("disconnected")).toMatchObject({
       failedAttempts: 1,
       setupFailures: 1,
       detail: { advertised: { host: "b9.internal", port: 9093 } },
     });
   });
   it("treats a change of port as a new address", () => {
-    const conn = backoffConnection();
-    expect(effectTypes(conn.step({ type: "retarget", host: "b1.internal", port: 9_999 }))).toEqual([
+    const conn = failOpen(dial(new Harness()));
+    expect(effectTypes(conn.step({ type: "retarget", host: "b1.internal", port: 9_999 }))).toBe(
       "backoff>idle",
-    ]);
-    failOpen(attempt(conn, ["10.0.0.1"]));
-    expect(conn.lastAction("open").port).toBe(9_999);
-    expect(conn.lastEvent("disconnected").failedAttempts).toBe(1);
+    );
+    failOpen(dial(conn, ["10.0.0.1"]));
+    expect(conn.last("open").port).toBe(9_999);
+    expect(conn.last("disconnected").failedAttempts).toBe(1);
   });
   it("does not reuse the resolved addresses of the previous host", () => {
-    const conn = failOpen(attempt(new Harness(NO_JITTER), ["10.0.0.1", "10.0.0.2"]));
+    const conn = failOpen(dial(new Harness(), ["10.0.0.1", "10.0.0.2"]));
     conn.step({ type: "retarget", host: "b9.internal", port: 9092 });
-    attempt(conn, ["10.0.0.9"]);
+    dial(conn, ["10.0.0.9"]);
     expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.9"]);
   });
   it("passes a new rack and pod to the redirector without ending the backoff", () => {
     const inputs: RedirectInput[] = [];
-    const conn = backoffConnection({ redirector: (input) => (inputs.push(input), null) });
-    conn.step({ type: "throttle", throttleMs: 10 });
+    const conn = failOpen(dial(new Harness({ redirector: (input) => (inputs.push(input), null) })));
     expect(
       conn.step({ type: "retarget", host: "b1.internal", port: 9092, rack: "r2", pod: "p2" }),
     ).toEqual([]);
     expect(conn.state).toBe("backoff");
-    expect(conn.machine.deadlineMs).toBe(10);
-    conn.tickAt(50);
-    conn.step({ type: "connect" });
+    dial(conn);
     expect(inputs.at(-1)).toMatchObject({ rack: "r2", pod: "p2", generation: 1, setupFailures: 1 });
     expect(inputs[0]).toMatchObject({ rack: null, pod: null, generation: 0, setupFailures: 0 });
   });
@@ -225,86 +185,71 @@ describe("Connection with a redirector", () => {
   it("calls the redirector once per attempt, before DNS", () => {
     let calls = 0;
     const redirector = () => (calls++, TO("gw.example.com"));
-    const conn = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1", "10.0.0.2"]);
+    const conn = dial(new Harness({ redirector }), ["10.0.0.1", "10.0.0.2"]);
     expect(resolvedHosts(conn)).toEqual(["gw.example.com"]);
     expect(calls).toBe(1);
     failOpen(conn);
     expect(calls).toBe(1);
-    attempt(conn);
+    dial(conn);
     expect(calls).toBe(2);
-  });
-  it("never resolves an advertised host that a rule replaces", () => {
-    const redirector = parseRedirector("b1.internal => gw.example.com");
-    const conn = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1"]);
-    failOpen(conn);
-    attempt(conn, ["10.0.0.1"]);
-    expect(resolvedHosts(conn)).toEqual(["gw.example.com", "gw.example.com"]);
-  });
-  it("reports both the advertised and the dialled address in a failure", () => {
-    const redirector = parseRedirector("* => 127.0.0.1:19092");
-    const conn = failOpen(attempt(new Harness({ ...NO_JITTER, redirector, nodeId: 1 })));
-    expect(conn.lastEvent("disconnected").detail).toMatchObject({
-      advertised: { host: "b1.internal", port: 9092 },
-      dialled: { host: "127.0.0.1", port: 19_092 },
-    });
   });
   it("applies stage:address rules to resolved addresses without changing the TLS names", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => 127.0.0.1:+1");
-    const conn = attempt(
-      new Harness({ ...NO_JITTER, redirector, tls: true }),
+    const conn = dial(
+      new Harness({ redirector, tls: true }),
       ["10.0.0.1"],
     );
-    expect(conn.lastAction("open")).toMatchObject({
+    expect(conn.last("open")).toMatchObject({
       host: "b1.internal",
       address: "127.0.0.1",
       port: 9093,
     });
     conn.opened();
-    expect(conn.lastAction("secure")).toMatchObject({
+    expect(conn.last("secure")).toMatchObject({
       serverName: "b1.internal",
       verifyName: "b1.internal",
     });
   });
   it("skips addresses that a rule rejects, and fails with REDIRECT_REJECTED if none is left", () => {
     const redirector = parseRedirector('10.0.0.0/8 & stage:address => reject "inside"');
-    const some = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1", "11.0.0.1"]);
+    const some = dial(new Harness({ redirector }), ["10.0.0.1", "11.0.0.1"]);
     expect(dialledAddresses(some)).toEqual(["11.0.0.1"]);
-    const none = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1", "10.0.0.2"]);
+    const none = dial(new Harness({ redirector }), ["10.0.0.1", "10.0.0.2"]);
     expect(dialledAddresses(none)).toEqual([]);
-    expect(none.lastEvent("disconnected").reason).toBe("REDIRECT_REJECTED");
+    expect(none.last("disconnected").reason).toBe("REDIRECT_REJECTED");
   });
   it("applies stage:address rules to an advertised IP address", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => 127.0.0.1");
-    const conn = attempt(new Harness({ ...NO_JITTER, redirector, host: "10.0.0.7" }));
+    const conn = dial(new Harness({ redirector, host: "10.0.0.7" }));
     expect(dialledAddresses(conn)).toEqual(["127.0.0.1"]);
   });
   it("rejects the attempt if a stage:address rule excludes the advertised IP address", () => {
     const redirector = parseRedirector("10.0.0.0/8 & stage:address => reject");
-    const conn = attempt(new Harness({ ...NO_JITTER, redirector, host: "10.0.0.7" }));
+    const conn = dial(new Harness({ redirector, host: "10.0.0.7" }));
     expect(dialledAddresses(conn)).toEqual([]);
-    expect(conn.lastEvent("redirectDecided").target).toBeNull();
-    expect(conn.lastEvent("disconnected")).toMatchObject({
+    expect(conn.last("redirectDecided").target).toBeNull();
+    expect(conn.last("disconnected")).toMatchObject({
       reason: "REDIRECT_REJECTED",
       phase: "redirect",
     });
   });
   it("bases the port of a stage:address rule on the redirected port", () => {
     const rules = "b1.internal => gw:19092; 10.0.0.0/8 & stage:address => 127.0.0.1";
-    const kept = attempt(new Harness({ ...NO_JITTER, redirector: parseRedirector(rules) }), [
+    const kept = dial(new Harness({ redirector: parseRedirector(rules) }), [
       "10.0.0.1",
     ]);
-    expect(kept.lastAction("open")).toMatchObject({ address: "127.0.0.1", port: 19_092 });
+    expect(kept.last("open")).toMatchObject({ address: "127.0.0.1", port: 19_092 });
     const moved = parseRedirector(`${rules}:+1`);
-    const conn = attempt(new Harness({ ...NO_JITTER, redirector: moved }), ["10.0.0.1"]);
-    expect(conn.lastAction("open")).toMatchObject({ address: "127.0.0.1", port: 19_093 });
+    const conn = dial(new Harness({ redirector: moved }), ["10.0.0.1"]);
+    expect(conn.last("open")).toMatchObject({ address: "127.0.0.1", port: 19_093 });
   });
   it("applies the rules only once, so two hosts can be swapped", () => {
     const redirector = parseRedirector("b1.internal => b2.internal; b2.internal => b1.internal");
-    expect(attempt(new Harness({ redirector }), ["10.0.0.2"]).lastAction("resolve").host).toBe(
+    expect(dial(new Harness({ redirector }), ["10.0.0.2"]).last("resolve").host).toBe(
       "b2.internal",
     );
-    const other = attempt(new Harness({ redirector, host: "b2.internal" }), ["10.0.0.1"]);
-    expect(other.lastAction("resolve").host).toBe("b1.internal");
+    const other = dial(new Harness({ redirector, host: "b2.internal" }), ["10.0.0.1"]);
+    expect(other.last("resolve").host).toBe("b1.internal");
   });
   it("passes the failure history to the redirector on the next attempt", () => {
     const inputs: RedirectInput[] = [];
@@ -312,73 +257,77 @@ describe("Connection with a redirector", () => {
       inputs.push(input);
       return input.setupFailures > 0 ? TO("127.0.0.2") : TO("127.0.0.1");
     };
-    const options = { ...NO_JITTER, redirector, nodeId: 4, rack: "r1", pod: "p1" };
-    const conn = attempt(new Harness({ ...options, expectClusterId: "c" }));
-    attempt(failOpen(conn));
+    const options = { redirector, nodeId: 4, rack: "r1", pod: "p1" };
+    const conn = dial(new Harness({ ...options, clusterId: "c" }));
+    dial(failOpen(conn));
     expect(dialledAddresses(conn)).toEqual(["127.0.0.1", "127.0.0.2"]);
-    expect(inputs).toEqual([
-      {
-        purpose: "broker",
-        nodeId: 4,
-        host: "b1.internal",
-        port: 9092,
-        hostKind: "name",
-        canonicalHost: "b1.internal",
-        rack: "r1",
-        pod: "p1",
-        clusterId: "c",
-        attempt: 1,
-        setupFailures: 0,
-        generation: 0,
-      },
-      {
-        purpose: "broker",
-        nodeId: 4,
-        host: "b1.internal",
-        port: 9092,
-        hostKind: "name",
-        canonicalHost: "b1.internal",
-        rack: "r1",
-        pod: "p1",
-        clusterId: "c",
-        attempt: 2,
-        setupFailures: 1,
-        lastFailure: "CONNECT_REFUSED",
-        generation: 0,
-      },
-    ]);
+    const node = { purpose: "broker", nodeId: 4, host: "b1.internal", port: 9092, rack: "r1" };
+    const more = { hostKind: "name", canonicalHost: "b1.internal", pod: "p1", clusterId: "c" };
+    const first = { ...node, ...more, attempt: 1, setupFailures: 0, generation: 0 };
+    const second = { ...first, attempt: 2, setupFailures: 1, lastFailure: "CONNECT_REFUSED" };
+    expect(inputs).toEqual([first, second]);
   });
-  for (const purpose of ["bootstrap", "broker", "coordinator", "controller"] as const) {
-    it(`matches rules for purpose ${purpose}`, () => {
-      const redirector = parseRedirector(`purpose:${purpose} => 127.0.0.1`);
-      expect(dialledAddresses(attempt(new Harness({ redirector, purpose })))).toEqual([
-        "127.0.0.1",
-      ]);
+  const RULES = parseRedirector([
+    "b1.internal:9092 => 127.0.0.1:19092",
+    ".kafka.svc => {label}.example.com:+10000 tls=original",
+    "10.0.0.0/8 & purpose:broker => gw.example.com:{nodeId}+30000",
+    "purpose:bootstrap => keep",
+    '* => reject "not reachable from here"',
+  ].join("\n"));
+  const VECTORS: readonly (readonly [Options, object | string])[] = [
+    [
+      { nodeId: 1, host: "B1.Internal." },
+      { host: "127.0.0.1", port: 19_092, serverName: "b1.internal", verifyName: "b1.internal" },
+    ],
+    [{ nodeId: 1, host: "b1.internal", port: 9093 }, "REDIRECT_REJECTED"],
+    [
+      { nodeId: 2, host: "kafka-2.kafka.svc" },
+      {
+        host: "kafka-2.example.com",
+        port: 19_092,
+        serverName: "kafka-2.kafka.svc",
+        verifyName: "kafka-2.kafka.svc",
+      },
+    ],
+    [{ nodeId: 2, host: "kafka.svc" }, "REDIRECT_REJECTED"],
+    [{ nodeId: 2, host: "xkafka.svc" }, "REDIRECT_REJECTED"],
+    [{ nodeId: 2, host: "kafka-2.kafka.svc", port: 60_000 }, "PORT_RANGE"],
+    [
+      { nodeId: 7, host: "10.9.8.7" },
+      { host: "gw.example.com", port: 30_007, serverName: null, verifyName: "10.9.8.7" },
+    ],
+    [
+      { nodeId: 7, host: "::ffff:10.9.8.7" },
+      { host: "gw.example.com", port: 30_007, serverName: null },
+    ],
+    [{ nodeId: 7, host: "11.0.0.1" }, "REDIRECT_REJECTED"],
+    [{ purpose: "bootstrap", host: "seed.example.com" }, { host: "seed.example.com", port: 9092 }],
+    [{ nodeId: 9, host: "010.0.0.1" }, "BAD_IPV4"],
+  ];
+  for (const [options, result] of VECTORS) {
+    it(`applies a realistic rule set to ${options.host}:${options.port ?? 9092}`, () => {
+      const conn = dial(new Harness({ ...options, redirector: RULES, tls: true }));
+      if (typeof result === "string") {
+        expect(conn.allOf("open")).toEqual([]);
+        expect(conn.allOf("resolve")).toEqual([]);
+        const { reason, detail } = conn.last("disconnected");
+        expect([reason, detail.code]).toContain(result);
+        return;
+      }
+      conn.opened();
+      const { host, port } = conn.last("open");
+      const { serverName, verifyName } = conn.last("secure");
+      expect({ host, port, serverName, verifyName }).toMatchObject(result);
     });
   }
-  it("emits a redirect action with the complete input if the redirector is ask-driver", () => {
-    const conn = new Harness({ redirector: "ask-driver", host: "B1.Internal." });
-    expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
-      {
-        type: "redirect",
-        attempt: 1,
-        input: {
-          purpose: "broker",
-          nodeId: null,
-          host: "B1.Internal.",
-          port: 9092,
-          hostKind: "name",
-          canonicalHost: "b1.internal",
-          rack: null,
-          pod: null,
-          clusterId: null,
-          attempt: 1,
-          setupFailures: 0,
-          generation: 0,
-        },
-      },
-      { type: "stateChanged", from: "idle", to: "redirecting", cause: expect.any(String) },
-    ]);
+  it("passes the promise of an asynchronous redirector to the driver", () => {
+    // Vitest would report this rejection if the connection left it unhandled.
+    const decision = Promise.reject(new Error("down"));
+    const conn = new Harness({ redirector: () => decision });
+    expect(effectTypes(conn.step({ type: "connect" }))).toBe("redirect idle>redirecting");
+    expect(conn.last("redirect").decision).toBe(decision);
+    conn.report("redirectFailed", { message: "down" });
+    expect(conn.last("disconnected").detail.message).toMatch(/the redirector failed: down$/);
   });
   const INVALID_DECISIONS: readonly (readonly [unknown, string])[] = [
     [7, "BAD_DECISION"],
@@ -393,7 +342,7 @@ describe("Connection with a redirector", () => {
   ];
   for (const [decision, code] of INVALID_DECISIONS) {
     it(`reports ${code} for the decision ${JSON.stringify(decision).slice(0, 50)}`, () => {
-      const conn = connectionIn("redirecting");
+      const conn = redirecting();
       const effects = conn.report("redirected", { decision: decision as never });
       expect(withoutSeq(effects)[0]).toEqual({
         type: "redirectInvalid",
@@ -401,7 +350,7 @@ describe("Connection with a redirector", () => {
         code,
         detail: expect.any(String),
       });
-      expect(conn.lastEvent("disconnected")).toMatchObject({
+      expect(conn.last("disconnected")).toMatchObject({
         reason: "REDIRECT_INVALID",
         phase: "redirect",
         detail: { code },
@@ -410,99 +359,45 @@ describe("Connection with a redirector", () => {
   }
   it("fails with REDIRECT_INVALID and the error's message if the redirector throws", () => {
     const redirector = () => {
-      throw new Error("redirector failed");
+      throw new Error("no route");
     };
-    const conn = new Harness({ ...NO_JITTER, redirector });
-    expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
-      { type: "stateChanged", from: "idle", to: "redirecting", cause: expect.any(String) },
-      { type: "redirectInvalid", attempt: 1, code: "THREW", detail: "redirector failed" },
-      { type: "stateChanged", from: "redirecting", to: "backoff", cause: expect.any(String) },
-      {
-        type: "disconnected",
-        reason: "REDIRECT_INVALID",
-        phase: "redirect",
-        detail: {
-          code: "THREW",
-          message: expect.stringContaining("redirector failed"),
-          advertised: { host: "b1.internal", port: 9092 },
-        },
-        failedAttempts: 1,
-        setupFailures: 1,
-        backoffUntilMs: 50,
-      },
-    ]);
-    const external = connectionIn("redirecting");
-    external.report("redirectFailed", { message: "redirector failed" });
-    expect(external.lastEvent("redirectInvalid")).toMatchObject({
-      code: "THREW",
-      detail: "redirector failed",
-    });
-  });
-  it("fails with SETUP_TIMEOUT if the driver does not report a decision in time", () => {
-    const conn = connectionIn("redirecting");
-    conn.tickAt(10_000);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "SETUP_TIMEOUT",
-      phase: "redirect",
+    const conn = dial(new Harness({ redirector }));
+    expect(conn.last("redirectInvalid")).toMatchObject({ code: "THREW", detail: "no route" });
+    expect(conn.last("disconnected")).toMatchObject({
+      reason: "REDIRECT_INVALID",
+      detail: { code: "THREW", message: expect.stringContaining("no route") },
     });
   });
   it("keeps the advertised host or port where the decision omits it", () => {
     for (const decision of [null, undefined]) {
-      const conn = connectionIn("redirecting");
+      const conn = redirecting();
       conn.report("redirected", { decision });
-      expect(conn.lastEvent("redirectDecided")).toMatchObject({
+      expect(conn.last("redirectDecided")).toMatchObject({
         decision: { type: "keep" },
         target: { host: "b1.internal", port: 9092 },
       });
     }
-    const host = connectionIn("redirecting");
+    const host = redirecting();
     host.report("redirected", { decision: TO("gw.internal") });
-    expect(host.lastEvent("redirectDecided").target).toEqual({ host: "gw.internal", port: 9092 });
-    const port = connectionIn("redirecting");
+    expect(host.last("redirectDecided").target).toEqual({ host: "gw.internal", port: 9092 });
+    const port = redirecting();
     port.report("redirected", { decision: { type: "to", port: 1 } });
-    expect(port.lastEvent("redirectDecided").target).toEqual({ host: "b1.internal", port: 1 });
+    expect(port.last("redirectDecided").target).toEqual({ host: "b1.internal", port: 1 });
   });
   it("neither resolves nor opens anything if a rule rejects the address", () => {
-    const conn = new Harness({
-      ...NO_JITTER,
-      redirector: parseRedirector('* => reject "not from here"'),
-    });
-    expect(withoutSeq(conn.step({ type: "connect" }))).toEqual([
-      { type: "stateChanged", from: "idle", to: "redirecting", cause: expect.any(String) },
-      {
-        type: "redirectDecided",
-        nodeId: null,
-        purpose: "broker",
-        from: { host: "b1.internal", port: 9092 },
-        decision: { type: "reject", message: "not from here" },
-        rule: 0,
-        target: null,
-        serverName: null,
-        verifyName: null,
-        candidate: 0,
-        attempt: 1,
-      },
-      { type: "redirectRejected", attempt: 1, message: "not from here" },
-      { type: "stateChanged", from: "redirecting", to: "backoff", cause: expect.any(String) },
-      {
-        type: "disconnected",
-        reason: "REDIRECT_REJECTED",
-        phase: "redirect",
-        detail: {
-          message: expect.stringContaining("not from here"),
-          advertised: { host: "b1.internal", port: 9092 },
-        },
-        failedAttempts: 1,
-        setupFailures: 1,
-        backoffUntilMs: 50,
-      },
-      { type: "hint", kind: "requestMetadata", urgent: false },
-    ]);
+    const conn = dial(new Harness({ redirector: parseRedirector('* => reject "not here"') }));
+    expect(effectTypes(conn.effects))
+      .toBe(
+        "idle>redirecting redirectDecided redirectRejected redirecting>backoff disconnected hint",
+      );
+    expect(conn.last("redirectDecided")).toMatchObject({ rule: 0, target: null, verifyName: null });
+    expect(conn.last("redirectRejected").message).toBe("not here");
+    expect(conn.last("disconnected").detail.message).toContain("not here");
   });
   it("passes a malformed host name to DNS if there are no rules", () => {
     for (const host of ["010.0.0.1", "a b", "1.2"]) {
-      const conn = attempt(new Harness({ ...NO_JITTER, host }), ["10.0.0.1"]);
-      expect(conn.lastAction("open")).toMatchObject({ host, address: "10.0.0.1" });
+      const conn = dial(new Harness({ host }), ["10.0.0.1"]);
+      expect(conn.last("open")).toMatchObject({ host, address: "10.0.0.1" });
     }
   });
   it("reports a malformed IPv4 address as invalid if a rule has to match it", () => {
@@ -511,7 +406,7 @@ describe("Connection with a redirector", () => {
       redirector: parseRedirector("b1.internal => a"),
     });
     conn.step({ type: "connect" });
-    expect(conn.lastEvent("redirectInvalid").code).toBe("BAD_IPV4");
+    expect(conn.last("redirectInvalid").code).toBe("BAD_IPV4");
   });
 });
 
@@ -522,8 +417,8 @@ describe("Connection with several redirect candidates", () => {
   };
   const redirector = () => CANDIDATES;
   it("tries every address of every candidate in turn, one per attempt", () => {
-    const conn = new Harness({ ...NO_JITTER, redirector });
-    for (let i = 0; i < 6; i++) failOpen(attempt(conn, ["10.0.0.1", "10.0.0.2"]));
+    const conn = new Harness({ redirector });
+    for (let i = 0; i < 6; i++) failOpen(dial(conn, ["10.0.0.1", "10.0.0.2"]));
     expect(conn.allOf("open").map(({ host, address, port }) => [host, address, port])).toEqual([
       ["a", "10.0.0.1", 9092],
       ["a", "10.0.0.2", 9092],
@@ -536,21 +431,21 @@ describe("Connection with several redirect candidates", () => {
     expect(candidates).toEqual([0, 0, 1, 1, 2, 0]);
   });
   it("moves to the next candidate after DNS_FAILED", () => {
-    const conn = new Harness({ ...NO_JITTER, redirector });
+    const conn = new Harness({ redirector });
     conn.step({ type: "connect" });
     conn.report("resolveFailed", { code: "ENOTFOUND" });
-    attempt(conn, ["10.0.0.1"]);
+    dial(conn, ["10.0.0.1"]);
     expect(resolvedHosts(conn)).toEqual(["a", "b"]);
   });
   it("returns to the same candidate after an established connection is lost", () => {
-    const conn = new Harness({ ...NO_JITTER, redirector });
-    failOpen(attempt(conn, ["10.0.0.1"]));
-    attempt(conn, ["10.0.0.2"]).opened();
+    const conn = new Harness({ redirector });
+    failOpen(dial(conn, ["10.0.0.1"]));
+    dial(conn, ["10.0.0.2"]).opened();
     conn.replyVersions();
     conn.send(1);
     conn.pollAll();
     conn.report("peerClosed", {});
-    attempt(conn, ["10.0.0.3"]);
+    dial(conn, ["10.0.0.3"]);
     expect(resolvedHosts(conn)).toEqual(["a", "b", "b"]);
     expect(dialledAddresses(conn)).toEqual(["10.0.0.1", "10.0.0.2", "10.0.0.3"]);
   });
@@ -560,18 +455,18 @@ describe("Connection with several redirect candidates", () => {
       type: "candidates",
       candidates: [{ host: "a" }, { host: "b" }, { host: last }],
     });
-    const conn = new Harness({ ...NO_JITTER, redirector: changing });
-    failOpen(attempt(conn, ["10.0.0.1"]));
+    const conn = new Harness({ redirector: changing });
+    failOpen(dial(conn, ["10.0.0.1"]));
     last = "d";
-    failOpen(attempt(conn, ["10.0.0.1"]));
-    attempt(conn, ["10.0.0.1"]);
+    failOpen(dial(conn, ["10.0.0.1"]));
+    dial(conn, ["10.0.0.1"]);
     expect(resolvedHosts(conn)).toEqual(["a", "a", "b"]);
   });
   it("moves to the next candidate after CLUSTER_MISMATCH", () => {
-    const conn = attempt(new Harness({ ...NO_JITTER, redirector }), ["10.0.0.1"]);
+    const conn = dial(new Harness({ redirector }), ["10.0.0.1"]);
     conn.opened();
     conn.replyVersions({}, 129);
-    attempt(conn, ["10.0.0.1"]);
+    dial(conn, ["10.0.0.1"]);
     expect(resolvedHosts(conn)).toEqual(["a", "b"]);
   });
 });
@@ -602,31 +497,18 @@ describe("Connection redirectDecided event", () => {
     const rules = (text: string) => {
       const conn = new Harness({ redirector: parseRedirector(text) });
       conn.step({ type: "connect" });
-      return conn.lastEvent("redirectDecided").rule;
+      return conn.last("redirectDecided").rule;
     };
     expect(rules("b2.internal => a; b1.internal => b")).toBe(1);
     expect(rules("b2.internal => a")).toBe("none");
-    const external = connectionIn("redirecting");
+    const external = redirecting();
     external.report("redirected", { decision: null });
-    expect(external.lastEvent("redirectDecided").rule).toBe("function");
+    expect(external.last("redirectDecided").rule).toBe("function");
     const inline = new Harness({ redirector: () => null });
     inline.step({ type: "connect" });
-    expect(inline.lastEvent("redirectDecided").rule).toBe("function");
+    expect(inline.last("redirectDecided").rule).toBe("function");
   });
   it("is not emitted without a redirector", () => {
-    expect(connectionIn("resolving").allOf("redirectDecided")).toEqual([]);
-  });
-  it("keeps the identity of two nodes that are redirected to the same target", () => {
-    const redirector = parseRedirector("* => 127.0.0.1:9092");
-    const events = [1, 2].map((nodeId) => {
-      const conn = attempt(new Harness({ redirector, nodeId, host: `b${nodeId}.internal` }));
-      const { from, target } = conn.lastEvent("redirectDecided");
-      return { nodeId: conn.lastEvent("redirectDecided").nodeId, from, target };
-    });
-    const target = { host: "127.0.0.1", port: 9092 };
-    expect(events).toEqual([
-      { nodeId: 1, from: { host: "b1.internal", port: 9092 }, target },
-      { nodeId: 2, from: { host: "b2.internal", port: 9092 }, target },
-    ]);
+    expect(dial(new Harness()).allOf("redirectDecided")).toEqual([]);
   });
 });

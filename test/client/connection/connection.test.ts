@@ -1,13 +1,10 @@
 import { describe, expect, it } from "vitest";
-import {
-  createSendCommand,
-  readResponse,
-  timerDelayMs,
-} from "../../../codec/client/connection/mod.ts";
+import { createSendCommand, readResponse } from "../../../codec/client/connection/mod.ts";
 import {
   DescribeCluster,
   DescribeClusterServer,
 } from "../../../codec/protocol/messages/describe-cluster.ts";
+import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { effectTypes, Harness, readyConnection } from "../../support/connection_harness.ts";
 
@@ -23,7 +20,7 @@ describe("Connection", () => {
       { type: "stateChanged", from: "resolving", to: "tcp", cause: "resolved", seq: 3 },
     ]);
     conn.now = 105;
-    expect(effectTypes(conn.opened())).toEqual(["write", "tcp>negotiating"]);
+    expect(effectTypes(conn.opened())).toBe("write tcp>negotiating");
     conn.flush();
     conn.now = 107;
     const [changed, ready] = conn.replyVersions();
@@ -37,14 +34,14 @@ describe("Connection", () => {
   });
   it("sends a request and delivers its response", () => {
     const conn = readyConnection();
-    const { versions } = conn.lastEvent("ready");
+    const { versions } = conn.last("ready");
     const command = createSendCommand(DescribeCluster, {
       id: 7,
       message: { includeClusterAuthorizedOperations: false },
       versions,
     });
     expect(conn.handle(command)).toEqual({ ok: true, correlationId: 1 });
-    expect(effectTypes(conn.pollAll())).toEqual(["write"]);
+    expect(effectTypes(conn.pollAll())).toBe("write");
     conn.now += 3;
     const [response] = conn.reply(DescribeClusterServer, {
       throttleTimeMs: 0,
@@ -80,6 +77,13 @@ describe("createSendCommand", () => {
   it("finds the version if the two ranges overlap in only one", () => {
     expect([create(13, 99).apiVersion, create(-1, 0).apiVersion]).toEqual([13, 0]);
   });
+  it("steps down to the last version that has a field which the request sets", () => {
+    const message = { groupId: "g", topics: null };
+    const create = (min: number) =>
+      createSendCommand(OffsetFetch, { id: 1, message, versions: { 9: { min, max: 9 } } });
+    expect(create(1).apiVersion).toBe(7);
+    expect(() => create(8)).toThrow("groupId");
+  });
   it("throws with both ranges if they do not overlap", () => {
     expect(() => create(14, 99)).toThrow(
       "the broker supports versions 14 to 99, but this client supports 0 to 13",
@@ -102,13 +106,5 @@ describe("readResponse", () => {
   it("throws for a response of another API", () => {
     const event = { apiKey: 3, apiVersion: 1, body: new Uint8Array(0) };
     expect(() => readResponse(DescribeCluster, event)).toThrow("a response with API key 60");
-  });
-});
-
-describe("timerDelayMs", () => {
-  it("rounds up and stays within the range of setTimeout", () => {
-    const delays = [[1_500, 1_000], [1_000, 1_000], [5, 1_000], [0.5, 0], [1.2, 0], [2 ** 53, 0]]
-      .map(([deadlineMs, nowMs]) => timerDelayMs(deadlineMs!, nowMs!));
-    expect(delays).toEqual([500, 1, 1, 1, 2, 2_147_483_647]);
   });
 });

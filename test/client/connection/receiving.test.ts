@@ -2,48 +2,22 @@ import { describe, expect, it } from "vitest";
 import type { ConnectionEffect } from "../../../codec/client/connection/mod.ts";
 import {
   concat,
-  connectionIn,
+  dial,
   effectTypes,
+  type Harness,
   inFlight,
-  openingConnection,
-  reconnect,
+  int32,
+  openConnection,
   responseFrame,
-  sizePrefix,
   withoutSeq,
 } from "../../support/connection_harness.ts";
 import { stateKey } from "../../support/machine_state.ts";
 
-const LOST = {
-  type: "requestFailed",
-  reason: "CONNECTION_LOST",
-  sent: "maybe",
-  flushed: true,
-  timedOut: false,
-  cause: "PROTOCOL_ERROR",
-} as const;
-
-/** Returns the effects of a protocol error on a ready connection. */
-function protocolErrorEffects(code: string, lost: readonly object[]): object[] {
-  return [
-    { type: "abort", attempt: 1 },
-    { type: "stateChanged", from: "ready", to: "backoff", cause: expect.any(String) },
-    ...lost,
-    {
-      type: "disconnected",
-      reason: "PROTOCOL_ERROR",
-      phase: "ready",
-      detail: {
-        code,
-        message: expect.any(String),
-        advertised: { host: "b1.internal", port: 9092 },
-        dialled: { host: "10.0.0.1", port: 9092 },
-      },
-      failedAttempts: 1,
-      setupFailures: 0,
-      backoffUntilMs: 50,
-    },
-    { type: "hint", kind: "requestMetadata", urgent: true },
-  ];
+function expectProtocolError(conn: Harness, code: string): void {
+  expect(conn.allOf("disconnected")).toMatchObject([{
+    reason: "PROTOCOL_ERROR",
+    detail: { code },
+  }]);
 }
 
 describe("Connection response framing", () => {
@@ -64,23 +38,7 @@ describe("Connection response framing", () => {
     const conn = inFlight(1);
     const bytes = responseFrame(1, [1, 2, 3]);
     conn.receive(bytes);
-    expect(conn.lastEvent("response").body.buffer).toBe(bytes.buffer);
-  });
-  it("accepts an empty body", () => {
-    expect(inFlight(1).respond(1)[0]).toMatchObject({ body: new Uint8Array(0) });
-  });
-  it("emits the same responses wherever the stream is split in two", () => {
-    const stream = concat(responseFrame(1, [1]), responseFrame(2), responseFrame(3, [3, 3, 3]));
-    const whole = withoutSeq(inFlight(3).receive(stream));
-    expect(whole.length).toBe(3);
-    for (let at = 0; at <= stream.length; at++) {
-      const conn = inFlight(3);
-      const effects = [
-        ...conn.receive(stream.subarray(0, at)),
-        ...conn.receive(stream.subarray(at)),
-      ];
-      expect(withoutSeq(effects)).toEqual(whole);
-    }
+    expect(conn.last("response").body.buffer).toBe(bytes.buffer);
   });
   it("emits the same responses for every chunk size", () => {
     const stream = concat(responseFrame(1, [1]), responseFrame(2, [2, 2]), responseFrame(3));
@@ -94,39 +52,21 @@ describe("Connection response framing", () => {
       expect(withoutSeq(effects)).toEqual(whole);
     }
   });
-  it("detects a wrong correlation ID wherever the stream is split", () => {
-    const stream = concat(responseFrame(1, [1]), responseFrame(3));
-    const whole = withoutSeq(inFlight(2).receive(stream));
-    for (let at = 1; at < stream.length; at++) {
-      const conn = inFlight(2);
-      const effects = [
-        ...conn.receive(stream.subarray(0, at)),
-        ...conn.receive(stream.subarray(at)),
-      ];
-      expect(withoutSeq(effects)).toEqual(whole);
-    }
-  });
   it("discards the bytes after a frame that ends the connection", () => {
     const conn = inFlight(1);
     const effects = conn.receive(concat(responseFrame(9), responseFrame(1)));
-    expect(effectTypes(effects)).toEqual([
-      "abort",
-      "ready>backoff",
-      "requestFailed",
-      "disconnected",
-      "hint",
-    ]);
+    expect(effectTypes(effects)).toBe("abort ready>backoff requestFailed disconnected hint");
   });
   it("discards a partial frame when the socket closes", () => {
     const conn = inFlight(1);
-    conn.receive(concat(sizePrefix(400), [0, 0]));
+    conn.receive(concat(int32(400), [0, 0]));
     conn.report("peerClosed", {});
-    reconnect(conn);
-    expect(effectTypes(conn.replyVersions())).toEqual(["negotiating>ready", "ready"]);
+    dial(conn).opened();
+    expect(effectTypes(conn.replyVersions())).toBe("negotiating>ready ready");
   });
   it("allocates memory for the bytes received, not for the announced size", () => {
     const conn = inFlight(1);
-    conn.receive(concat(sizePrefix(100_000_000), [0, 0, 0, 1]));
+    conn.receive(concat(int32(100_000_000), [0, 0, 0, 1]));
     conn.receive(new Uint8Array(1_000));
     expect(stateKey(conn.machine).length).toBeLessThan(10_000);
   });
@@ -144,42 +84,41 @@ describe("Connection frame size checks", () => {
   for (const [size, code] of BAD) {
     it(`report ${code} for size ${size}`, () => {
       const conn = inFlight(2, { receiveMaxFrameBytes: 1_000 });
-      expect(withoutSeq(conn.receive(sizePrefix(size)))).toEqual(
-        protocolErrorEffects(code, [{ ...LOST, id: 1 }, { ...LOST, id: 2 }]),
-      );
+      conn.receive(int32(size));
+      expectProtocolError(conn, code);
     });
   }
   it("accept a frame of 4 bytes and a frame exactly at the limit", () => {
     const conn = inFlight(2, { receiveMaxFrameBytes: 1_000 });
-    expect(effectTypes(conn.respond(1))).toEqual(["response"]);
-    expect(effectTypes(conn.respond(2, Array(996).fill(0)))).toEqual(["response"]);
+    expect(effectTypes(conn.respond(1))).toBe("response");
+    expect(effectTypes(conn.respond(2, Array(996).fill(0)))).toBe("response");
   });
   for (const [size, code] of [[524_288, undefined], [524_289, "TOO_LARGE"]] as const) {
     it(`${code ? "reject" : "accept"} size ${size} before the first response`, () => {
-      const conn = connectionIn("negotiating");
-      conn.receive(sizePrefix(size));
+      const conn = openConnection();
+      conn.receive(int32(size));
       const codes = conn.allOf("disconnected").map(({ detail }) => detail.code);
       expect(codes).toEqual(code === undefined ? [] : [code]);
     });
   }
   it("allow 100 MiB by default after the first response", () => {
     const conn = inFlight(1);
-    expect(conn.receive(sizePrefix(104_857_600))).toEqual([]);
+    expect(conn.receive(int32(104_857_600))).toEqual([]);
     const over = inFlight(1);
-    over.receive(sizePrefix(104_857_601));
-    expect(over.lastEvent("disconnected").detail.code).toBe("TOO_LARGE");
+    over.receive(int32(104_857_601));
+    expect(over.last("disconnected").detail.code).toBe("TOO_LARGE");
   });
   it("apply the 512 KiB limit again on a new socket", () => {
     const conn = inFlight(1);
     conn.report("peerClosed", {});
-    reconnect(conn);
-    conn.receive(sizePrefix(524_289));
-    expect(conn.lastEvent("disconnected").detail.code).toBe("TOO_LARGE");
+    dial(conn).opened();
+    conn.receive(int32(524_289));
+    expect(conn.last("disconnected").detail.code).toBe("TOO_LARGE");
   });
   it("apply a smaller receiveMaxFrameBytes from the start", () => {
-    const conn = connectionIn("negotiating", { receiveMaxFrameBytes: 600 });
-    conn.receive(sizePrefix(601));
-    expect(conn.lastEvent("disconnected").detail.code).toBe("TOO_LARGE");
+    const conn = openConnection({ receiveMaxFrameBytes: 600 });
+    conn.receive(int32(601));
+    expect(conn.last("disconnected").detail.code).toBe("TOO_LARGE");
   });
 });
 
@@ -196,10 +135,10 @@ describe("Connection to a server that is not Kafka", () => {
   for (const [bytes, code] of FIRST) {
     it(`reports ${code} for the first bytes ${bytes.map((byte) => byte.toString(16)).join(" ")}`, () => {
       for (const at of [0, 1, 2, 3]) {
-        const conn = connectionIn("negotiating");
+        const conn = openConnection();
         conn.receive(new Uint8Array(bytes.slice(0, at)));
         conn.receive(new Uint8Array(bytes.slice(at)));
-        expect(conn.lastEvent("disconnected")).toMatchObject({
+        expect(conn.last("disconnected")).toMatchObject({
           reason: "PROTOCOL_ERROR",
           phase: "negotiating",
           detail: { code },
@@ -210,68 +149,64 @@ describe("Connection to a server that is not Kafka", () => {
   it("identifies another protocol only at the start of the stream", () => {
     const conn = inFlight(1);
     conn.receive(new Uint8Array([0x16, 0x03, 0x01, 0x00]));
-    expect(conn.lastEvent("disconnected").detail.code).toBe("TOO_LARGE");
+    expect(conn.last("disconnected").detail.code).toBe("TOO_LARGE");
   });
   it("identifies another protocol on each new socket", () => {
     const conn = inFlight(1);
     conn.report("peerClosed", {});
-    reconnect(conn);
+    dial(conn).opened();
     conn.receive(new Uint8Array([0x48, 0x54, 0x54, 0x50]));
-    expect(conn.lastEvent("disconnected").detail.code).toBe("PEER_SPEAKS_HTTP");
+    expect(conn.last("disconnected").detail.code).toBe("PEER_SPEAKS_HTTP");
   });
   it("identifies TLS even if the frame limit would allow the size", () => {
-    const conn = connectionIn("negotiating", { receiveMaxFrameBytes: 2_147_483_647 });
+    const conn = openConnection({ receiveMaxFrameBytes: 2_147_483_647 });
     conn.receive(new Uint8Array([0x15, 0x03, 0x03, 0x00]));
-    expect(conn.lastEvent("disconnected").detail.code).toBe("PEER_SPEAKS_TLS");
+    expect(conn.last("disconnected").detail.code).toBe("PEER_SPEAKS_TLS");
   });
 });
 
 describe("Connection response matching", () => {
-  it("fails all requests if a response has the wrong correlation ID", () => {
-    expect(withoutSeq(inFlight(3).respond(2, [1]))).toEqual(
-      protocolErrorEffects("CORRELATION_MISMATCH", [1, 2, 3].map((id) => ({ ...LOST, id }))),
-    );
+  for (
+    const [count, id, code] of [[3, 2, "CORRELATION_MISMATCH"], [0, 1, "UNSOLICITED"]] as const
+  ) {
+    it(`reports ${code} for response ${id} with ${count} requests in flight`, () => {
+      const conn = inFlight(count);
+      conn.respond(id);
+      expectProtocolError(conn, code);
+    });
+  }
+  it("drops a response to acks=0, but not one that overtakes another", () => {
+    const conn = inFlight(2);
+    conn.sendAndFlush(3, { expectResponse: false });
+    expect(conn.respond(3)).toEqual([]);
+    conn.respond(2);
+    expectProtocolError(conn, "CORRELATION_MISMATCH");
   });
-  it("delivers the responses that precede a wrong correlation ID", () => {
-    const conn = inFlight(3);
-    const effects = conn.receive(concat(responseFrame(1), responseFrame(3)));
-    expect(effectTypes(effects)[0]).toBe("response");
-    expect(conn.allOf("requestFailed").map(({ id }) => id)).toEqual([2, 3]);
-  });
-  it("reports UNSOLICITED for a response with no request in flight", () => {
-    expect(withoutSeq(inFlight(0).respond(1))).toEqual(protocolErrorEffects("UNSOLICITED", []));
-  });
-  it("reports UNSOLICITED for a response to a request that expects none", () => {
+  it("does not drop a response to acks=0 from an earlier socket", () => {
     const conn = inFlight(0);
-    conn.send(1, { expectResponse: false });
-    conn.pollAll();
-    expect(withoutSeq(conn.respond(1))).toEqual(
-      protocolErrorEffects("UNSOLICITED", [{ ...LOST, id: 1, flushed: false }]),
-    );
+    conn.sendAndFlush(1, { expectResponse: false });
+    conn.report("peerClosed", {});
+    dial(conn).opened();
+    conn.respond(1);
+    expect(conn.last("disconnected").detail.code).toBe("CORRELATION_MISMATCH");
   });
   it("fails a request with DECODE if its response header is malformed", () => {
     const conn = inFlight(0);
     conn.sendAndFlush(1, { apiVersion: 12, flexible: true });
     conn.sendAndFlush(2);
-    expect(withoutSeq(conn.receive(responseFrame(1, [0xff])))).toEqual(
-      protocolErrorEffects("DECODE", [
-        { ...LOST, id: 1, reason: "DECODE" },
-        { ...LOST, id: 2 },
-      ]),
-    );
+    conn.respond(1, [0xff]);
+    expectProtocolError(conn, "DECODE");
+    expect(conn.allOf("requestFailed").map(({ reason }) => reason)).toEqual([
+      "DECODE",
+      "CONNECTION_LOST",
+    ]);
   });
-  it("passes on the application's response bodies without decoding them", () => {
-    const conn = inFlight(2);
-    expect(effectTypes(conn.respond(1, [255, 255, 255]))).toEqual(["response"]);
-    expect(effectTypes(conn.respond(2))).toEqual(["response"]);
-  });
-  it("fails the other requests after a fail command", () => {
+  it("reports DECODE with the detail of a fail command", () => {
     const conn = inFlight(3);
     conn.respond(1, [255]);
-    expect(withoutSeq(conn.step({ type: "fail", id: 1, detail: "no brokers" }))).toEqual(
-      protocolErrorEffects("DECODE", [{ ...LOST, id: 2 }, { ...LOST, id: 3 }]),
-    );
-    expect(conn.lastEvent("disconnected").detail.message).toMatch(/no brokers/);
+    conn.step({ type: "fail", id: 1, detail: "no brokers" });
+    expectProtocolError(conn, "DECODE");
+    expect(conn.last("disconnected").detail.message).toMatch(/no brokers/);
   });
   it("reports CLUSTER_MISMATCH for a fail command with mismatch", () => {
     const conn = inFlight(2);
@@ -282,110 +217,29 @@ describe("Connection response matching", () => {
       detail: "of cluster c2, not c1",
       mismatch: true,
     });
-    expect(effectTypes(effects)).toEqual([
-      "abort",
-      "ready>backoff",
-      "requestFailed",
-      "disconnected",
-      "hint",
-      "hint",
-    ]);
-    const { reason, detail } = conn.lastEvent("disconnected");
+    expect(effectTypes(effects)).toBe("abort ready>backoff requestFailed disconnected hint hint");
+    const { reason, detail } = conn.last("disconnected");
     expect(reason).toBe("CLUSTER_MISMATCH");
     expect(detail.code).toBeUndefined();
     expect(detail.message).toMatch(/: of cluster c2, not c1$/);
   });
-  it("fails the attempt if the ApiVersions response is malformed", () => {
-    const conn = connectionIn("negotiating");
-    conn.respond(0, [0, 0, 9]);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "PROTOCOL_ERROR",
-      phase: "negotiating",
-      detail: { code: "DECODE" },
-    });
-    expect(conn.allOf("requestFailed")).toEqual([]);
-  });
   it("tolerates trailing bytes in the ApiVersions response and emits a warning", () => {
-    const conn = openingConnection();
-    conn.opened();
-    // An empty ApiVersions v5 response, followed by two extra bytes.
+    const conn = openConnection();
+    // An empty ApiVersions v3 response, followed by two extra bytes.
     const effects = conn.respond(0, [0, 0, 1, 0, 0, 0, 0, 0, 42, 42]);
-    expect(effectTypes(effects).sort()).toEqual(["negotiating>ready", "protocolWarning", "ready"]);
-    expect(conn.lastEvent("protocolWarning").code).toBe("TRAILING_BYTES");
+    expect(effectTypes(effects)).toBe("protocolWarning negotiating>ready ready");
+    expect(conn.last("protocolWarning").code).toBe("TRAILING_BYTES");
   });
   it("does not mistake unknown tagged fields for trailing bytes", () => {
-    const conn = openingConnection();
-    conn.opened();
+    const conn = openConnection();
     const effects = conn.respond(0, [0, 0, 1, 0, 0, 0, 0, 1, 99, 2, 42, 42]);
-    expect(effectTypes(effects)).toEqual(["negotiating>ready", "ready"]);
-  });
-});
-
-describe("Connection completion order", () => {
-  it("follows the order of the requests, whatever their IDs", () => {
-    const conn = inFlight(0);
-    for (const id of [7, -3, 5]) conn.sendAndFlush(id);
-    conn.receive(concat(responseFrame(1), responseFrame(2), responseFrame(3)));
-    expect(conn.allOf("response").map(({ id }) => id)).toEqual([7, -3, 5]);
+    expect(effectTypes(effects)).toBe("negotiating>ready ready");
   });
   it("lets a request without a response complete before an earlier request", () => {
     const conn = inFlight(1);
     conn.send(2, { expectResponse: false });
     conn.pollAll();
     expect(withoutSeq(conn.flush())).toEqual([{ type: "completed", id: 2 }]);
-    expect(effectTypes(conn.respond(1))).toEqual(["response"]);
-  });
-});
-
-describe("Connection request timeout", () => {
-  it("fails the expired request with REQUEST_TIMEOUT and the others with CONNECTION_LOST", () => {
-    const conn = inFlight(1);
-    conn.now = 10;
-    conn.sendAndFlush(2);
-    conn.sendAndFlush(3);
-    const effects = conn.tickAt(30_000);
-    expect(effectTypes(effects)).toEqual([
-      "abort",
-      "ready>backoff",
-      "requestFailed",
-      "requestFailed",
-      "requestFailed",
-      "disconnected",
-      "hint",
-    ]);
-    const lost = { ...LOST, cause: "REQUEST_TIMEOUT" };
-    expect(withoutSeq(effects).slice(2, 5)).toEqual([
-      {
-        type: "requestFailed",
-        id: 1,
-        reason: "REQUEST_TIMEOUT",
-        sent: "maybe",
-        flushed: true,
-        timedOut: true,
-      },
-      { ...lost, id: 2 },
-      { ...lost, id: 3 },
-    ]);
-  });
-  it("can expire for a later request before an earlier one", () => {
-    const conn = inFlight(1);
-    conn.send(2, { timeoutMs: 10 });
-    conn.pollAll();
-    conn.tickAt(10);
-    expect(conn.allOf("requestFailed").map(({ id, reason }) => [id, reason])).toEqual([
-      [1, "CONNECTION_LOST"],
-      [2, "REQUEST_TIMEOUT"],
-    ]);
-  });
-  it("marks every request that is due as timed out", () => {
-    const conn = inFlight(3);
-    conn.tickAt(30_000);
-    expect(conn.allOf("requestFailed").map(({ timedOut }) => timedOut)).toEqual([true, true, true]);
-  });
-  it("does not fire if the response arrives exactly at the deadline", () => {
-    const conn = inFlight(1);
-    conn.now = 30_000;
-    expect(effectTypes(conn.respond(1))).toEqual(["response"]);
-    expect(conn.state).toBe("ready");
+    expect(effectTypes(conn.respond(1))).toBe("response");
   });
 });

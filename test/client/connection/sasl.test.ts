@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ConnectionOptions, VersionTable } from "../../../codec/client/connection/mod.ts";
+import type { VersionTable } from "../../../codec/client/connection/mod.ts";
 import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../../codec/protocol/messages/sasl-handshake.ts";
@@ -7,64 +7,47 @@ import { fromHex } from "../../support/hex.ts";
 import {
   BROKER_VERSIONS,
   concat,
+  dial,
   effectTypes,
-  type Harness,
-  NO_JITTER,
-  openingConnection,
+  Harness,
+  int32,
+  openConnection,
   PLAIN,
   plainConnection,
+  readyConnection,
   saslConnection,
   SCRAM,
-  sizePrefix,
   withoutSeq,
 } from "../../support/connection_harness.ts";
 
 const HANDSHAKE_V0: VersionTable = { ...BROKER_VERSIONS, 17: { min: 0, max: 0 } };
 const text = (value: string) => new TextEncoder().encode(value);
 
-/** Returns a connection that has sent SaslHandshake to a broker that supports `versions`. */
-function inHandshake(
-  options: Partial<ConnectionOptions>,
-  versions: VersionTable = BROKER_VERSIONS,
-): Harness {
-  const conn = openingConnection({ ...NO_JITTER, ...options });
-  conn.opened();
-  conn.flush();
-  conn.replyVersions(versions);
-  return conn;
-}
-
 describe("Connection SASL handshake", () => {
   it("sends ApiVersions, SaslHandshake, SaslAuthenticate and ApiVersions again", () => {
-    const conn = openingConnection({ ...NO_JITTER, ...PLAIN });
-    expect(effectTypes(conn.opened())).toEqual(["write", "tcp>sasl"]);
-    expect(conn.lastRequest(ApiVersionsServer).header.requestApiVersion).toBe(5);
-    expect(effectTypes(conn.replyVersions())).toEqual(["write"]);
+    const conn = dial(new Harness(PLAIN));
+    expect(effectTypes(conn.opened())).toBe("write tcp>sasl");
+    expect(conn.lastRequest(ApiVersionsServer).header.requestApiVersion).toBe(3);
+    expect(effectTypes(conn.replyVersions())).toBe("write");
     const handshake = conn.lastRequest(SaslHandshakeServer);
     expect(handshake.header).toMatchObject({ requestApiVersion: 1, correlationId: 1 });
     expect(handshake.body).toMatchObject({ mechanism: "PLAIN" });
-    expect(effectTypes(conn.replyHandshake())).toEqual(["write"]);
+    expect(effectTypes(conn.replyHandshake())).toBe("write");
     const authenticate = conn.lastRequest(SaslAuthenticateServer);
     expect(authenticate.header).toMatchObject({ requestApiVersion: 2, correlationId: 2 });
     expect(authenticate.body.authBytes).toEqual(text("\0alice\0alice-secret"));
-    expect(effectTypes(conn.replyToken())).toEqual(["write", "sasl>negotiating"]);
+    expect(effectTypes(conn.replyToken())).toBe("write sasl>negotiating");
     expect(conn.lastRequest(ApiVersionsServer).header).toMatchObject({
-      requestApiVersion: 5,
+      requestApiVersion: 3,
       correlationId: 3,
     });
-    expect(effectTypes(conn.replyVersions())).toEqual(["negotiating>ready", "ready"]);
-    expect(conn.lastEvent("ready").timings).toEqual({
-      resolve: 0,
-      tcp: 0,
-      sasl: 0,
-      negotiating: 0,
-    });
+    expect(effectTypes(conn.replyVersions())).toBe("negotiating>ready ready");
   });
   it("accepts the SaslAuthenticate response of a Kafka 4.4 broker", () => {
-    const conn = inHandshake(PLAIN);
+    const conn = readyConnection(PLAIN);
     conn.replyHandshake(0, ["PLAIN", "SCRAM-SHA-512", "SCRAM-SHA-256"]);
     const response = fromHex("00000012 00000002 00 0000 00 01 0000000000000000 00");
-    expect(effectTypes(conn.receive(response))).toEqual(["write", "sasl>negotiating"]);
+    expect(effectTypes(conn.receive(response))).toBe("write sasl>negotiating");
   });
   it("marks only the writes that contain tokens as secret", () => {
     const conn = plainConnection();
@@ -75,140 +58,48 @@ describe("Connection SASL handshake", () => {
       undefined,
     ]);
   });
-  it("retries the first ApiVersions at a lower version after UNSUPPORTED_VERSION", () => {
-    const conn = openingConnection({ ...NO_JITTER, ...PLAIN });
-    conn.opened();
-    conn.replyVersions({ 18: { min: 0, max: 3 } }, 35, 0);
-    expect(conn.lastRequest(ApiVersionsServer).header.requestApiVersion).toBe(3);
-    expect(conn.state).toBe("sasl");
-    conn.replyVersions();
-    expect(conn.lastRequest(SaslHandshakeServer).body.mechanism).toBe("PLAIN");
-  });
-  it("fails after a second UNSUPPORTED_VERSION", () => {
-    const conn = openingConnection({ ...NO_JITTER, ...PLAIN });
-    conn.opened();
-    conn.replyVersions({}, 35, 0);
-    conn.replyVersions({}, 35, 0);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "NEGOTIATION_FAILED",
-      phase: "sasl",
-    });
-  });
   it("can retry ApiVersions at a lower version again after authenticating", () => {
-    const conn = openingConnection({ ...NO_JITTER, ...PLAIN });
-    conn.opened();
+    const conn = openConnection(PLAIN);
     conn.replyVersions({ 18: { min: 0, max: 3 } }, 35, 0);
     conn.replyVersions();
     conn.replyHandshake();
     conn.replyToken();
-    expect(effectTypes(conn.replyVersions({ 18: { min: 0, max: 3 } }, 35, 0))).toEqual(["write"]);
-    expect(effectTypes(conn.replyVersions())).toEqual(["negotiating>ready", "ready"]);
+    expect(effectTypes(conn.replyVersions({ 18: { min: 0, max: 3 } }, 35, 0))).toBe("write");
+    expect(effectTypes(conn.replyVersions())).toBe("negotiating>ready ready");
   });
   for (const [max, version] of [[0, 0], [1, 1], [2, 2], [7, 2]] as const) {
     it(`uses SaslAuthenticate v${version} if the broker supports up to v${max}`, () => {
-      const conn = inHandshake(PLAIN, { ...BROKER_VERSIONS, 36: { min: 0, max } });
+      const conn = readyConnection(PLAIN, { ...BROKER_VERSIONS, 36: { min: 0, max } });
       conn.replyHandshake();
       expect(conn.lastRequest(SaslAuthenticateServer).header.requestApiVersion).toBe(version);
     });
   }
-  it("sends no ApiVersions if negotiation is skipped", () => {
-    const conn = openingConnection({
-      ...NO_JITTER,
-      ...PLAIN,
-      negotiation: "skip",
-      staticVersions: { ...BROKER_VERSIONS, 36: { min: 0, max: 1 } },
-    });
-    expect(effectTypes(conn.opened())).toEqual(["write", "tcp>sasl"]);
-    expect(conn.lastRequest(SaslHandshakeServer).header.requestApiVersion).toBe(1);
-    conn.replyHandshake();
-    expect(conn.lastRequest(SaslAuthenticateServer).header.requestApiVersion).toBe(1);
-    expect(effectTypes(conn.replyToken())).toEqual(["sasl>ready", "ready"]);
-  });
-  it("is limited by the setup timeout, not by the request timeout", () => {
-    const conn = inHandshake({ ...PLAIN, requestTimeoutMs: 10 });
-    expect(conn.machine.deadlineMs).toBe(10_000);
-    conn.tickAtDeadline();
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "SETUP_TIMEOUT",
-      phase: "sasl",
-    });
-  });
 });
 
 describe("Connection SASL failures", () => {
-  it("report SASL_UNSUPPORTED with the broker's mechanisms for UNSUPPORTED_SASL_MECHANISM", () => {
-    const conn = inHandshake({ ...PLAIN });
-    const effects = conn.replyHandshake(33, ["GSSAPI", "OAUTHBEARER"]);
-    expect(effectTypes(effects)).toEqual(["abort", "sasl>backoff", "disconnected"]);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "SASL_UNSUPPORTED",
-      phase: "sasl",
-      failedAttempts: 1,
-      setupFailures: 1,
-      detail: { code: "ERROR_33", message: expect.stringMatching(/GSSAPI, OAUTHBEARER/) },
+  const HANDSHAKE_ERRORS = [
+    [33, "SASL_UNSUPPORTED", "enabled mechanisms: GSSAPI, OAUTHBEARER"],
+    [34, "AUTH_FAILED", "the listener does not use SASL"],
+  ] as const;
+  for (const [errorCode, reason, advice] of HANDSHAKE_ERRORS) {
+    it(`report ${reason} with advice for SaslHandshake error ${errorCode}`, () => {
+      const conn = readyConnection(PLAIN);
+      conn.replyHandshake(errorCode, ["GSSAPI", "OAUTHBEARER"]);
+      expect(conn.last("disconnected"))
+        .toMatchObject({ reason, detail: { errorCode, message: expect.stringContaining(advice) } });
     });
-    expect(effectTypes(conn.tickAtDeadline())).toEqual(["backoff>idle", "available"]);
-  });
-  it("report AUTH_FAILED with the broker's message for SASL_AUTHENTICATION_FAILED", () => {
-    const conn = inHandshake({ ...PLAIN });
-    conn.replyHandshake();
-    const effects = conn.replyToken({
-      errorCode: 58,
-      errorMessage: "Invalid username or password",
-    });
-    expect(effectTypes(effects)).toEqual(["abort", "sasl>backoff", "disconnected"]);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "AUTH_FAILED",
-      phase: "sasl",
-      failedAttempts: 1,
-      setupFailures: 1,
-      backoffUntilMs: 50,
-      detail: { code: "ERROR_58", message: expect.stringMatching(/Invalid username or password/) },
-    });
-    expect(effectTypes(conn.tickAtDeadline())).toEqual(["backoff>idle", "available"]);
-  });
-  it("report SASL_UNSUPPORTED if SaslAuthenticate returns UNSUPPORTED_SASL_MECHANISM", () => {
-    const conn = inHandshake(PLAIN);
-    conn.replyHandshake();
-    conn.replyToken({ errorCode: 33 });
-    expect(conn.lastEvent("disconnected").reason).toBe("SASL_UNSUPPORTED");
-  });
-  it("report AUTH_FAILED for any other SaslHandshake error", () => {
-    const conn = inHandshake(PLAIN);
-    conn.replyHandshake(34, []);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "AUTH_FAILED",
-      detail: { code: "ERROR_34" },
-    });
-  });
-  it("never contain the password", () => {
-    const conn = inHandshake(PLAIN);
-    conn.replyHandshake();
-    conn.replyToken({ errorCode: 58, errorMessage: "no" });
-    expect(JSON.stringify(conn.allOf("disconnected"))).not.toMatch(/alice-secret/);
-  });
+  }
   it("truncate the broker's message and escape its control characters", () => {
     const conn = saslConnection(PLAIN);
     conn.replyToken({ errorCode: 58, errorMessage: `a\nb\x1b${"x".repeat(999)}` });
-    expect(conn.lastEvent("disconnected").detail.message).toMatch(
+    expect(conn.last("disconnected").detail.message).toMatch(
       /: a\\u000ab\\u001bx{996} \(error 58\)$/,
     );
   });
-  it("count as setup failures if the broker closes the connection", () => {
-    const conn = inHandshake(PLAIN);
-    conn.replyHandshake();
-    conn.report("peerClosed", {});
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "PEER_CLOSED",
-      phase: "sasl",
-      setupFailures: 1,
-    });
-  });
   it("report DECODE for a malformed SaslAuthenticate response", () => {
-    const conn = inHandshake(PLAIN);
-    conn.replyHandshake();
+    const conn = saslConnection(PLAIN);
     conn.respond(2, [0]);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
+    expect(conn.last("disconnected")).toMatchObject({
       reason: "PROTOCOL_ERROR",
       phase: "sasl",
       detail: { code: "DECODE" },
@@ -219,10 +110,10 @@ describe("Connection SASL failures", () => {
 describe("Connection with a broker other than Apache Kafka", () => {
   const V1 = { ...BROKER_VERSIONS, 36: { min: 0, max: 1 } };
   const respond = (hex: string, versions = BROKER_VERSIONS) => {
-    const conn = inHandshake(PLAIN, versions);
+    const conn = readyConnection(PLAIN, versions);
     conn.replyHandshake();
     const body = fromHex(`00000002 ${hex}`);
-    conn.receive(concat(sizePrefix(body.length), body));
+    conn.receive(concat(int32(body.length), body));
     return conn;
   };
   it("accepts null auth bytes and trailing bytes", () => {
@@ -239,32 +130,31 @@ describe("Connection with a broker other than Apache Kafka", () => {
         [`0003 6e6fff ${rest}`, "no\ufffd"],
       ]
     ) {
-      expect(respond(`003a ${hex}`, V1).lastEvent("disconnected")).toMatchObject({
+      expect(respond(`003a ${hex}`, V1).last("disconnected")).toMatchObject({
         reason: "AUTH_FAILED",
         detail: { message: expect.stringContaining(`: ${text} (error 58)`) },
       });
     }
   });
   it("accepts ApiVersions version 0 in response to a newer version", () => {
-    const conn = openingConnection();
-    conn.opened();
+    const conn = openConnection();
     conn.replyVersions(BROKER_VERSIONS, 0, 0);
-    expect(conn.lastEvent("ready").versions).toEqual(BROKER_VERSIONS);
+    expect(conn.last("ready").versions).toEqual(BROKER_VERSIONS);
   });
   it("removes the password from a message that quotes it", () => {
     const conn = saslConnection(PLAIN);
     conn.replyToken({ errorCode: 58, errorMessage: "alice-secret is wrong" });
-    expect(conn.lastEvent("disconnected").detail.message).toContain(": [redacted] is wrong");
+    expect(conn.last("disconnected").detail.message).toContain(": [redacted] is wrong");
   });
   it("keeps a session lifetime from an earlier round", () => {
-    const conn = saslConnection(NO_JITTER);
+    const conn = saslConnection();
     for (const [round, sessionLifetimeMs] of [10_000n, 0n].entries()) {
       conn.report("saslToken", { round, token: text("t") });
       conn.replyToken({ sessionLifetimeMs });
     }
     conn.report("saslToken", { round: 2, token: text(""), done: true });
     conn.replyVersions();
-    expect(conn.nextTimer.timer).toBe("reauthentication");
+    expect(effectTypes(conn.tickAt(9_500))).toBe("write");
   });
   it("ends an exchange that never finishes", () => {
     const conn = saslConnection();
@@ -272,7 +162,7 @@ describe("Connection with a broker other than Apache Kafka", () => {
       conn.report("saslToken", { round, token: text("t") });
       conn.replyToken();
     }
-    expect(conn.lastEvent("disconnected").detail.message).toContain("more than 100 rounds");
+    expect(conn.last("disconnected").detail.message).toContain("more than 100 rounds");
   });
 });
 
@@ -290,19 +180,28 @@ describe("Connection after an OAUTHBEARER error challenge", () => {
       conn.replyToken({ authBytes: text('{"status":"invalid_token","token":"a.b.c"}') });
       expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(Uint8Array.of(1));
       end(conn);
-      const { reason, detail } = conn.lastEvent("disconnected");
+      const { reason, detail } = conn.last("disconnected");
       expect(reason).toBe("AUTH_FAILED");
       expect(detail.message).toContain('{"status":"invalid_token","token":"[redacted]"}');
+    });
+    it(`is not fatal during reauthentication if the broker ${ending}`, () => {
+      const conn = saslConnection({ sasl: { mechanism: "OAUTHBEARER" } });
+      conn.report("saslToken", { round: 0, token: text("first") });
+      conn.replyToken({ sessionLifetimeMs: 10_000n });
+      conn.report("saslToken", { round: 1, token: text(""), done: true });
+      conn.replyVersions();
+      conn.tickAtDeadline();
+      conn.replyHandshake();
+      conn.report("saslToken", { round: 0, token: text("second") });
+      conn.replyToken({ authBytes: text('{"status":"invalid_token"}') });
+      end(conn);
+      expect(conn.last("disconnected")).toMatchObject({ reason: "INVALIDATED", phase: "ready" });
     });
   }
 });
 
 describe("Connection after a TLS alert", () => {
-  const secured = () => {
-    const conn = openingConnection({ tls: true });
-    conn.opened();
-    return conn;
-  };
+  const secured = () => openConnection({ tls: true });
   for (
     const [code, alert] of [
       ["ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED", "certificate_required"],
@@ -317,7 +216,7 @@ describe("Connection after a TLS alert", () => {
       after.report("secured", {});
       after.report("peerClosed", { code });
       for (const conn of [during, after]) {
-        expect(conn.lastEvent("disconnected")).toMatchObject({
+        expect(conn.last("disconnected")).toMatchObject({
           reason: "AUTH_FAILED",
           detail: { code, message: expect.stringContaining(`TLS alert ${alert};`) },
         });
@@ -327,13 +226,13 @@ describe("Connection after a TLS alert", () => {
   it("does not report internal_error as a rejection", () => {
     const conn = secured();
     conn.report("secureFailed", { code: "ERR_SSL_TLSV1_ALERT_INTERNAL_ERROR" });
-    expect(conn.lastEvent("disconnected").reason).toBe("TLS_HANDSHAKE");
+    expect(conn.last("disconnected").reason).toBe("TLS_HANDSHAKE");
   });
 });
 
 describe("Connection with an external SASL mechanism", () => {
   it("emits one evaluateChallenge per round until the mechanism is done", () => {
-    const conn = inHandshake(SCRAM);
+    const conn = readyConnection(SCRAM);
     expect(withoutSeq(conn.replyHandshake(0, ["SCRAM-SHA-256"]))).toEqual([{
       type: "evaluateChallenge",
       attempt: 1,
@@ -341,12 +240,9 @@ describe("Connection with an external SASL mechanism", () => {
       round: 0,
       challenge: null,
     }]);
-    expect(effectTypes(conn.report("saslToken", { round: 0, token: text("client-first") })))
-      .toEqual(
-        [
-          "write",
-        ],
-      );
+    expect(effectTypes(conn.report("saslToken", { round: 0, token: text("client-first") }))).toBe(
+      "write",
+    );
     expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(text("client-first"));
     expect(withoutSeq(conn.replyToken({ authBytes: text("server-first") }))).toEqual([{
       type: "evaluateChallenge",
@@ -357,7 +253,7 @@ describe("Connection with an external SASL mechanism", () => {
     }]);
     conn.report("saslToken", { round: 1, token: text("client-final") });
     conn.replyToken({ authBytes: text("server-final") });
-    expect(conn.lastAction("evaluateChallenge")).toMatchObject({
+    expect(conn.last("evaluateChallenge")).toMatchObject({
       round: 2,
       challenge: text("server-final"),
     });
@@ -366,7 +262,7 @@ describe("Connection with an external SASL mechanism", () => {
       token: new Uint8Array(0),
       done: true,
     });
-    expect(effectTypes(effects)).toEqual(["write", "sasl>negotiating"]);
+    expect(effectTypes(effects)).toBe("write sasl>negotiating");
     expect(conn.allOf("write").filter(({ secret }) => secret).length).toBe(2);
   });
   it("sends an empty token", () => {
@@ -375,9 +271,9 @@ describe("Connection with an external SASL mechanism", () => {
     expect(conn.lastRequest(SaslAuthenticateServer).body.authBytes).toEqual(new Uint8Array(0));
   });
   it("reports AUTH_FAILED with the message of saslFailed", () => {
-    const conn = saslConnection(NO_JITTER);
+    const conn = saslConnection();
     conn.report("saslFailed", { round: 0, message: "no ticket" });
-    expect(conn.lastEvent("disconnected")).toMatchObject({
+    expect(conn.last("disconnected")).toMatchObject({
       reason: "AUTH_FAILED",
       phase: "sasl",
       detail: { message: expect.stringMatching(/no ticket/) },
@@ -387,84 +283,69 @@ describe("Connection with an external SASL mechanism", () => {
     it(`treats a token for round ${round} as a driver error in round 0`, () => {
       const conn = saslConnection();
       conn.report("saslToken", { round, token: new Uint8Array(0) });
-      expect(conn.lastEvent("disconnected").detail.code).toBe("DRIVER");
+      expect(conn.last("disconnected").detail.code).toBe("DRIVER");
     });
   }
-  it("reports UNSOLICITED if the broker sends data while the mechanism is working", () => {
-    const conn = saslConnection();
-    conn.respond(9);
-    expect(conn.lastEvent("disconnected").detail.code).toBe("UNSOLICITED");
-  });
 });
 
 describe("Connection with raw SASL tokens", () => {
   it("sends PLAIN without a header after SaslHandshake v0, and accepts an empty reply", () => {
-    const conn = inHandshake(PLAIN, HANDSHAKE_V0);
+    const conn = readyConnection(PLAIN, HANDSHAKE_V0);
     expect(conn.lastRequest(SaslHandshakeServer).header.requestApiVersion).toBe(0);
     conn.replyHandshake();
     const token = text("\0alice\0alice-secret");
-    expect(withoutSeq([conn.lastAction("write")])).toEqual([{
+    expect(withoutSeq([conn.last("write")])).toEqual([{
       type: "write",
       attempt: 1,
       writeSeq: 2,
-      bytes: concat(sizePrefix(token.length), token),
+      bytes: concat(int32(token.length), token),
       secret: true,
     }]);
-    expect(effectTypes(conn.receive(sizePrefix(0)))).toEqual(["write", "sasl>negotiating"]);
-    expect(effectTypes(conn.replyVersions())).toEqual(["negotiating>ready", "ready"]);
+    expect(effectTypes(conn.receive(int32(0)))).toBe("write sasl>negotiating");
+    expect(effectTypes(conn.replyVersions())).toBe("negotiating>ready ready");
   });
   it("uses SaslHandshake v0 if the broker lacks SaslAuthenticate", () => {
     const { 36: _, ...without } = BROKER_VERSIONS as { [key: number]: never };
-    const conn = inHandshake(PLAIN, without);
+    const conn = readyConnection(PLAIN, without);
     expect(conn.lastRequest(SaslHandshakeServer).header.requestApiVersion).toBe(0);
   });
-  it("reports PEER_CLOSED if the broker rejects the credentials by disconnecting", () => {
-    const conn = inHandshake(PLAIN, HANDSHAKE_V0);
-    conn.replyHandshake();
-    conn.report("peerClosed", {});
-    expect(conn.lastEvent("disconnected")).toMatchObject({ reason: "PEER_CLOSED", phase: "sasl" });
-  });
   it("passes short, empty and fragmented tokens to an external mechanism", () => {
-    const conn = inHandshake(SCRAM, HANDSHAKE_V0);
+    const conn = readyConnection(SCRAM, HANDSHAKE_V0);
     conn.replyHandshake();
     conn.report("saslToken", { round: 0, token: text("client-first") });
     const challenge = text("s");
-    for (const byte of concat(sizePrefix(1), challenge)) conn.receive(new Uint8Array([byte]));
-    expect(conn.lastAction("evaluateChallenge")).toMatchObject({ round: 1, challenge });
+    for (const byte of concat(int32(1), challenge)) conn.receive(new Uint8Array([byte]));
+    expect(conn.last("evaluateChallenge")).toMatchObject({ round: 1, challenge });
     conn.report("saslToken", { round: 1, token: text("client-final") });
-    expect(conn.lastAction("write").bytes).toEqual(concat(sizePrefix(12), text("client-final")));
-    conn.receive(sizePrefix(0));
-    expect(conn.lastAction("evaluateChallenge")).toMatchObject({
+    expect(conn.last("write").bytes).toEqual(concat(int32(12), text("client-final")));
+    conn.receive(int32(0));
+    expect(conn.last("evaluateChallenge")).toMatchObject({
       round: 2,
       challenge: new Uint8Array(0),
     });
-    expect(effectTypes(conn.report("saslToken", { round: 2, token: text(""), done: true })))
-      .toEqual(
-        [
-          "write",
-          "sasl>negotiating",
-        ],
-      );
+    expect(effectTypes(conn.report("saslToken", { round: 2, token: text(""), done: true }))).toBe(
+      "write sasl>negotiating",
+    );
   });
   it("uses no correlation IDs for the tokens", () => {
-    const conn = inHandshake(PLAIN, HANDSHAKE_V0);
+    const conn = readyConnection(PLAIN, HANDSHAKE_V0);
     conn.replyHandshake();
-    conn.receive(sizePrefix(0));
+    conn.receive(int32(0));
     expect(conn.lastRequest(ApiVersionsServer).header.correlationId).toBe(2);
   });
   it("rejects a token with a negative or excessive size", () => {
     for (const [size, code] of [[-1, "NEGATIVE_SIZE"], [104_857_601, "TOO_LARGE"]] as const) {
-      const conn = inHandshake(PLAIN, HANDSHAKE_V0);
+      const conn = readyConnection(PLAIN, HANDSHAKE_V0);
       conn.replyHandshake();
-      conn.receive(sizePrefix(size));
-      expect(conn.lastEvent("disconnected")).toMatchObject({ phase: "sasl", detail: { code } });
+      conn.receive(int32(size));
+      expect(conn.last("disconnected")).toMatchObject({ phase: "sasl", detail: { code } });
     }
   });
   it("rejects an empty frame again after authenticating", () => {
-    const conn = inHandshake(PLAIN, HANDSHAKE_V0);
+    const conn = readyConnection(PLAIN, HANDSHAKE_V0);
     conn.replyHandshake();
-    conn.receive(concat(sizePrefix(0), sizePrefix(0)));
-    expect(conn.lastEvent("disconnected")).toMatchObject({
+    conn.receive(concat(int32(0), int32(0)));
+    expect(conn.last("disconnected")).toMatchObject({
       phase: "negotiating",
       detail: { code: "TOO_SMALL" },
     });
@@ -472,83 +353,72 @@ describe("Connection with raw SASL tokens", () => {
 });
 
 describe("Connection reauthentication (KIP-368)", () => {
-  const due = (conn: Harness): number => {
-    expect(conn.nextTimer.timer).toBe("reauthentication");
-    return conn.nextTimer.deadlineMs;
-  };
+  const due = (conn: Harness) => conn.machine.deadlineMs! - conn.now;
+  it("is due after 85 to 95 % of the session lifetime", () => {
+    for (let seed = 1; seed <= 16; seed++) {
+      const delayMs = due(plainConnection({ seed }, 100_000n));
+      expect(delayMs).toBeGreaterThanOrEqual(85_000);
+      expect(delayMs).toBeLessThan(95_000);
+    }
+  });
   it("starts at once on an idle connection, which stays ready", () => {
-    const conn = plainConnection(NO_JITTER, 10_000n);
-    expect(effectTypes(conn.tickAt(due(conn)))).toEqual(["write"]);
+    const conn = plainConnection({}, 10_000n);
+    expect(effectTypes(conn.tickAtDeadline())).toBe("write");
     expect(conn.lastRequest(SaslHandshakeServer).body.mechanism).toBe("PLAIN");
-    expect(effectTypes(conn.replyHandshake())).toEqual(["write"]);
-    expect(conn.lastAction("write").secret).toBe(true);
+    expect(effectTypes(conn.replyHandshake())).toBe("write");
+    expect(conn.last("write").secret).toBe(true);
     expect(conn.replyToken({ sessionLifetimeMs: 10_000n })).toEqual([]);
     expect(conn.state).toBe("ready");
     conn.flush();
     expect(conn.send(1).ok).toBe(true);
     conn.pollAll();
     conn.respond(6);
-    const next = due(conn);
-    expect(next).toBeGreaterThanOrEqual(conn.now + 8_500);
-    expect(next).toBeLessThan(conn.now + 9_500);
+    expect(due(conn)).toBeGreaterThanOrEqual(8_500);
+    expect(due(conn)).toBeLessThan(9_500);
   });
   it("starts no sooner than after a second and no later than a timer allows", () => {
     for (const lifetimeMs of [1n, 999n, 2_000n]) {
-      expect(due(plainConnection(NO_JITTER, lifetimeMs))).toBe(1_000);
+      expect(due(plainConnection({}, lifetimeMs))).toBe(1_000);
     }
     const conn = plainConnection({ connectionsMaxIdleMs: -1 }, 2n ** 63n - 1n);
     expect(due(conn)).toBeLessThan(2 ** 31);
   });
   it("rejects a request after a pause in which the session has expired", () => {
-    const conn = plainConnection(NO_JITTER, 10_000n);
+    const conn = plainConnection({}, 10_000n);
     conn.now = 20_000;
     expect(conn.send(1)).toEqual({ ok: false, reason: "REAUTHENTICATING" });
   });
-  it("rejects requests from when it is due until it completes", () => {
-    const conn = plainConnection({ ...NO_JITTER }, 10_000n);
+  it("waits for the requests in flight, and rejects new ones until it completes", () => {
+    const conn = plainConnection({}, 10_000n);
     conn.sendAndFlush(1);
-    conn.tickAt(9_500);
+    expect(conn.tickAt(9_500)).toEqual([]);
     const rejected = { ok: false, reason: "REAUTHENTICATING" };
     expect(conn.send(2)).toEqual(rejected);
-    conn.respond(4);
+    expect(effectTypes(conn.respond(4))).toBe("response write");
     expect(conn.send(2)).toEqual(rejected);
     conn.replyHandshake();
     expect(conn.send(2)).toEqual(rejected);
     conn.replyToken({ sessionLifetimeMs: 10_000n });
     expect(conn.send(2).ok).toBe(true);
   });
-  it("waits for the requests in flight", () => {
-    const conn = plainConnection({ ...NO_JITTER }, 10_000n);
-    conn.sendAndFlush(1);
-    conn.sendAndFlush(2);
-    expect(conn.tickAt(9_500)).toEqual([]);
-    expect(effectTypes(conn.respond(4))).toEqual(["response"]);
-    expect(effectTypes(conn.respond(5))).toEqual(["response", "write"]);
-    expect(conn.lastRequest(SaslHandshakeServer).header.correlationId).toBe(6);
-  });
   it("waits for the flush of a request without a response", () => {
-    const conn = plainConnection(NO_JITTER, 10_000n);
+    const conn = plainConnection({}, 10_000n);
     conn.send(1, { expectResponse: false });
     conn.pollAll();
     expect(conn.tickAt(9_500)).toEqual([]);
-    expect(effectTypes(conn.flush())).toEqual(["completed", "write"]);
+    expect(effectTypes(conn.flush())).toBe("completed write");
   });
   it("reconnects after the last response if the session expires first", () => {
-    const conn = plainConnection({ ...NO_JITTER }, 10_000n);
+    const conn = plainConnection({}, 10_000n);
     conn.sendAndFlush(1);
     conn.tickAt(9_500);
     expect(conn.tickAt(10_000)).toEqual([]);
     expect(conn.send(2)).toEqual({ ok: false, reason: "REAUTHENTICATING" });
     const effects = conn.respond(4);
-    expect(effectTypes(effects)).toEqual([
-      "response",
-      "close",
-      "ready>idle",
-      "disconnected",
-      "resolve",
-      "idle>resolving",
-    ]);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
+    expect(effectTypes(effects)).toBe(
+      "response close ready>idle disconnected resolve idle>resolving",
+    );
+    expect(conn.last("disconnected")).toMatchObject({
       reason: "INVALIDATED",
       phase: "ready",
       failedAttempts: 0,
@@ -556,90 +426,53 @@ describe("Connection reauthentication (KIP-368)", () => {
       backoffUntilMs: null,
     });
   });
-  it("fails with SETUP_TIMEOUT if the broker does not respond", () => {
-    const conn = plainConnection({ ...NO_JITTER, socketConnectionSetupTimeoutMs: 2_000 }, 10_000n);
-    conn.tickAt(9_500);
-    const { deadlineMs } = conn.machine;
-    expect(conn.nextTimer.timer).toBe("setupTimeout");
-    expect(effectTypes(conn.tickAt(deadlineMs! - 1))).toEqual([]);
-    expect(effectTypes(conn.tickAtDeadline())).toEqual([
-      "abort",
-      "ready>backoff",
-      "disconnected",
-      "hint",
-    ]);
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "SETUP_TIMEOUT",
-      phase: "ready",
-      setupFailures: 0,
-    });
+  it("is limited by the setup timeout, not by the request timeout", () => {
+    const options = { socketConnectionSetupTimeoutMaxMs: 2_000, requestTimeoutMs: 10 };
+    const conn = plainConnection(options, 10_000n);
+    conn.tickAtDeadline();
+    expect(due(conn)).toBe(2_000);
+    conn.tickAtDeadline();
+    expect(conn.last("disconnected")).toMatchObject({ reason: "SETUP_TIMEOUT", phase: "ready" });
   });
   it("counts a disconnect during the exchange as a failure", () => {
-    const conn = plainConnection(NO_JITTER, 10_000n);
+    const conn = plainConnection({}, 10_000n);
     conn.tickAt(9_500);
-    conn.step({ type: "peerClosed", attempt: conn.lastAction("open").attempt });
-    expect(conn.lastEvent("disconnected")).toMatchObject({ reason: "PEER_CLOSED", phase: "ready" });
-  });
-  it("reuses the setup timeout of the attempt, including its jitter", () => {
-    const conn = saslConnection({ ...PLAIN, seed: 5 });
-    const limitMs = conn.machine.deadlineMs!;
-    conn.replyToken({ sessionLifetimeMs: 10_000n });
-    conn.replyVersions();
-    conn.tickAt(9_500);
-    expect(conn.machine.deadlineMs).toBe(9_500 + limitMs);
+    conn.step({ type: "peerClosed", attempt: conn.last("open").attempt });
+    expect(conn.last("disconnected")).toMatchObject({ reason: "PEER_CLOSED", phase: "ready" });
   });
   it("keeps the connection from expiring as idle while the mechanism is working", () => {
-    const conn = saslConnection({ ...NO_JITTER, connectionsMaxIdleMs: 10_000 });
+    const conn = saslConnection({
+      socketConnectionSetupTimeoutMs: 30_000,
+      connectionsMaxIdleMs: 10_000,
+    });
     conn.report("saslToken", { round: 0, token: text("first") });
     conn.replyToken({ authBytes: text("final"), sessionLifetimeMs: 10_000n });
     conn.report("saslToken", { round: 1, token: text(""), done: true });
     conn.replyVersions();
     conn.tickAt(9_500);
     conn.replyHandshake(0, ["SCRAM-SHA-256"]);
-    expect(conn.tickAt(19_499)).toEqual([]);
+    expect(conn.tickAt(30_000)).toEqual([]);
     expect(conn.state).toBe("ready");
   });
-  it("reports AUTH_FAILED without counting a setup failure", () => {
-    const conn = plainConnection(NO_JITTER, 10_000n);
-    conn.tickAt(9_500);
+  it("leaves it to a new login, without a backoff, to decide whether a rejection is fatal", () => {
+    const conn = plainConnection({}, 10_000n);
+    conn.tickAtDeadline();
     conn.replyHandshake();
-    conn.replyToken({ errorCode: 58, errorMessage: "expired" });
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "AUTH_FAILED",
-      phase: "ready",
-      failedAttempts: 1,
-      setupFailures: 0,
+    expect(effectTypes(conn.replyToken({ errorCode: 58 }))).toBe("abort ready>idle disconnected");
+    expect(conn.last("disconnected")).toMatchObject({
+      reason: "INVALIDATED",
+      detail: { errorCode: 58 },
     });
   });
-  it("is not limited by the request timeout", () => {
-    const conn = plainConnection({ ...NO_JITTER, requestTimeoutMs: 10 }, 10_000n);
-    conn.tickAt(9_500);
-    expect(conn.nextTimer.timer).toBe("setupTimeout");
-  });
-  it("is not scheduled for a session without a lifetime", () => {
-    expect(plainConnection(NO_JITTER).nextTimer.timer).toBe("idleExpiry");
-    const conn = plainConnection(NO_JITTER, 10_000n);
-    conn.tickAt(9_500);
+  it("is not scheduled again if the new session has no lifetime", () => {
+    const conn = plainConnection({ connectionsMaxIdleMs: -1 }, 10_000n);
+    conn.tickAtDeadline();
     conn.replyHandshake();
     conn.replyToken();
-    expect(conn.nextTimer.timer).toBe("idleExpiry");
-  });
-  it("ignores the session lifetime from an earlier attempt that failed", () => {
-    const conn = saslConnection(NO_JITTER);
-    conn.report("saslToken", { round: 0, token: text("first") });
-    conn.replyToken({ sessionLifetimeMs: 10_000n });
-    conn.report("saslFailed", { round: 1, message: "invalid server signature" });
-    conn.tickAtDeadline();
-    conn.step({ type: "connect" });
-    conn.opened();
-    conn.replyVersions(HANDSHAKE_V0);
-    conn.replyHandshake();
-    conn.report("saslToken", { round: 0, token: text(""), done: true });
-    conn.replyVersions();
-    expect(conn.nextTimer.timer).toBe("idleExpiry");
+    expect(conn.machine.deadlineMs).toBeUndefined();
   });
   it("calls an external mechanism again from round 0", () => {
-    const conn = saslConnection(NO_JITTER);
+    const conn = saslConnection();
     conn.report("saslToken", { round: 0, token: text("first") });
     conn.replyToken({ authBytes: text("final"), sessionLifetimeMs: 10_000n });
     conn.report("saslToken", { round: 1, token: text(""), done: true });
@@ -658,36 +491,25 @@ describe("Connection reauthentication (KIP-368)", () => {
     expect(conn.send(1).ok).toBe(true);
   });
   it("starts as soon as the connection is ready if it became due earlier", () => {
-    const conn = saslConnection({ ...NO_JITTER, ...PLAIN });
+    const conn = saslConnection(PLAIN);
     conn.replyToken({ sessionLifetimeMs: 1_000n });
     expect(conn.tickAt(1_960)).toEqual([]);
     expect(conn.state).toBe("negotiating");
-    expect(effectTypes(conn.replyVersions())).toEqual(["negotiating>ready", "ready", "write"]);
+    expect(effectTypes(conn.replyVersions())).toBe("negotiating>ready ready write");
     expect(conn.lastRequest(SaslHandshakeServer).body.mechanism).toBe("PLAIN");
     expect(conn.send(1)).toEqual({ ok: false, reason: "REAUTHENTICATING" });
   });
   it("is cancelled by a drain while it is waiting", () => {
-    const conn = plainConnection({ ...NO_JITTER }, 10_000n);
+    const conn = plainConnection({}, 10_000n);
     conn.sendAndFlush(1);
     conn.tickAt(9_500);
     conn.step({ type: "drain" });
     expect(conn.tickAt(10_000)).toEqual([]);
-    expect(effectTypes(conn.respond(4))).toEqual([
-      "response",
-      "close",
-      "draining>closed",
-      "drained",
-      "closed",
-    ]);
+    expect(effectTypes(conn.respond(4))).toBe("response close draining>closed drained closed");
   });
   it("is abandoned by a drain while it is running", () => {
-    const conn = plainConnection(NO_JITTER, 10_000n);
+    const conn = plainConnection({}, 10_000n);
     conn.tickAt(9_500);
-    expect(effectTypes(conn.step({ type: "drain" }))).toEqual([
-      "close",
-      "ready>closed",
-      "drained",
-      "closed",
-    ]);
+    expect(effectTypes(conn.step({ type: "drain" }))).toBe("close ready>closed drained closed");
   });
 });

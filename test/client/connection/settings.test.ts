@@ -1,13 +1,9 @@
 import { describe, expect, it } from "vitest";
-import {
-  Connection,
-  type ConnectionOptions,
-  parseConnectionProperties,
-} from "../../../codec/client/connection/mod.ts";
+import { Connection, parseConnectionProperties } from "../../../codec/client/connection/mod.ts";
 import { CONNECTION_SETTINGS, resolveOptions } from "../../../codec/client/connection/settings.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import { type OptionIssue, OptionsError } from "../../../codec/protocol/options/options_error.ts";
-import { Harness, OPTIONS } from "../../support/connection_harness.ts";
+import { Harness, OPTIONS, type Options } from "../../support/connection_harness.ts";
 
 const MAX_INT32 = 2_147_483_647;
 
@@ -24,7 +20,7 @@ function catchIssues(run: () => unknown): readonly OptionIssue[] {
 const findIssues = (options: object) =>
   catchIssues(() => new Connection({ ...OPTIONS, ...options }));
 const invalidOptions = (options: object) => findIssues(options).map(({ setting }) => setting);
-const resolve = (options: Partial<ConnectionOptions>) => resolveOptions({ ...OPTIONS, ...options });
+const resolve = (options: Options) => resolveOptions({ ...OPTIONS, ...options });
 
 const NOT_INT32 = [1.5, NaN, Infinity, "1", true, {}, MAX_INT32 + 1];
 const NOT_POSITIVE = [-1, 0, ...NOT_INT32];
@@ -41,12 +37,7 @@ const SETTINGS: readonly (readonly [string, unknown, readonly unknown[], readonl
   ["reconnect.backoff.max.ms", 1_000, [0, MAX_INT32], [null, -1, ...NOT_INT32]],
   ["max.in.flight.requests.per.connection", 5, [1, MAX_INT32], [null, ...NOT_POSITIVE]],
   ["receive.max.frame.bytes", 104_857_600, [4, MAX_INT32], [null, 3, ...NOT_POSITIVE]],
-  ["negotiation", "required", ["required", "skip"], ["never", null]],
   ["address.family", "any", ["first", 4, 6], [5, "4", null]],
-  ["throttle.max.ms", 300_000, [null, 1, MAX_INT32], NOT_POSITIVE],
-  ["drain.timeout.ms", 30_000, [1, MAX_INT32], [null, ...NOT_POSITIVE]],
-  ["expect.cluster.id", null, [null, "c", "", "123"], [1, true]],
-  ["expect.node.id", null, [null, 0, MAX_INT32], [-1, "1", 1.5]],
 ];
 
 function toCamelCase(property: string): string {
@@ -65,7 +56,7 @@ describe("Connection settings", () => {
     });
     it(`accept the valid values of ${option} and reject the others`, () => {
       for (const value of valid) {
-        expect(findIssues({ staticVersions: {}, [option]: value })).toEqual([]);
+        expect(findIssues({ [option]: value })).toEqual([]);
       }
       for (const value of invalid) {
         expect([value, ...new Set(invalidOptions({ [option]: value }))]).toEqual([value, option]);
@@ -89,10 +80,6 @@ describe("Connection settings", () => {
     ]);
     expect(findIssues({ connectTimeoutMs: null, connectTimeoutMaxMs: 10 })).toEqual([]);
   });
-  it("default drainTimeoutMs to requestTimeoutMs", () => {
-    expect(resolve({ requestTimeoutMs: 7_000 }).drainTimeoutMs).toBe(7_000);
-    expect(resolve({ requestTimeoutMs: 7, drainTimeoutMs: 9 }).drainTimeoutMs).toBe(9);
-  });
   it("default reconnectBackoffMaxMs to reconnectBackoffMs if only that is set", () => {
     expect(resolve({ reconnectBackoffMs: 2_000 }).reconnectBackoffMaxMs).toBe(2_000);
     expect(resolve({ reconnectBackoffMs: 0 }).reconnectBackoffMaxMs).toBe(0);
@@ -108,12 +95,6 @@ describe("Connection option validation", () => {
   });
   it("throws an OptionsError if the options are missing", () => {
     expect(() => new Connection(undefined as never)).toThrow(OptionsError);
-  });
-  it("requires valid staticVersions if negotiation is skipped", () => {
-    const withMax = (max: number) =>
-      invalidOptions({ negotiation: "skip", staticVersions: { 3: { min: 9, max } } });
-    expect(invalidOptions({ negotiation: "skip" })).toEqual(["negotiation"]);
-    expect([withMax(8), withMax(9)]).toEqual([["staticVersions"], []]);
   });
   it("accepts any mechanism by name, but only with the tls option", () => {
     const sasl = { mechanism: "X" };
@@ -136,17 +117,17 @@ describe("Connection option validation", () => {
     for (const text of ["\ud800", "x".repeat(32_768), "é".repeat(16_384), 7]) {
       expect(
         invalidOptions({
-          expectClusterId: text,
+          clusterId: text,
           clientId: text,
           tls: true,
           sasl: { mechanism: text },
         }),
       )
-        .toEqual(["expectClusterId", "clientId", "sasl.mechanism"]);
+        .toEqual(["clusterId", "clientId", "sasl.mechanism"]);
     }
   });
-  it("accepts parsed rules, a function, ask-driver or null as the redirector", () => {
-    for (const redirector of [null, "ask-driver", () => null, parseRedirector("* => keep")]) {
+  it("accepts parsed rules, a function or null as the redirector", () => {
+    for (const redirector of [null, () => null, parseRedirector("* => keep")]) {
       expect(invalidOptions({ redirector })).toEqual([]);
     }
     for (const redirector of ["* => keep", {}, 7, { evaluate: () => null }]) {
@@ -157,14 +138,12 @@ describe("Connection option validation", () => {
     const options = {
       port: 0,
       connectTimeoutMs: 0,
-      negotiation: "skip",
       sasl: { mechanism: "X" },
     };
     expect(invalidOptions(options)).toEqual([
       "port",
       "connectTimeoutMs",
       "tls",
-      "negotiation",
     ]);
   });
   it("keeps credentials out of its messages", () => {
@@ -188,7 +167,7 @@ describe("parseConnectionProperties", () => {
   it("parses the rules in broker.redirector", () => {
     const conn = new Harness(parseConnectionProperties({ "broker.redirector": "* => 127.0.0.1" }));
     conn.step({ type: "connect" });
-    expect(conn.lastAction("open").address).toBe("127.0.0.1");
+    expect(conn.last("open").address).toBe("127.0.0.1");
   });
   it("lists every invalid value under its property name", () => {
     const issues = catchIssues(() =>

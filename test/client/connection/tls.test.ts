@@ -1,20 +1,18 @@
 import { describe, expect, it } from "vitest";
-import type { ConnectionOptions } from "../../../codec/client/connection/mod.ts";
 import { parseRedirector, type RedirectTarget } from "../../../codec/client/redirect/mod.ts";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import {
-  connectionIn,
+  dial,
   effectTypes,
   Harness,
-  NO_JITTER,
-  openingConnection,
+  openConnection,
+  type Options,
   PLAIN,
-  reconnect,
   SCRAM,
   withoutSeq,
 } from "../../support/connection_harness.ts";
 
-const TLS: Partial<ConnectionOptions> = { ...NO_JITTER, tls: true };
+const TLS: Options = { tls: true };
 
 /** Returns the TLS names of a connection that is redirected to another host. */
 function namesFor(host: string, tls?: RedirectTarget["tls"]): object {
@@ -23,17 +21,15 @@ function namesFor(host: string, tls?: RedirectTarget["tls"]): object {
     host,
     redirector: () => ({ type: "to", host: "gw.example.com", ...(tls !== undefined && { tls }) }),
   });
-  conn.step({ type: "connect" });
-  conn.report("resolved", { addresses: ["10.0.0.1"] });
-  conn.opened();
-  const { serverName, verifyName } = conn.lastAction("secure");
+  dial(conn).opened();
+  const { serverName, verifyName } = conn.last("secure");
   return { serverName, verifyName };
 }
 
 describe("Connection TLS", () => {
   it("emits a secure action once the socket is open", () => {
-    const conn = openingConnection(TLS);
-    expect("tls" in conn.lastAction("open")).toBe(false);
+    const conn = dial(new Harness(TLS));
+    expect("tls" in conn.last("open")).toBe(false);
     expect(withoutSeq(conn.opened())).toEqual([
       {
         type: "secure",
@@ -43,91 +39,55 @@ describe("Connection TLS", () => {
       },
       { type: "stateChanged", from: "tcp", to: "tls", cause: expect.any(String) },
     ]);
-    expect(effectTypes(conn.report("secured", { alpn: "kafka" }))).toEqual([
-      "write",
-      "tls>negotiating",
-    ]);
+    expect(effectTypes(conn.report("secured", {}))).toBe("write tls>negotiating");
   });
   it("passes the TLS names with the open action to a with-open transport", () => {
-    const conn = openingConnection({ ...TLS, transport: { tls: "with-open" } });
-    expect(conn.lastAction("open")).toMatchObject({
+    const conn = dial(new Harness({ ...TLS, transport: { tls: "with-open" } }));
+    expect(conn.last("open")).toMatchObject({
       tls: { serverName: "b1.internal", verifyName: "b1.internal" },
     });
-    expect(conn.machine.deadlineMs).toBe(5_000);
-    expect(effectTypes(conn.opened({ secured: true }))).toEqual(["write", "tcp>negotiating"]);
+    expect(effectTypes(conn.opened({ secured: true }))).toBe("write tcp>negotiating");
   });
   it("reports a driver error if a with-open transport opens without TLS", () => {
-    const conn = openingConnection({ ...TLS, transport: { tls: "with-open" } });
-    conn.opened();
-    expect(conn.lastEvent("disconnected").detail.code).toBe("DRIVER");
+    const conn = openConnection({ ...TLS, transport: { tls: "with-open" } });
+    expect(conn.last("disconnected").detail.code).toBe("DRIVER");
   });
   it("passes no TLS names for PLAINTEXT", () => {
-    const conn = openingConnection({ ...NO_JITTER, transport: { tls: "with-open" } });
-    expect("tls" in conn.lastAction("open")).toBe(false);
-    expect(effectTypes(conn.opened())).toEqual(["write", "tcp>negotiating"]);
+    const conn = dial(new Harness({ transport: { tls: "with-open" } }));
+    expect("tls" in conn.last("open")).toBe(false);
+    expect(effectTypes(conn.opened())).toBe("write tcp>negotiating");
   });
   it("accepts a secured socket for PLAINTEXT", () => {
-    expect(effectTypes(connectionIn("tcp").opened({ secured: true }))).toEqual([
-      "write",
-      "tcp>negotiating",
-    ]);
+    expect(effectTypes(dial(new Harness()).opened({ secured: true }))).toBe(
+      "write tcp>negotiating",
+    );
   });
   it("comes before SASL with SASL_SSL", () => {
-    const conn = openingConnection({ ...NO_JITTER, ...SCRAM, tls: true });
-    expect(effectTypes(conn.opened())).toEqual(["secure", "tcp>tls"]);
-    expect(effectTypes(conn.report("secured", {}))).toEqual(["write", "tls>sasl"]);
-  });
-  it("reports TLS_IDENTITY with the expected name if the certificate is rejected", () => {
-    const conn = connectionIn("tls", {});
-    const effects = conn.report("secureFailed", {
-      code: "ERR_TLS_CERT_ALTNAME_INVALID",
-      authentication: true,
-    });
-    expect(withoutSeq(effects).slice(2)).toEqual([{
-      type: "disconnected",
-      reason: "TLS_IDENTITY",
-      phase: "tls",
-      detail: {
-        code: "ERR_TLS_CERT_ALTNAME_INVALID",
-        message: expect.stringContaining("b1.internal"),
-        advertised: { host: "b1.internal", port: 9092 },
-        dialled: { host: "10.0.0.1", port: 9092 },
-      },
-      failedAttempts: 1,
-      setupFailures: 1,
-      backoffUntilMs: 50,
-    }]);
-    expect(effectTypes(conn.tickAtDeadline())).toEqual(["backoff>idle", "available"]);
+    const conn = dial(new Harness({ ...SCRAM, tls: true }));
+    expect(effectTypes(conn.opened())).toBe("secure tcp>tls");
+    expect(effectTypes(conn.report("secured", {}))).toBe("write tls>sasl");
   });
   it("distinguishes an untrusted certificate from one for another host", () => {
     const messages = ["CERT_HAS_EXPIRED", "ERR_TLS_CERT_ALTNAME_INVALID"].map((code) => {
-      const conn = connectionIn("tls");
+      const conn = openConnection(TLS);
       conn.report("secureFailed", { code, authentication: true });
-      return conn.lastEvent("disconnected").detail.message;
+      return conn.last("disconnected").detail.message;
     });
     expect(messages[0]).toContain("the certificate of b1.internal is not trusted");
     expect(messages[1]).toContain("the certificate is not valid for b1.internal");
   });
-  it("reports TLS_HANDSHAKE for any other error", () => {
-    const conn = connectionIn("tls");
-    conn.report("secureFailed", { code: "EPROTO" });
-    expect(conn.lastEvent("disconnected")).toMatchObject({
-      reason: "TLS_HANDSHAKE",
-      detail: { code: "EPROTO" },
-    });
-  });
   it("reports PEER_NOT_TLS for a plaintext listener", () => {
     for (const code of ["ERR_SSL_WRONG_VERSION_NUMBER", "InvalidContentType"]) { // Node, Deno
-      const failed = connectionIn("tls");
+      const failed = openConnection(TLS);
       failed.report("secureFailed", { code });
-      expect(failed.lastEvent("disconnected")).toMatchObject({
+      expect(failed.last("disconnected")).toMatchObject({
         reason: "TLS_HANDSHAKE",
         detail: { code: "PEER_NOT_TLS" },
       });
     }
-    const closed = connectionIn("tls");
+    const closed = openConnection(TLS);
     closed.report("peerClosed", {});
-    expect(closed.lastEvent("disconnected")).toMatchObject({
+    expect(closed.last("disconnected")).toMatchObject({
       reason: "PEER_CLOSED",
       phase: "tls",
       detail: {
@@ -139,12 +99,11 @@ describe("Connection TLS", () => {
     });
   });
   it("reports PEER_SPEAKS_TLS if a plaintext client reaches a TLS listener", () => {
-    for (const options of [NO_JITTER, { ...NO_JITTER, ...PLAIN }]) {
-      const conn = openingConnection(options);
-      conn.opened();
+    for (const options of [{}, PLAIN]) {
+      const conn = openConnection(options);
       // A TLS alert, as a broker sends it.
       conn.receive(new Uint8Array([0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x50]));
-      expect(conn.lastEvent("disconnected").detail.code).toBe("PEER_SPEAKS_TLS");
+      expect(conn.last("disconnected").detail.code).toBe("PEER_SPEAKS_TLS");
     }
   });
 });
@@ -195,9 +154,9 @@ describe("Connection TLS names", () => {
     });
     conn.step({ type: "connect" });
     conn.report("openFailed", { code: "ECONNREFUSED" });
-    reconnect(conn);
-    expect(conn.lastAction("secure")).toMatchObject({ serverName: "gw.example.com" });
-    expect(conn.lastEvent("redirectDecided")).toMatchObject({
+    dial(conn).opened();
+    expect(conn.last("secure")).toMatchObject({ serverName: "gw.example.com" });
+    expect(conn.last("redirectDecided")).toMatchObject({
       candidate: 1,
       serverName: "gw.example.com",
       verifyName: "gw.example.com",

@@ -11,6 +11,8 @@ import { responseFrame } from "../../support/connection_harness.ts";
 /** The API of the application's requests. The connection never decodes their bodies. */
 export const APPLICATION_API: number = ApiKey.Metadata;
 export const APPLICATION_VERSION = 1;
+/** A correlation ID that no exploration reaches. */
+const UNUSED_ID = 1_000_000;
 
 export const BROKER_VERSIONS: VersionTable = {
   [APPLICATION_API]: { min: 0, max: APPLICATION_VERSION },
@@ -34,6 +36,7 @@ export type Reply =
   | "error"
   | "unsupported"
   | "wrongCluster"
+  | "challenge"
   | "undecodable"
   | "misnumbered";
 
@@ -70,7 +73,7 @@ export interface BrokerTraits {
 }
 
 export function encodeReply(frame: Frame, reply: Reply, traits: BrokerTraits): Uint8Array {
-  const correlationId = frame.correlationId + (reply === "misnumbered" ? 1 : 0);
+  const correlationId = reply === "misnumbered" ? UNUSED_ID : frame.correlationId;
   switch (frame.apiKey) {
     case ApiKey.ApiVersions:
       return versionsReply({ ...frame, correlationId }, reply, traits);
@@ -87,7 +90,7 @@ export function encodeReply(frame: Frame, reply: Reply, traits: BrokerTraits): U
         : encodeResponseFrame(SaslAuthenticateServer, { correlationId }, {
           errorCode: reply === "error" ? ErrorCode.SASL_AUTHENTICATION_FAILED : 0,
           errorMessage: null,
-          authBytes: new Uint8Array(0),
+          authBytes: new Uint8Array(reply === "challenge" ? 1 : 0),
           sessionLifetimeMs: BigInt(traits.sessionMs),
         }, frame.apiVersion);
     case -1:
@@ -139,5 +142,5 @@ export const INVALID_BYTES: Readonly<Record<string, Uint8Array>> = {
   "size 3": Uint8Array.of(0, 0, 0, 3),
   "size too large": Uint8Array.of(0x10, 0, 0, 0),
   "TLS": Uint8Array.of(0x16, 3, 1, 0),
-  "unsolicited": responseFrame(77, []),
+  "unsolicited": responseFrame(UNUSED_ID),
 };

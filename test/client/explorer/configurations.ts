@@ -1,8 +1,7 @@
 // The configurations to explore. Timeouts are a few milliseconds, so that every state is reachable.
 
-import type { ConnectionOptions } from "../../../codec/client/connection/mod.ts";
+import type { ConnectionOptions, FailureReason } from "../../../codec/client/connection/mod.ts";
 import type { RedirectDecision, RedirectInput } from "../../../codec/client/redirect/mod.ts";
-import { BROKER_VERSIONS } from "./broker.ts";
 import type { Traits } from "./environment.ts";
 
 export interface Configuration {
@@ -24,7 +23,7 @@ export interface Timing {
   readonly inputLatenessMs: readonly number[];
   /** A delay that outlasts every timeout. */
   readonly longDelayMs: number;
-  /** Whether another input may follow `send` or `connect` before their effects are polled. */
+  /** Whether another input may follow `send`, `probe` or `connect` before their effects are polled. */
   readonly delaysPolling: boolean;
 }
 
@@ -36,7 +35,6 @@ export const DEFAULT_OPTIONS: ConnectionOptions = {
   socketConnectionSetupTimeoutMs: 3,
   socketConnectionSetupTimeoutMaxMs: 3,
   requestTimeoutMs: 2,
-  drainTimeoutMs: 2,
   connectionsMaxIdleMs: 2,
   reconnectBackoffMs: 1,
   reconnectBackoffMaxMs: 1,
@@ -52,7 +50,10 @@ export const DEFAULT_TRAITS: Traits = {
   decisions: [],
   splits: [],
   invalidBytes: ["negative size"],
-  acksZero: true,
+  acksZero: false,
+  respondsToAcksZero: false,
+  graceMs: 0,
+  versionFaults: false,
   timeouts: [],
   coalesce: true,
   wrongCluster: false,
@@ -62,78 +63,102 @@ export const DEFAULT_TIMING: Timing = {
   tickDelaysMs: [0, 1],
   tickLatenessMs: [0, 1],
   inputLatenessMs: [0],
-  longDelayMs: 500, // Too short to count as a stall.
+  longDelayMs: 500,
   delaysPolling: false,
 };
 
-const SKIP = { negotiation: "skip", staticVersions: BROKER_VERSIONS } as const;
+/** Leaves out DNS. */
+const DIRECT = { host: "10.0.0.1" } as const;
 const TLS = { tls: true } as const;
 const PLAIN = {
   tls: false,
   sasl: { mechanism: "PLAIN", username: "u", password: "p" },
 } as const;
 const EXTERNAL = { tls: false, sasl: { mechanism: "EXTERNAL" } } as const;
+const OAUTH = { tls: false, sasl: { mechanism: "OAUTHBEARER" } } as const;
 /** Requests can outlast a 7 ms session, so that it expires before it can be renewed. */
 const RENEWAL = {
-  ...SKIP,
   connectionsMaxIdleMs: -1,
   requestTimeoutMs: 3,
   maxInFlightRequestsPerConnection: 1,
 } as const;
 const SHORT_SESSION: Partial<Traits> = { sessionMs: 7 };
+const VERSION_FAULTS: Partial<Traits> = { versionFaults: true };
+/** Inputs come after the deadline, as they do when the process has been paused. */
+const PAUSES: Partial<Timing> = { inputLatenessMs: [1] };
+
+/** The environment reports the decision, so this promise never has to settle. */
+function decideLater(): PromiseLike<null> {
+  return { then: () => decideLater() as never };
+}
 
 function twoCandidates(): RedirectDecision {
   return { type: "candidates", candidates: [{ host: "c1" }, { host: "10.0.0.8", port: 9093 }] };
 }
 
 /** Rejects the attempt that follows a routine disconnect, such as the expiry of a session. */
-function rejectReconnect({ lastFailure }: RedirectInput): RedirectDecision | null {
-  const rejects = lastFailure === "INVALIDATED" || lastFailure === "PEER_IDLE_CLOSE";
-  return rejects ? { type: "reject", message: "test" } : null;
+export function rejectReconnect({ lastFailure }: RedirectInput): RedirectDecision | null {
+  return isRoutine(lastFailure) ? { type: "reject", message: "test" } : null;
+}
+
+export function isRoutine(reason: FailureReason | null | undefined): boolean {
+  return reason === "INVALIDATED" || reason === "PEER_IDLE_CLOSE";
 }
 
 /** The first one also runs in the quick test suite. */
 export const CONFIGURATIONS: readonly Configuration[] = [
   {
     name: "TLS as part of opening the socket",
-    states: 129,
-    options: { ...TLS, ...SKIP, transport: { tls: "with-open", resolve: false } },
+    states: 161,
+    options: { ...TLS, transport: { tls: "with-open", resolve: false } },
+    traits: { acksZero: true },
   },
   {
     name: "split and malformed frames",
-    states: 641,
-    options: { ...SKIP, requestTimeoutMs: 3, connectionsMaxIdleMs: 3 },
+    states: 432,
+    options: { ...DIRECT, requestTimeoutMs: 3, connectionsMaxIdleMs: 3 },
     traits: {
       splits: [2, 6],
       invalidBytes: ["negative size", "size 3", "size too large", "TLS", "unsolicited"],
     },
     timing: { inputLatenessMs: [0, 1] },
   },
-  { name: "throttling", states: 993, options: {}, traits: { throttleMs: 1 } },
-  { name: "per-request timeouts", states: 220, options: SKIP, traits: { timeouts: [1] } },
+  {
+    name: "throttling",
+    states: 874,
+    options: DIRECT,
+    traits: { ...VERSION_FAULTS, throttleMs: 1, acksZero: true },
+  },
+  {
+    name: "per-request timeouts",
+    states: 230,
+    options: DIRECT,
+    traits: { timeouts: [1], acksZero: true },
+  },
   {
     name: "TLS and ApiVersions",
-    states: 291,
+    states: 232,
     options: { ...TLS, socketConnectionSetupTimeoutMs: 4, socketConnectionSetupTimeoutMaxMs: 4 },
+    traits: VERSION_FAULTS,
   },
-  { name: "PLAIN", states: 374, options: PLAIN },
-  { name: "PLAIN with raw tokens", states: 374, options: PLAIN, traits: { handshakeMax: 0 } },
+  { name: "PLAIN", states: 315, options: PLAIN, traits: VERSION_FAULTS },
+  { name: "PLAIN with raw tokens", states: 189, options: PLAIN, traits: { handshakeMax: 0 } },
   {
     name: "an external mechanism over TLS",
-    states: 452,
+    states: 231,
     options: { ...EXTERNAL, tls: true },
   },
   {
     name: "two addresses",
-    states: 574,
-    options: { ...TLS, ...SKIP },
+    states: 466,
+    options: { ...TLS },
     traits: { addresses: [["10.0.0.1", "10.0.0.2"], ["10.0.0.2", "10.0.0.1"], []] },
   },
-  { name: "two redirect candidates", states: 457, options: { ...SKIP, redirector: twoCandidates } },
+  { name: "two redirect candidates", states: 228, options: { redirector: twoCandidates } },
   {
-    name: "a redirector in the driver",
-    states: 755,
-    options: { ...SKIP, redirector: "ask-driver" },
+    name: "an asynchronous redirector",
+    states: 647,
+    options: { redirector: decideLater },
     traits: {
       decisions: [
         null,
@@ -145,31 +170,40 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     },
   },
   {
-    name: "stalls",
-    states: 262,
-    // These times are multiples of the 50 ms grace period.
-    options: {
-      ...SKIP,
-      connectTimeoutMs: 50,
-      socketConnectionSetupTimeoutMs: 100,
-      socketConnectionSetupTimeoutMaxMs: 100,
-      requestTimeoutMs: 100,
-      drainTimeoutMs: 50,
-      connectionsMaxIdleMs: 100,
-      reconnectBackoffMs: 50,
-      reconnectBackoffMaxMs: 50,
-    },
-    traits: { acksZero: false, coalesce: false },
-    timing: { tickDelaysMs: [0, 50], tickLatenessMs: [0, 950, 1_000], inputLatenessMs: [0, 1_000] },
+    name: "postponed timeouts",
+    states: 722,
+    options: { ...DIRECT, connectTimeoutMs: 1 },
+    traits: { graceMs: 2 },
+    timing: PAUSES,
+  },
+  {
+    name: "postponed timeouts and throttling",
+    states: 893,
+    options: { ...DIRECT, connectionsMaxIdleMs: -1, maxInFlightRequestsPerConnection: 1 },
+    traits: { graceMs: 1, throttleMs: 1 },
+    timing: PAUSES,
+  },
+  {
+    name: "postponed timeouts and reauthentication",
+    states: 315,
+    options: { ...DIRECT, ...PLAIN, ...RENEWAL, connectTimeoutMs: 3 },
+    traits: { sessionMs: 4, graceMs: 1, acksZero: true },
+    timing: { ...PAUSES, tickDelaysMs: [] },
+  },
+  {
+    name: "responses to acks=0",
+    states: 218,
+    options: DIRECT,
+    traits: { acksZero: true, respondsToAcksZero: true },
   },
   {
     name: "no backoff",
-    states: 143,
-    options: { ...SKIP, reconnectBackoffMs: 0, reconnectBackoffMaxMs: 0 },
+    states: 116,
+    options: { reconnectBackoffMs: 0, reconnectBackoffMaxMs: 0 },
   },
   {
     name: "growing timeouts and backoff",
-    states: 703,
+    states: 428,
     options: {
       connectTimeoutMaxMs: 4,
       socketConnectionSetupTimeoutMaxMs: 6,
@@ -179,27 +213,33 @@ export const CONFIGURATIONS: readonly Configuration[] = [
   },
   {
     name: "the cluster and node check",
-    states: 255,
-    options: { expectClusterId: "c", expectNodeId: 1 },
-    traits: { wrongCluster: true },
+    states: 154,
+    options: { ...DIRECT, clusterId: "c", nodeId: 1 },
+    traits: { ...VERSION_FAULTS, wrongCluster: true },
   },
   {
     name: "reauthentication",
-    states: 823,
-    options: { ...PLAIN, ...RENEWAL, host: "10.0.0.1", maxInFlightRequestsPerConnection: 2 },
-    traits: SHORT_SESSION,
+    states: 1092,
+    options: { ...PLAIN, ...RENEWAL, ...DIRECT, maxInFlightRequestsPerConnection: 2 },
+    traits: { ...SHORT_SESSION, acksZero: true },
   },
   {
-    name: "reauthentication with an external mechanism and redirector",
-    states: 418,
-    options: { ...EXTERNAL, ...RENEWAL, redirector: "ask-driver" },
+    name: "reauthentication with OAUTHBEARER and an asynchronous redirector",
+    states: 662,
+    options: { ...OAUTH, ...RENEWAL, ...DIRECT, redirector: decideLater },
     traits: SHORT_SESSION,
   },
   {
     name: "a rejected reconnect after a session expires",
-    states: 613,
+    states: 486,
     options: { ...PLAIN, ...RENEWAL, redirector: rejectReconnect },
     traits: SHORT_SESSION,
   },
-  { name: "delayed polling", states: 151, options: SKIP, timing: { delaysPolling: true } },
+  {
+    name: "delayed polling",
+    states: 161,
+    options: DIRECT,
+    traits: { acksZero: true },
+    timing: { delaysPolling: true },
+  },
 ];

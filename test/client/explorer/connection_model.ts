@@ -10,7 +10,7 @@ import {
   DEFAULT_TRAITS,
   type Timing,
 } from "./configurations.ts";
-import { Environment, type Move } from "./environment.ts";
+import { Environment, type Move, type Traits } from "./environment.ts";
 import { Space, type Step, type Subject } from "./explorer.ts";
 import { EXTREMES, FixedRandom } from "./fixed_random.ts";
 import {
@@ -50,6 +50,7 @@ class ConnectionModel implements Subject<ConnectionModelState> {
   readonly first: ConnectionModelState;
   readonly random = new FixedRandom();
   readonly #timing: Timing;
+  readonly #traits: Traits;
   readonly #environment: Environment;
   readonly #stateChanges: Set<string>;
   #transitions = 0;
@@ -57,7 +58,8 @@ class ConnectionModel implements Subject<ConnectionModelState> {
   constructor(configuration: Configuration, stateChanges: Set<string>) {
     const options = { ...DEFAULT_OPTIONS, ...configuration.options };
     this.#timing = { ...DEFAULT_TIMING, ...configuration.timing };
-    this.#environment = new Environment(options, { ...DEFAULT_TRAITS, ...configuration.traits });
+    this.#traits = { ...DEFAULT_TRAITS, ...configuration.traits };
+    this.#environment = new Environment(options, this.#traits);
     this.#stateChanges = stateChanges;
     const machine = new Connection(options);
     machine["session"]["marginMs"] = 0; // Allows sessions of a few milliseconds.
@@ -70,12 +72,12 @@ class ConnectionModel implements Subject<ConnectionModelState> {
   }
 
   steps(state: ConnectionModelState): readonly Step<ConnectionModelState>[] {
-    const moves = this.#environment.moves(state.seen);
+    const moves = this.#environment.moves(state.seen, state.nowMs);
     const steps = moves.flatMap((move) =>
       this.#delays(state, move).map((delayMs) => this.#step(state, [move], delayMs))
     );
     if (!this.#timing.delaysPolling) return steps;
-    const unpolled = moves.filter(({ label }) => label === "send" || label === "connect");
+    const unpolled = moves.filter(({ label }) => ["send", "probe", "connect"].includes(label));
     return [
       ...steps,
       ...unpolled.flatMap((first) => moves.map((second) => this.#step(state, [first, second], 0))),
@@ -131,7 +133,7 @@ class ConnectionModel implements Subject<ConnectionModelState> {
     const calls: Call[] = [];
     for (const { input, delivery } of moves) {
       const result = machine.handle(input, nowMs);
-      calls.push({ input, result, seen });
+      calls.push({ input, result, seen, delivery });
       seen = afterInput(seen, input, result, nowMs, options, delivery);
     }
     const effects: Polled[] = [];
@@ -140,6 +142,7 @@ class ConnectionModel implements Subject<ConnectionModelState> {
       seen = afterEffect(seen, effect, nowMs);
       if (effect.type === "stateChanged") this.#stateChanges.add(`${effect.from} --> ${effect.to}`);
     }
+    if (!this.#traits.respondsToAcksZero) seen = { ...seen, oneWayId: null };
     const after = { machine, seen, nowMs, key: createStateKey(machine, seen, nowMs) };
     const transition = { options, nowMs, before, calls, effects, after };
     check(INVARIANTS, transition);

@@ -5,7 +5,7 @@ import type { ConnectionInput, ConnectionReport } from "../../../codec/client/co
 import type { ConnectionOptions } from "../../../codec/client/connection/options.ts";
 import type { RedirectDecision } from "../../../codec/client/redirect/decision.ts";
 import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
-import { concat } from "../../support/connection_harness.ts";
+import { concat, responseFrame } from "../../support/connection_harness.ts";
 import { type Delivery, liveAttempts, type Observed } from "./observer.ts";
 import {
   APPLICATION_API,
@@ -33,13 +33,19 @@ export interface Move {
 export interface Traits extends BrokerTraits {
   /** The possible DNS results. */
   readonly addresses: readonly (readonly string[])[];
-  /** The possible decisions of a redirector in the driver. */
+  /** The possible decisions of an asynchronous redirector. */
   readonly decisions: readonly (RedirectDecision | null)[];
   /** The offsets at which a response may be split. */
   readonly splits: readonly number[];
   readonly invalidBytes: readonly (keyof typeof INVALID_BYTES)[];
   /** Whether requests that expect no response are sent. */
   readonly acksZero: boolean;
+  /** Whether the broker may respond to those requests, as some other servers do. */
+  readonly respondsToAcksZero: boolean;
+  /** The delay of `postponeTimeouts`, or 0 to leave that command out. */
+  readonly graceMs: number;
+  /** Whether ApiVersions may get anything but a good response. */
+  readonly versionFaults: boolean;
   /** Request timeouts to try besides the default. */
   readonly timeouts: readonly number[];
   /** Whether two responses may arrive in one chunk. */
@@ -57,11 +63,12 @@ export class Environment {
     this.#traits = traits;
   }
 
-  moves(seen: Observed): Move[] {
+  moves(seen: Observed, nowMs: number): Move[] {
     const live = liveAttempts(seen);
     return [
       { label: "tick", input: { type: "tick" } },
       ...this.#commands(seen),
+      ...this.#postponements(seen, nowMs),
       ...live.flatMap((attempt) => this.#reports(seen, attempt)),
       ...this.#stale(seen, live),
     ];
@@ -78,6 +85,7 @@ export class Environment {
         friendly: seen.state === "idle",
       },
       ...this.#sends(seen),
+      { label: "probe", input: { type: "probe" } },
       { label: "drain", input: { type: "drain" } },
       { label: "drain in 1", input: { type: "drain", timeoutMs: 1 } },
       { label: "close", input: { type: "close" } },
@@ -102,11 +110,18 @@ export class Environment {
     return moves;
   }
 
-  /** Allows one throttle per request or attempt, which keeps the number of states finite. */
-  #throttles({ requests, throttledInSetup, state }: Observed): Move[] {
+  /** Allows one grace period at a time, because a chain of them would never end. */
+  #postponements({ graceUntilMs, state }: Observed, nowMs: number): Move[] {
+    const { graceMs: delayMs } = this.#traits;
+    if (delayMs === 0 && state !== "closed" || nowMs < graceUntilMs) return [];
+    return [{ label: "postpone", input: { type: "postponeTimeouts", delayMs } }];
+  }
+
+  /** Allows one throttle per request, probe or attempt, which keeps the number of states finite. */
+  #throttles({ requests, probe, throttledInSetup, state }: Observed): Move[] {
     const { throttleMs } = this.#traits;
     if (throttleMs === 0 && state !== "closed") return [];
-    if (throttledInSetup || requests.some(({ extended }) => extended)) return [];
+    if (throttledInSetup || probe?.extended || requests.some(({ extended }) => extended)) return [];
     return [{ label: "throttle", input: { type: "throttle", throttleMs } }];
   }
 
@@ -130,6 +145,9 @@ export class Environment {
       { type: "saslToken", attempt, round: (round ?? 0) + 1, token: Uint8Array.of(1) },
       { type: "saslFailed", attempt, round: round ?? 0, message: "test" },
     ];
+    if (round !== null) {
+      reports.push({ type: "saslFailed", attempt, round, message: "test", retriable: true });
+    }
     if (byteMoves.length === 0) {
       reports.push({ type: "received", attempt, bytes: Uint8Array.of(0) });
     }
@@ -193,6 +211,10 @@ export class Environment {
       })];
     }
     const moves = this.#invalidBytes().map(([label, bytes]) => received(label, bytes));
+    if (seen.oneWayId !== null) {
+      const delivery = { responses: 0, isOneWay: true };
+      moves.push(received("a reply to acks=0", responseFrame(seen.oneWayId), { delivery }));
+    }
     const [head, next] = seen.awaitingResponse;
     if (!head) return [...moves, received("unsolicited", INVALID_BYTES["unsolicited"]!)];
     moves.push(...this.#replies(head).map((reply) => this.#reply(received, head, reply)));
@@ -201,6 +223,7 @@ export class Environment {
       const delivery = { responses: 0, rest: good.subarray(split) };
       moves.push(received(`${split} bytes of a reply`, good.subarray(0, split), { delivery }));
     }
+    if (next) moves.push(received("the second reply", encodeReply(next, "good", this.#traits)));
     if (next && this.#traits.coalesce) {
       const both = concat(good, encodeReply(next, "good", this.#traits));
       moves.push(received("two replies", both, { delivery: { responses: 2 } }));
@@ -213,11 +236,14 @@ export class Environment {
   }
 
   #replies(head: Frame): readonly Reply[] {
-    const { wrongCluster, throttleMs } = this.#traits;
+    const { wrongCluster, throttleMs, versionFaults } = this.#traits;
     const replies = listReplies(head).filter((reply) => reply !== "throttling" || throttleMs > 0);
-    return wrongCluster && head.apiKey === ApiKey.ApiVersions
-      ? [...replies, "wrongCluster"]
-      : replies;
+    if (head.apiKey === ApiKey.ApiVersions) {
+      if (!versionFaults) return ["good"];
+      return wrongCluster ? [...replies, "wrongCluster"] : replies;
+    }
+    const isOAuth = this.#options.sasl?.mechanism === "OAUTHBEARER";
+    return isOAuth && head.apiKey === ApiKey.SaslAuthenticate ? [...replies, "challenge"] : replies;
   }
 
   #reply(
@@ -262,6 +288,7 @@ const STATELESS_REPORTS: readonly WithoutAttempt<ConnectionReport>[] = [
   { type: "opened", remote: "10.0.0.1:9092", secured: true },
   { type: "openFailed", code: "ECONNREFUSED" },
   { type: "openFailed", code: "ECONNRESET" },
+  { type: "unsupported", code: "NO_TLS", message: "test" },
   { type: "secured" },
   { type: "secureFailed", code: "BAD" },
   { type: "secureFailed", code: "BAD", authentication: true },

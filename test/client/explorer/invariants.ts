@@ -5,16 +5,18 @@ import type {
   Connection,
   ConnectionEffect,
   ConnectionInput,
+  ConnectionReport,
   ConnectionState,
   FailureReason,
 } from "../../../codec/client/connection/mod.ts";
+import { isRetriable } from "../../../codec/client/connection/mod.ts";
 import type { ResolvedOptions } from "../../../codec/client/connection/settings.ts";
 import { exponentialBackoff } from "../../../codec/client/machine/backoff.ts";
-import { STALL_THRESHOLD_MS } from "../../../codec/client/machine/engine.ts";
+import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
 import { listTimers } from "../../support/machine_state.ts";
 import { APPLICATION_API, BROKER_VERSIONS, readFrame, responseBody } from "./broker.ts";
 import { EXTREMES } from "./fixed_random.ts";
-import { liveAttempts, type Observed } from "./observer.ts";
+import { type Delivery, liveAttempts, type Observed } from "./observer.ts";
 import { createStateKey } from "./state_key.ts";
 
 /** A connection, which must not be changed, and what has been observed of it. */
@@ -29,6 +31,7 @@ export interface ConnectionModelState {
 export interface Call {
   readonly input: ConnectionInput;
   readonly result: CommandResult;
+  readonly delivery: Delivery | undefined;
   readonly seen: Observed;
 }
 
@@ -52,7 +55,29 @@ const DISCONNECTED: readonly ConnectionState[] = ["idle", "backoff", "closed"];
 const SETUP: readonly ConnectionState[] = ["redirecting", "resolving", "tcp", "tls", "sasl"];
 const UNCOUNTED: readonly FailureReason[] = ["PEER_IDLE_CLOSE", "IDLE_EXPIRED", "INVALIDATED"];
 
-/** The states in which a timer may run. The throttle and grace timers may run in any but `closed`. */
+const TRAFFIC: readonly ConnectionState[] = ["sasl", "negotiating", "ready", "draining"];
+const TIMEOUTS = ["CONNECT_TIMEOUT", "SETUP_TIMEOUT", "REQUEST_TIMEOUT", "DRAIN_TIMEOUT"];
+
+/** The states in which each report is expected, as on the reference page. */
+const REPORT_STATES: Record<ConnectionReport["type"], readonly ConnectionState[]> = {
+  redirected: ["redirecting"],
+  redirectFailed: ["redirecting"],
+  resolved: ["resolving"],
+  resolveFailed: ["resolving"],
+  opened: ["tcp"],
+  openFailed: ["tcp"],
+  unsupported: ["resolving", "tcp", "tls"],
+  secured: ["tls"],
+  secureFailed: ["tls"],
+  saslToken: ["sasl", "ready"],
+  saslFailed: ["sasl", "ready"],
+  received: TRAFFIC,
+  flushed: TRAFFIC,
+  halfClosed: ["tls", ...TRAFFIC],
+  peerClosed: ["tcp", "tls", ...TRAFFIC],
+};
+
+/** The states in which a timer may run. The throttle timer may run in any but `closed`. */
 const TIMER_STATES: Record<string, readonly ConnectionState[]> = {
   connectTimeout: ["tcp"],
   setupTimeout: [...SETUP, "ready"],
@@ -104,11 +129,44 @@ export const INVARIANTS: Record<string, (transition: Transition) => boolean> = {
   "No more requests are in flight than the configured maximum": ({ after, options }) =>
     after.seen.requests.length <= options.maxInFlightRequestsPerConnection,
 
-  "Requests are accepted and written only while ready, unthrottled and not reauthenticating": (t) =>
-    t.calls.every(({ input, result, seen }) =>
-      input.type !== "send" || !result.ok || maySend(seen, t.nowMs)
-    ) &&
-    applicationWrites(t).every(({ seen }) => maySend(seen, t.nowMs)),
+  "Requests are sent only while ready, and not while throttled, authenticating, probing or overdue":
+    (t) =>
+      t.calls.every(({ input, result, seen }) =>
+        input.type !== "send" || !result.ok || maySend(seen, t.nowMs)
+      ) &&
+      applicationWrites(t).every(({ seen }) => maySend(seen, t.nowMs)),
+
+  "A request is rejected as unconfirmed only during a probe or behind an overdue request": (t) =>
+    t.calls.every(({ result, seen }) =>
+      result.ok || result.reason !== "UNCONFIRMED" || isUnconfirmed(seen, t.nowMs)
+    ),
+
+  "A response to a request with acks=0 is ignored": (t) =>
+    !t.calls[0]!.delivery?.isOneWay || isTimerDue(t) || t.effects.length === 0,
+
+  "A probe is accepted exactly if a request could be sent and none is in flight": (t) => {
+    const [{ input, result, seen }] = t.calls as [Call];
+    if (input.type !== "probe") return true;
+    const isFree = maySend(seen, t.nowMs) && seen.requests.length === 0;
+    return result.ok ? isFree : !isFree || isTimerDue(t); // Reauthentication may have become due.
+  },
+
+  "A probe is alone on the socket until it ends, within the connect timeout": (
+    { after: { seen }, nowMs },
+  ) =>
+    !seen.probe ||
+    seen.awaitingResponse.map(({ apiKey }) => apiKey).join() === `${ApiKey.ApiVersions}` &&
+      nowMs < Math.max(seen.probe.dueMs, seen.graceUntilMs),
+
+  "A connection that is lost during a probe counts as closed while idle": (t) =>
+    !t.before.seen.probe || t.calls[0]!.delivery?.responses === 1 ||
+    ofType(t, "disconnected").every(({ effect }) =>
+      ["PEER_IDLE_CLOSE", "INVALIDATED", "PROTOCOL_ERROR"].includes(effect.reason)
+    ),
+
+  "A failed reauthentication is never fatal": (t) =>
+    ofType(t, "disconnected")
+      .every(({ effect }) => effect.phase !== "ready" || isRetriable(effect.reason)),
 
   "Requests use only versions that the broker supports": (t) =>
     applicationWrites(t).every(({ frame: { apiKey, apiVersion } }) =>
@@ -160,10 +218,37 @@ export const INVARIANTS: Record<string, (transition: Transition) => boolean> = {
   "Reports and ticks are never rejected": ({ calls }) =>
     calls.every(({ input, result }) => isCommand(input) || result.ok),
 
-  "An early tick or a stale report changes nothing": ({ before, after, calls, effects, nowMs }) => {
+  "A command is accepted or rejected according to the state": ({ calls }) => {
+    const [{ input, result, seen }] = calls as [Call];
+    const expected = isCommand(input) ? findRejection(input, seen.state) : undefined;
+    if (expected) return !result.ok && result.reason === expected;
+    return result.ok || input.type === "send" || input.type === "probe";
+  },
+
+  "A report in the wrong state ends the attempt as an error of the driver": (t) => {
+    const [call] = t.calls as [Call];
+    const { input, seen } = call;
+    if (!("attempt" in input) || isStale(call)) return true;
+    if (REPORT_STATES[input.type].includes(seen.state)) return true;
+    // The broker's rejection of an OAuth token is reported in place of whatever follows it.
+    const isRejected = t.before.machine["session"]["exchange"]?.rejection !== undefined;
+    return ofType(t, "disconnected")[0]?.effect.detail.code ===
+      (isRejected ? "MECHANISM" : "DRIVER");
+  },
+
+  "A failure of the redirector, dialer or SASL mechanism ends the attempt with its own reason": (
+    t,
+  ) => {
+    const [call] = t.calls as [Call];
+    const expected = isStale(call) ? undefined : findFailure(call);
+    return !expected || ofType(t, "disconnected")[0]?.effect.reason === expected;
+  },
+
+  "An early tick, a stale report or a rejected command changes nothing": (t) => {
+    const { before, after, calls, effects } = t;
     const [call] = calls as [Call];
-    if (calls.length > 1 || nowMs >= (before.machine.deadlineMs ?? Infinity)) return true;
-    if (call.input.type !== "tick" && !isStale(call)) return true;
+    if (calls.length > 1 || isTimerDue(t)) return true;
+    if (call.input.type !== "tick" && !isStale(call) && call.result.ok) return true;
     return effects.length <= (call.input.type === "opened" ? 1 : 0) &&
       before.key === createStateKey(after.machine, after.seen, before.nowMs);
   },
@@ -209,10 +294,18 @@ export const INVARIANTS: Record<string, (transition: Transition) => boolean> = {
   "The idle timeout never closes a connection with requests in flight": (t) =>
     ofType(t, "requestFailed").every(({ effect }) => effect.reason !== "IDLE_EXPIRED"),
 
-  "A stall gets one grace period, and no other until a tick is on time": (t) =>
-    ofType(t, "stalled").every(({ effect, seen }) =>
-      effect.gapMs >= STALL_THRESHOLD_MS && !seen.graceUsed
+  "No timeout fires while timeouts are postponed": (t) =>
+    t.nowMs >= t.after.seen.graceUntilMs ||
+    ofType(t, "requestFailed", "disconnected").every(({ effect }) =>
+      !TIMEOUTS.includes(effect.reason) &&
+      !(effect.type === "disconnected" && effect.detail.code === "NO_RESPONSE")
     ),
+
+  "Postponing timeouts delays no other timer": ({ after: { machine } }) => {
+    const { timers } = machine["engine"];
+    return (["reauthentication", "throttleEnd", "idleExpiry", "backoffEnd"] as const)
+      .every((timer) => timers.deadlineMs <= timers.at(timer));
+  },
 
   "A throttle is reported accurately, and is only shortened by a change of address": (
     { before, after, calls, nowMs },
@@ -282,7 +375,46 @@ function applicationWrites(transition: Transition) {
 function maySend(seen: Observed, nowMs: number): boolean {
   const isAuthenticating = seen.raw || seen.round !== null ||
     seen.awaitingResponse.some(({ apiKey }) => apiKey !== APPLICATION_API);
-  return seen.state === "ready" && nowMs >= seen.throttleUntilMs && !isAuthenticating;
+  return seen.state === "ready" && nowMs >= seen.throttleUntilMs && !isAuthenticating &&
+    !isUnconfirmed(seen, nowMs);
+}
+
+function isUnconfirmed({ probe, requests }: Observed, nowMs: number): boolean {
+  return probe !== null || requests.some(({ dueMs }) => dueMs < nowMs);
+}
+
+function isTimerDue({ before, nowMs }: Transition): boolean {
+  return nowMs >= (before.machine.deadlineMs ?? Infinity);
+}
+
+/** Returns why the state alone rules out a command, as on the reference page. */
+function findRejection(input: ConnectionInput, state: ConnectionState): string | undefined {
+  if (state === "closed") return "CLOSED";
+  const unlessIn = (...states: ConnectionState[]) =>
+    states.includes(state) ? undefined : "WRONG_STATE";
+  switch (input.type) {
+    case "connect":
+      return state === "backoff" && !input.asap ? "BACKOFF" : unlessIn("idle", "backoff");
+    case "send":
+      return state === "draining" ? "DRAINING" : unlessIn("ready") && "NOT_READY";
+    case "probe":
+      return unlessIn("ready");
+    case "fail":
+      return unlessIn("ready", "draining");
+    case "retarget":
+      return unlessIn("idle", "backoff");
+  }
+  return undefined;
+}
+
+/** Returns the reason that an expected report of a failure in the driver must lead to. */
+function findFailure({ input, seen: { state, round } }: Call): FailureReason | undefined {
+  if (!("attempt" in input) || !REPORT_STATES[input.type].includes(state)) return undefined;
+  if (input.type === "redirectFailed") return "REDIRECT_FAILED";
+  if (input.type === "unsupported") return "DIALER_UNSUPPORTED";
+  if (input.type !== "saslFailed" || input.round !== round) return undefined;
+  if (input.retriable) return "TOKEN_UNAVAILABLE";
+  return state === "ready" ? "INVALIDATED" : "AUTH_FAILED";
 }
 
 function isCommand(input: ConnectionInput): boolean {

@@ -10,7 +10,7 @@ import type {
   InputOf,
   SendCommand,
 } from "../../../codec/client/connection/inputs.ts";
-import { STALL_GRACE_MS, STALL_THRESHOLD_MS } from "../../../codec/client/machine/engine.ts";
+import type { ResolvedOptions } from "../../../codec/client/connection/settings.ts";
 import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 import { ApiKey } from "../../../codec/protocol/catalog/constants.ts";
 import { type Frame, readFrame } from "./broker.ts";
@@ -42,6 +42,8 @@ export interface Delivery {
   readonly rest?: Uint8Array;
   /** The throttle time in the response. */
   readonly throttleMs?: number;
+  /** The bytes are a response to a request that expects none. */
+  readonly isOneWay?: boolean;
 }
 
 export interface Observed {
@@ -49,7 +51,7 @@ export interface Observed {
   readonly host: string;
   /** When the current attempt started, or `null` once it is ready or over. */
   readonly attemptMs: number | null;
-  /** How far throttles and late ticks may have delayed the end of the attempt. */
+  /** How far throttles, grace periods and late ticks may have delayed the end of the attempt. */
   readonly slackMs: number;
   readonly throttledInSetup: boolean;
   /** The highest attempt number in any action. */
@@ -60,6 +62,10 @@ export interface Observed {
   readonly round: number | null;
   readonly transports: readonly Transport[];
   readonly requests: readonly AcceptedRequest[];
+  /** The probe that has been accepted and has no response yet. */
+  readonly probe: Pick<AcceptedRequest, "dueMs" | "extended"> | null;
+  /** The correlation ID of the socket's latest request that expects no response. */
+  readonly oneWayId: number | null;
   /** The frames that the broker has received and not responded to. */
   readonly awaitingResponse: readonly Frame[];
   /** A response of which only the first part has been delivered. */
@@ -67,15 +73,14 @@ export interface Observed {
   readonly restBytes: Uint8Array | null;
   /** The next write is a SASL token without a header. */
   readonly raw: boolean;
-  readonly correlationId: number;
   readonly writeSeq: number;
   readonly seq: number;
   readonly throttleUntilMs: number;
   readonly drainDueMs: number | null;
   readonly failedAttempts: number;
   readonly setupFailures: number;
+  /** Until when timeouts are postponed. */
   readonly graceUntilMs: number;
-  readonly graceUsed: boolean;
 }
 
 export const INITIAL: Observed = {
@@ -90,11 +95,12 @@ export const INITIAL: Observed = {
   round: null,
   transports: [],
   requests: [],
+  probe: null,
+  oneWayId: null,
   awaitingResponse: [],
   rest: null,
   restBytes: null,
   raw: false,
-  correlationId: 0,
   writeSeq: 0,
   seq: 0,
   throttleUntilMs: -Infinity,
@@ -102,13 +108,7 @@ export const INITIAL: Observed = {
   failedAttempts: 0,
   setupFailures: 0,
   graceUntilMs: -Infinity,
-  graceUsed: false,
 };
-
-export interface Timeouts {
-  readonly requestTimeoutMs: number;
-  readonly drainTimeoutMs: number;
-}
 
 /** Returns the attempts whose reports the connection must act on. */
 export function liveAttempts({ transports, pendingAction, attempt }: Observed): readonly number[] {
@@ -124,13 +124,7 @@ export function atTime(
   deadlineMs: number | undefined,
 ): Observed {
   const lateMs = nowMs - (deadlineMs ?? nowMs);
-  if (lateMs < 0 || deadlineMs === undefined) return seen;
-  const { graceUsed, slackMs } = seen;
-  return {
-    ...seen,
-    graceUsed: graceUsed && lateMs >= STALL_THRESHOLD_MS,
-    slackMs: slackMs + lateMs,
-  };
+  return lateMs > 0 ? { ...seen, slackMs: seen.slackMs + lateMs } : seen;
 }
 
 export function afterInput(
@@ -138,18 +132,28 @@ export function afterInput(
   input: ConnectionInput,
   result: CommandResult,
   nowMs: number,
-  timeouts: Timeouts,
+  { requestTimeoutMs, connectTimeoutMs }: ResolvedOptions,
   delivery?: Delivery,
 ): Observed {
   if (!result.ok) return seen;
   switch (input.type) {
     case "send":
-      return accept(seen, input, result.correlationId!, nowMs, timeouts);
+      return accept(seen, input, result.correlationId!, nowMs, requestTimeoutMs);
+    case "probe": {
+      const dueMs = nowMs + Math.min(connectTimeoutMs!, requestTimeoutMs);
+      return { ...seen, probe: { dueMs, extended: false } };
+    }
+    case "postponeTimeouts":
+      return {
+        ...seen,
+        graceUntilMs: nowMs + input.delayMs,
+        slackMs: seen.slackMs + input.delayMs,
+      };
     case "throttle":
       return seen.state === "closed" ? seen : extend(seen, input.throttleMs, nowMs);
     case "drain":
       if (seen.state !== "ready") return seen;
-      return { ...seen, drainDueMs: nowMs + (input.timeoutMs ?? timeouts.drainTimeoutMs) };
+      return { ...seen, drainDueMs: nowMs + (input.timeoutMs ?? requestTimeoutMs) };
     case "reset":
       return seen.state === "backoff" ? { ...seen, state: "idle" } : seen;
     case "retarget":
@@ -171,7 +175,7 @@ function accept(
   { id, expectResponse = true, timeoutMs }: SendCommand,
   correlationId: number,
   nowMs: number,
-  { requestTimeoutMs }: Timeouts,
+  requestTimeoutMs: number,
 ): Observed {
   const request: AcceptedRequest = {
     id,
@@ -181,16 +185,12 @@ function accept(
     extended: false,
     polled: false,
   };
-  return {
-    ...seen,
-    requests: [...seen.requests, request],
-    correlationId: correlationId + 1,
-  };
+  return { ...seen, requests: [...seen.requests, request] };
 }
 
 /** Applies a throttle, which extends every timeout. */
 function extend(seen: Observed, throttleMs: number, nowMs: number): Observed {
-  const later = (request: AcceptedRequest) => ({
+  const later = <T extends { dueMs: number }>(request: T) => ({
     ...request,
     dueMs: request.dueMs + throttleMs,
     extended: true,
@@ -200,6 +200,7 @@ function extend(seen: Observed, throttleMs: number, nowMs: number): Observed {
     slackMs: seen.slackMs + throttleMs,
     throttledInSetup: seen.attemptMs !== null,
     requests: seen.requests.map(later),
+    probe: seen.probe && later(seen.probe),
     throttleUntilMs: Math.max(seen.throttleUntilMs, nowMs + throttleMs),
   };
 }
@@ -253,6 +254,7 @@ function afterBytes(seen: Observed, delivery: Delivery, nowMs: number): Observed
   const after: Observed = {
     ...seen,
     awaitingResponse: seen.awaitingResponse.slice(responses),
+    probe: responses > 0 ? null : seen.probe,
     rest: rest && delivery,
     restBytes: rest,
     raw: seen.raw ||
@@ -260,7 +262,8 @@ function afterBytes(seen: Observed, delivery: Delivery, nowMs: number): Observed
         apiKey === ApiKey.SaslHandshake && apiVersion === 0
       ),
   };
-  return throttleMs > 0 ? extend(after, throttleMs, nowMs) : after;
+  // The response to a probe is not decoded.
+  return throttleMs > 0 && !seen.probe ? extend(after, throttleMs, nowMs) : after;
 }
 
 export function afterEffect(
@@ -268,9 +271,7 @@ export function afterEffect(
   effect: ConnectionEffect,
   nowMs: number,
 ): Observed {
-  const after = { ...seen, seq: effect.seq + 1 };
-  if (effect.type !== "stalled") return apply(after, effect, nowMs);
-  return { ...after, graceUsed: true, graceUntilMs: nowMs + STALL_GRACE_MS };
+  return apply({ ...seen, seq: effect.seq + 1 }, effect, nowMs);
 }
 
 function apply(seen: Observed, effect: ConnectionEffect, nowMs: number): Observed {
@@ -322,7 +323,6 @@ function attemptStarted(seen: Observed, attempt: number, nowMs: number): Observe
 
 function afterWrite(seen: Observed, bytes: Uint8Array): Observed {
   const frame = readFrame(bytes, seen.raw);
-  const { correlationId } = frame;
   const request = seen.requests.find((request) => carries(request, frame));
   const needsNoResponse = request !== undefined && !request.expectsResponse;
   const isOpen = seen.transports.some(({ open }) => open);
@@ -330,7 +330,7 @@ function afterWrite(seen: Observed, bytes: Uint8Array): Observed {
     ...seen,
     raw: false,
     writeSeq: seen.writeSeq + 1,
-    correlationId: seen.raw ? seen.correlationId : Math.max(seen.correlationId, correlationId + 1),
+    oneWayId: needsNoResponse && isOpen ? frame.correlationId : seen.oneWayId,
     awaitingResponse: needsNoResponse || !isOpen
       ? seen.awaitingResponse
       : [...seen.awaitingResponse, frame],
@@ -355,6 +355,8 @@ function afterStateChange(seen: Observed, state: ConnectionState): Observed {
     throttledInSetup: false,
     pendingAction: null,
     round: null,
+    probe: null,
+    oneWayId: null,
     awaitingResponse: [],
     rest: null,
     restBytes: null,

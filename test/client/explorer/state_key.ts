@@ -5,6 +5,7 @@
 
 import type { Connection } from "../../../codec/client/connection/mod.ts";
 import { listTimers } from "../../support/machine_state.ts";
+import { isRoutine, rejectReconnect } from "./configurations.ts";
 import type { Observed } from "./observer.ts";
 
 /** The environment only reports flushes of the last two writes, so older ones are equivalent. */
@@ -34,14 +35,14 @@ export function createStateKey(machine: Connection, seen: Observed, nowMs: numbe
   const key = JSON.stringify([
     state,
     machine["isConnectQueued"],
+    machine["isProbing"],
     options.sasl && machine["setupTimeoutMs"],
     Object.entries(listTimers(engine.timers)).map(([name, atMs]) => [name, fromNow(atMs)]),
     remaining(engine.timers["heldUntilMs"]),
-    engine["graceUsed"],
 
     Math.min(history.failedAttempts, maxFailures),
     Math.min(history.setupFailures, maxSetupFailures),
-    typeof options.redirector === "function" && history.lastFailure,
+    options.redirector === rejectReconnect && isRoutine(history.lastFailure),
 
     addresses["candidates"].map(({ host, port }) => [host, port]),
     addresses["candidateIndex"],
@@ -62,6 +63,7 @@ export function createStateKey(machine: Connection, seen: Observed, nowMs: numbe
     remaining(requests.throttledUntilMs),
 
     isHandshake && negotiator["hasRetried"],
+    (isHandshake || state === "ready") && negotiator["version"],
     session.renewal,
     session["exchange"],
     isHandshake && fromNow(session["renewAtMs"]),
@@ -74,6 +76,8 @@ export function createStateKey(machine: Connection, seen: Observed, nowMs: numbe
     seen.transports.map(({ open, openMs }) => open || fromNow(openMs)),
     seen.requests.map(({ dueMs, extended, polled }) => [fromNow(dueMs), extended, polled]),
     seen.awaitingResponse.map(({ apiKey, correlationId }) => [apiKey, position(correlationId)]),
+    seen.probe && [fromNow(seen.probe.dueMs), seen.probe.extended],
+    seen.oneWayId !== null,
     seen.restBytes?.length,
     seen.raw,
     fromNow(seen.drainDueMs),

@@ -29,13 +29,4 @@ describe("Engine", () => {
     expect(format(engine.withdraw(({ type }) => type === "a"))).toEqual(["a 2"]);
     expect(format(engine.peekAfter(-1))).toEqual(["b 1", "c 3"]);
   });
-  it("starts no grace period while another is running", () => {
-    const engine = new Engine<Effect, "timeout" | "graceEnd">(["timeout", "graceEnd"], 1);
-    engine.advance(2_000, "tick");
-    expect(engine.detectStall(0, ["timeout"], "graceEnd")).toBe(2_000);
-    engine.detectStall(2_000, ["timeout"], "graceEnd"); // This wake-up is on time.
-    expect(engine.detectStall(0, ["timeout"], "graceEnd")).toBeUndefined();
-    engine.advance(2_050, "tick");
-    expect(engine.detectStall(0, ["timeout"], "graceEnd")).toBe(2_050);
-  });
 });
