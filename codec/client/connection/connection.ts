@@ -190,7 +190,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   private connectTimeoutMs = 0;
   private timings: Partial<Record<ConnectionPhase, number>> = {};
   private remote = "";
-  private lastTrafficMs = 0;
+
   private isProbing = false;
 
   /**
@@ -256,7 +256,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     const isOpen = state === "ready" && !isThrottled && !this.session.needsRenewal &&
       !this.isUnconfirmed(nowMs) && inFlight < options.maxInFlightRequestsPerConnection &&
       requests.isWritable;
-    const isDue = requests.isEmpty && nowMs - this.lastTrafficMs >= PROBE_AFTER_MS;
+    // Responses do not count: one that is read after a pause may have arrived long ago.
+    const isDue = requests.isEmpty && nowMs - requests.lastWriteMs >= PROBE_AFTER_MS;
     const probe = this.isProbing ? "running" : isOpen && isDue ? "due" : "none";
     return { state, inFlight, isThrottled, isOpen, probe };
   }
@@ -675,7 +676,6 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   /** Records traffic. The idle timer runs only while the connection is ready. */
   private restartIdleTimer(): void {
-    this.lastTrafficMs = this.engine.nowMs;
     const idleMs = this.options.connectionsMaxIdleMs;
     if (this.state !== "ready" || idleMs < 0) return;
     this.engine.timers.set("idleExpiry", this.engine.nowMs + idleMs);

@@ -55,6 +55,8 @@ export class InFlightRequests {
   attempt = 0;
   /** Requests are rejected before this time. A throttle outlives the socket. */
   throttledUntilMs: number = -Infinity;
+  /** When the latest frame was written. */
+  lastWriteMs = 0;
   private queue: InFlightRequest[] = [];
   private reader: FrameReader | undefined = undefined;
   private nextCorrelationId = 0;
@@ -166,6 +168,7 @@ export class InFlightRequests {
 
   /** Writes a frame, and returns the number of the write that completes it. */
   private write(header: Uint8Array, body: Uint8Array, secret: boolean): number {
+    this.lastWriteMs = this.engine.nowMs;
     const size = header.length + body.length;
     const isSeparate = body.length >= MIN_SEPARATE_BODY_BYTES;
     const bytes = new Uint8Array(SIZE_BYTES + (isSeparate ? header.length : size));
