@@ -222,6 +222,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         break;
       case "postponeTimeouts":
         this.#engine.timers.hold(TIMEOUTS, this.#engine.nowMs + input.delayMs);
+        this.#updater.postponeTrigger(this.#engine.nowMs + input.delayMs);
         for (const connection of this.#pool.all()) connection.handle(input);
         break;
       case "drain": {

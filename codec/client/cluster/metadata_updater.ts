@@ -41,6 +41,7 @@ export class MetadataUpdater {
   readonly #api: MetadataApi;
   #rebootstrapCount = 0;
   #nextRebootstrapMs = -Infinity;
+  #triggerHeldUntilMs = -Infinity;
   #errorCode: number | undefined;
 
   constructor(parts: ClusterParts, redirects: RedirectMonitor) {
@@ -81,12 +82,20 @@ export class MetadataUpdater {
     }
   }
 
+  /** Gives a response that arrived during a pause the time to prevent a rebootstrap. */
+  postponeTrigger(untilMs: number): void {
+    this.#triggerHeldUntilMs = untilMs;
+  }
+
   /** Rebootstraps if metadata has been unavailable for too long (KIP-1102), or sets a timer. */
   #checkRebootstrapTrigger(): void {
     const { metadataRecoveryStrategy, metadataRecoveryRebootstrapTriggerMs } = this.#settings;
     const { dueSinceMs } = this.#schedule;
     if (dueSinceMs === undefined || metadataRecoveryStrategy === "none") return;
-    const triggerMs = dueSinceMs + Math.max(metadataRecoveryRebootstrapTriggerMs, 1);
+    const triggerMs = Math.max(
+      dueSinceMs + Math.max(metadataRecoveryRebootstrapTriggerMs, 1),
+      this.#triggerHeldUntilMs,
+    );
     if (this.#engine.nowMs >= triggerMs && this.rebootstrap("trigger")) {
       return this.#checkRebootstrapTrigger();
     }
