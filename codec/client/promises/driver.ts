@@ -114,10 +114,11 @@ export class Driver<Input, Event extends MachineEvent> {
   /**
    * A missed deadline means that the process was not running: it was busy, stopped in a debugger or
    * frozen by its platform. Runtimes fire timers before they read sockets, so what a timeout waits
-   * for may have happened long ago. Each deadline gets one grace period to find out.
+   * for may have happened long ago. Each deadline gets one grace period to find out, unless the
+   * process is paused again before that has ended, as a short serverless invocation is.
    */
   #postponeTimeouts(nowMs: number): void {
-    if (this.#deadlineMs <= this.#graceEndMs) return;
+    if (this.#deadlineMs <= this.#graceEndMs && nowMs <= this.#graceEndMs + MAX_GRACE_MS) return;
     const delayMs = Math.min(Math.max(nowMs - this.#deadlineMs, MIN_GRACE_MS), MAX_GRACE_MS);
     this.#graceEndMs = nowMs + delayMs;
     this.#machine.handle({ type: "postponeTimeouts", delayMs } as Input, nowMs);
