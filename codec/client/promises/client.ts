@@ -217,10 +217,13 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
       else if (this.#isOtherRequest()) {
         this.fail(operation, OTHER_REQUEST);
         return operation.promise; // An update would touch the sockets of the other request.
-      } else if (signal?.aborted) this.#abort(operation, signal);
-      else if (this.#admit(operation)) {
-        if (signal) this.#abortListeners.add(signal, operation);
-        start();
+      } else if (this.#admit(operation)) {
+        // The signal is checked last, because reading the message can run code that aborts it.
+        if (signal?.aborted) this.#abort(operation, signal);
+        else {
+          if (signal) this.#abortListeners.add(signal, operation);
+          start();
+        }
       }
     } catch (error) {
       operation.reject(error);
