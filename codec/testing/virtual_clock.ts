@@ -126,6 +126,18 @@ export class VirtualClock implements Clock {
     return await promise;
   }
 
+  /**
+   * Fires the next timer that is due by `untilMs`, or else advances to that time. Returns whether a
+   * timer fired. It does not wait for promises, so it suits only the state machines.
+   *
+   * @internal
+   */
+  step(untilMs: number): boolean {
+    if (this.#fireNext(untilMs)) return true;
+    if (untilMs !== Infinity) this.#nowMs = Math.max(this.#nowMs, untilMs);
+    return false;
+  }
+
   /** Fires the next timer if it is due by `untilMs`, and returns whether it did. */
   #fireNext(untilMs: number): boolean {
     const timer = this.#timers.at(-1);

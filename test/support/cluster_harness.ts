@@ -1,8 +1,6 @@
-// Drives a `Cluster` in virtual time against fake brokers on a scripted network.
-//
-// Every network operation takes 1 ms by default, so the times in tests are exact: the first
-// metadata arrives at 3 ms, `start()` returns at 203 ms, and each `connect()` to a node takes 3 ms.
+// Drives a `Cluster` machine on the simulated network. Opening a socket and each response take 1 ms.
 
+import { expect } from "vitest";
 import {
   type CallCommand,
   type CallCompletedEvent,
@@ -15,7 +13,7 @@ import {
   type Route,
 } from "../../codec/client/cluster/mod.ts";
 import type { CommandResult } from "../../codec/client/machine/machine.ts";
-import type { RedirectDecision, RedirectInput } from "../../codec/client/redirect/decision.ts";
+
 import { DescribeClusterServer } from "../../codec/protocol/messages/describe-cluster.ts";
 import { FindCoordinatorServer } from "../../codec/protocol/messages/find-coordinator.ts";
 import { ListGroups, ListGroupsServer } from "../../codec/protocol/messages/list-groups.ts";
@@ -24,201 +22,25 @@ import {
   MetadataServer,
 } from "../../codec/protocol/messages/metadata.ts";
 import {
-  type FakeAction,
   FakeBroker,
   FakeCluster,
   type FakeNodeOptions,
-  type FakeSession,
   type FakeTopicInit,
+  VirtualClock,
 } from "../../codec/testing/mod.ts";
+import { ActionRunner, type SocketId } from "./action_runner.ts";
+import { type Listener, type ListenerMode, Network, type SeenRequest } from "./network.ts";
 
 /** The partition of the topic that `startCluster` creates. */
 export const LEADER = { leader: "t", partition: 0 } as const;
 export const COORDINATOR = { coordinator: "group", key: "g" } as const;
 export const BOOTSTRAP = "boot.test:9092";
 export const CLUSTER_ID = "ZmFrZS1jbHVzdGVyLTAwMQ";
-export const FAILURE_MODES = ["down", "blackHole", "silent", "hangUp"] as const;
 
-/** How a listener treats new connections. `down` resets them; `silent` accepts and never responds. */
-export type ListenerMode = "normal" | typeof FAILURE_MODES[number];
 export type NodeSpec = number | (FakeNodeOptions & { readonly nodeId: number });
 
-type Report = Extract<ClusterInput, { connection: string }>;
 type Effect<Type extends ClusterEffect["type"]> = Extract<ClusterEffect, { type: Type }>;
 type CallOptions = Partial<Omit<CallCommand, "type" | "route">>;
-type SocketId = { readonly connection: string; readonly attempt: number };
-
-/** A `host:port` on the scripted network. */
-export interface Listener {
-  readonly address: string;
-  broker: FakeBroker | null;
-  mode: ListenerMode;
-  /** The delay of opening a socket, and of each response. */
-  latencyMs: number;
-  /** Whether writes are reported as flushed. */
-  flushes: boolean;
-  /** The APIs whose responses, and all later ones on the same socket, wait for `release`. */
-  readonly held: Set<string>;
-}
-
-interface Socket extends SocketId {
-  readonly listener: Listener;
-  readonly session: FakeSession | undefined;
-  lastDeliveryMs: number;
-  heldActions: FakeAction[] | undefined;
-}
-
-interface SeenRequest {
-  readonly atMs: number;
-  readonly connection: string;
-  readonly apiName: string;
-  readonly apiVersion: number;
-  readonly body: unknown;
-}
-
-/** Performs the actions of a cluster, and queues the reports that follow from them. */
-class ScriptedNetwork {
-  /** The address of each host name. `null` makes DNS fail. */
-  readonly names = new Map<string, string | null>();
-  readonly listeners = new Map<string, Listener>();
-  /** Every request that has reached a broker. */
-  readonly requests: SeenRequest[] = [];
-  /** Responds to `redirect` actions. */
-  decide: (input: RedirectInput) => RedirectDecision | null = () => null;
-  #sockets: Socket[] = [];
-  #pending: { readonly atMs: number; readonly report: Report }[] = [];
-
-  listen(host: string, port: number, broker: FakeBroker | null): Listener {
-    if (!this.names.has(host)) this.names.set(host, `10.0.0.${this.names.size + 1}`);
-    const address = `${host}:${port}`;
-    const held = new Set<string>();
-    this.listeners.set(address, {
-      address,
-      broker,
-      mode: "normal",
-      latencyMs: 1,
-      flushes: true,
-      held,
-    });
-    return this.listeners.get(address)!;
-  }
-
-  /** When the next report arrives, or `Infinity`. */
-  get deadlineMs(): number {
-    return this.#pending.reduce((min, { atMs }) => Math.min(min, atMs), Infinity);
-  }
-
-  /** The connection IDs of the sockets that are open or opening. */
-  get openSockets(): string[] {
-    return this.#sockets.map(({ connection }) => connection);
-  }
-
-  takeReport(): Report {
-    const { deadlineMs } = this;
-    const index = this.#pending.findIndex(({ atMs }) => atMs === deadlineMs);
-    return this.#pending.splice(index, 1)[0]!.report;
-  }
-
-  /** Performs an effect if it is an action. */
-  perform(effect: ClusterEffect, nowMs: number): void {
-    switch (effect.type) {
-      case "redirect":
-        return this.#report(effect, nowMs, {
-          type: "redirected",
-          decision: this.decide(effect.input),
-        });
-      case "resolve": {
-        const address = this.names.get(effect.host);
-        if (address) return this.#report(effect, nowMs, { type: "resolved", addresses: [address] });
-        return this.#report(effect, nowMs, { type: "resolveFailed", code: "ENOTFOUND" });
-      }
-      case "open":
-        return this.#open(effect, nowMs);
-      case "secure":
-        return this.#report(effect, nowMs, { type: "secured" });
-      case "write":
-        return this.#write(effect, nowMs);
-      case "close":
-      case "abort":
-        return this.#discard(effect);
-    }
-  }
-
-  release(listener: Listener, nowMs: number): void {
-    listener.held.clear();
-    for (const socket of this.#sockets.filter((socket) => socket.listener === listener)) {
-      const actions = socket.heldActions ?? [];
-      socket.heldActions = undefined;
-      for (const action of actions) this.#send(socket, action, nowMs);
-    }
-  }
-
-  /** Closes all sockets of a listener. Responses in transit are lost. */
-  disconnect(listener: Listener, nowMs: number, code?: string): void {
-    for (const socket of this.#sockets.filter((socket) => socket.listener === listener)) {
-      this.#discard(socket);
-      this.#report(socket, nowMs, { type: "peerClosed", ...(code && { code }) });
-    }
-  }
-
-  #report({ connection, attempt }: SocketId, atMs: number, fields: object): void {
-    this.#pending.push({ atMs, report: { connection, attempt, ...fields } as Report });
-  }
-
-  #open({ connection, attempt, host, address, port }: Effect<"open">, nowMs: number): void {
-    const listener = this.listeners.get(`${host}:${port}`);
-    const atMs = nowMs + (listener?.latencyMs ?? 1);
-    const id = { connection, attempt };
-    if (!listener || listener.mode === "down") {
-      return this.#report(id, atMs, { type: "openFailed", code: "ECONNREFUSED" });
-    }
-    const { mode, broker } = listener;
-    if (mode !== "blackHole") {
-      this.#report(id, atMs, { type: "opened", remote: `${address}:${port}` });
-    }
-    if (mode === "hangUp") return this.#report(id, atMs, { type: "peerClosed" });
-    const session = mode === "normal" ? broker?.accept() : undefined;
-    this.#sockets.push({ ...id, listener, session, lastDeliveryMs: atMs, heldActions: undefined });
-  }
-
-  #write(write: Effect<"write">, nowMs: number): void {
-    const socket = this.#sockets.find((socket) => isSameSocket(socket, write));
-    if (!socket) return;
-    const { listener, session, connection } = socket;
-    if (listener.flushes) {
-      this.#report(socket, nowMs, { type: "flushed", writeSeq: write.writeSeq });
-    }
-    if (!session) return;
-    const previous = listener.broker!.requests.at(-1);
-    const actions = session.receive(write.bytes);
-    const request = listener.broker!.requests.at(-1);
-    if (request && request !== previous) {
-      const { apiName, apiVersion, body } = request;
-      this.requests.push({ atMs: nowMs, connection, apiName, apiVersion, body });
-      if (listener.held.has(apiName)) socket.heldActions ??= [];
-    }
-    for (const action of actions) this.#send(socket, action, nowMs);
-  }
-
-  #send(socket: Socket, action: FakeAction, nowMs: number): void {
-    if (socket.heldActions) return void socket.heldActions.push(action);
-    const atMs = Math.max(socket.lastDeliveryMs, nowMs + socket.listener.latencyMs) +
-      action.afterMs;
-    socket.lastDeliveryMs = atMs;
-    if (action.type === "send") {
-      this.#report(socket, atMs, { type: "received", bytes: action.bytes });
-    } else this.#report(socket, atMs, { type: "peerClosed" });
-  }
-
-  #discard(id: SocketId): void {
-    this.#sockets = this.#sockets.filter((socket) => !isSameSocket(socket, id));
-    this.#pending = this.#pending.filter(({ report }) => !isSameSocket(report, id));
-  }
-}
-
-function isSameSocket(first: SocketId, second: SocketId): boolean {
-  return first.connection === second.connection && first.attempt === second.attempt;
-}
 
 /** The brokers and topics of a test. */
 export interface ClusterSetup {
@@ -237,7 +59,6 @@ const WITHOUT_JITTER: Partial<ClusterOptions> = {
   socketConnectionSetupTimeoutMaxMs: 10_000,
 };
 
-const CONNECTING_STATES = ["redirecting", "resolving", "tcp", "tls", "sasl", "negotiating"];
 const MAX_STEPS = 200_000;
 
 /**
@@ -246,23 +67,26 @@ const MAX_STEPS = 200_000;
  */
 export class ClusterHarness {
   readonly machine: Cluster;
-  readonly network: ScriptedNetwork = new ScriptedNetwork();
+  readonly network: Network;
   readonly fake: FakeCluster;
   readonly brokers: Map<number, FakeBroker> = new Map();
   readonly log: { readonly atMs: number; readonly effect: ClusterEffect }[] = [];
   readonly results: Map<number, CallCompletedEvent | CallFailedEvent> = new Map();
   /** The state of each connection. */
   readonly states: Map<string, string> = new Map();
-  now: number;
+  readonly #runner: ActionRunner;
+  readonly #requests: SeenRequest[] = [];
   #lastCallId = 0;
   #isClosed = false;
 
   constructor(options: Partial<ClusterOptions> = {}, setup: ClusterSetup = {}) {
     const { nodes = [1, 2, 3], topics = [], startMs = 0 } = setup;
-    this.now = startMs;
+    this.network = new Network([], { latencyMs: 1, clock: new VirtualClock({ nowMs: startMs }) });
+    this.network.onRequest = (request) => this.#requests.push(request);
+    this.#runner = new ActionRunner(this.network);
     this.fake = new FakeCluster({ topics });
-    const [first = null] = nodes.map((node) => this.addBroker(node));
-    this.network.listen("boot.test", 9092, first);
+    const [first] = nodes.map((node) => this.addBroker(node));
+    this.listener(BOOTSTRAP).broker = first;
     const list = options.bootstrapControllers ? {} : { bootstrapServers: BOOTSTRAP };
     this.machine = new Cluster({ ...list, seed: 1, ...WITHOUT_JITTER, ...options });
   }
@@ -275,7 +99,7 @@ export class ClusterHarness {
     const { nodeId, host = `b${nodeId}.test`, port = 9092 } = options;
     const broker = new FakeBroker({ ...options, host, port, cluster })
       .on(ListGroupsServer, () => ({ errorCode: 0, groups: [] }));
-    this.network.listen(host, port, broker);
+    this.listener(`${host}:${port}`).broker = broker;
     if (cluster === this.fake) this.brokers.set(nodeId, broker);
     return broker;
   }
@@ -286,7 +110,7 @@ export class ClusterHarness {
 
   /** Returns the listener of a node ID or of a `host:port`. */
   listener(target: number | string): Listener {
-    if (typeof target === "string") return this.network.listeners.get(target)!;
+    if (typeof target === "string") return this.network.listener(target);
     return this.listener(`${this.broker(target).host}:${this.broker(target).port}`);
   }
 
@@ -301,7 +125,7 @@ export class ClusterHarness {
   /** Closes the sockets of a listener, and sets its mode for later connections. */
   kill(target: number | string, mode: ListenerMode = "down"): this {
     this.setMode(mode, target).listener(target).held.clear();
-    this.network.disconnect(this.listener(target), this.now);
+    for (const socket of this.network.listOpenSockets(this.listener(target))) socket.cut();
     return this.deliver();
   }
 
@@ -312,7 +136,10 @@ export class ClusterHarness {
   }
 
   release(...targets: (number | string)[]): this {
-    for (const target of targets) this.network.release(this.listener(target), this.now);
+    for (const listener of targets.map((target) => this.listener(target))) {
+      listener.held.clear();
+      for (const socket of this.network.listOpenSockets(listener)) socket.release();
+    }
     return this;
   }
 
@@ -361,7 +188,7 @@ export class ClusterHarness {
 
   /** Advertises a node at a new address. It keeps listening on the old one too. */
   moveNode(nodeId: number, host: string, port = 9092): this {
-    this.network.listen(host, port, this.broker(nodeId));
+    this.listener(`${host}:${port}`).broker = this.broker(nodeId);
     Object.assign(this.fake.nodes.get(nodeId)!, { host, port });
     return this;
   }
@@ -385,7 +212,6 @@ export class ClusterHarness {
 
   /** Passes an input to the machine without polling its effects. */
   submit(input: ClusterInput, nowMs: number = this.now): CommandResult {
-    this.now = Math.max(this.now, nowMs);
     const result = this.machine.handle(input, nowMs);
     const { deadlineMs = Infinity } = this.machine;
     if (!(deadlineMs > this.now)) throw new Error(`Deadline ${deadlineMs} is not in the future`);
@@ -400,7 +226,7 @@ export class ClusterHarness {
       if (effect.seq !== this.log.length) throw new Error(`Unexpected seq ${effect.seq}`);
       effects.push(effect);
       this.log.push({ atMs: this.now, effect });
-      this.network.perform(effect, this.now);
+      this.#runner.perform(effect);
       if (effect.type === "stateChanged") this.states.set(effect.connection, effect.to);
       if (effect.type === "closed" && effect.connection === undefined) this.#isClosed = true;
       if (effect.type === "callCompleted" || effect.type === "callFailed") {
@@ -467,13 +293,18 @@ export class ClusterHarness {
 
   // Time
 
-  /** Handles the next report or timer, unless it is later than `limitMs`. Returns whether it did. */
+  get now(): number {
+    return this.network.clock.nowMs();
+  }
+
+  /** Handles the next report or timer and returns `true`, or else advances to `limitMs`. */
   step(limitMs: number): boolean {
     const { deadlineMs = Infinity } = this.machine;
-    const reportMs = this.network.deadlineMs;
-    if (Math.min(deadlineMs, reportMs) > limitMs) return false;
-    if (reportMs > deadlineMs) this.handle({ type: "tick" }, deadlineMs);
-    else this.handle(this.network.takeReport(), Math.max(this.now, reportMs));
+    const report = this.#runner.reports.shift();
+    if (report) this.handle(report);
+    else if (this.network.clock.step(Math.min(deadlineMs, limitMs))) return true;
+    else if (deadlineMs > limitMs) return false;
+    else this.handle({ type: "tick" });
     return true;
   }
 
@@ -481,7 +312,7 @@ export class ClusterHarness {
     for (let steps = 0; this.step(ms); steps++) {
       if (steps > MAX_STEPS) throw new Error(`The cluster is stuck in a loop at ${this.now}`);
     }
-    this.now = Math.max(this.now, ms);
+
     return this;
   }
 
@@ -491,7 +322,7 @@ export class ClusterHarness {
 
   /** Delivers the reports that are due, without advancing the clock. */
   deliver(): this {
-    while (this.network.deadlineMs <= this.now) this.handle(this.network.takeReport());
+    for (let report; (report = this.#runner.reports.shift());) this.handle(report);
     return this;
   }
 
@@ -517,14 +348,20 @@ export class ClusterHarness {
     return result;
   }
 
-  /** Runs until a call has ended. Returns "node 1 at 207", or "CALL_TIMEOUT, sent no, at 900". */
+  /** Runs until a call has ended. Returns "node 1", or a failure such as "CALL_TIMEOUT, sent no". */
   summarize(id: number, timeoutMs?: number): string {
     this.finish(id, timeoutMs);
     const result = this.results.get(id)!;
-    const { atMs } = this.log[result.seq]!;
-    if (result.type === "callCompleted") return `node ${result.nodeId} at ${atMs}`;
-    const reason = [result.reason, result.cause, result.errorCode].filter(Boolean).join(" ");
-    return `${reason}, sent ${result.sent}, at ${atMs}`;
+    if (result.type === "callCompleted") return `node ${result.nodeId}`;
+    const reason = [result.reason, result.lastFailure, result.errorCode].filter(Boolean).join(" ");
+    return `${reason}, sent ${result.sent}`;
+  }
+
+  /** Returns how much time passes during `act`. */
+  measure(act: () => unknown): number {
+    const startMs = this.now;
+    act();
+    return this.now - startMs;
   }
 
   /** Runs until a call has completed, and returns the node that responded. */
@@ -550,9 +387,9 @@ export class ClusterHarness {
     return this.view.nodes.map(({ nodeId }) => nodeId);
   }
 
-  /** The connections that are between the start of an attempt and `ready`. */
-  get connecting(): string[] {
-    return [...this.states.keys()].filter((id) => CONNECTING_STATES.includes(this.states.get(id)!));
+  /** The connections whose socket is open or opening. */
+  get openSockets(): string[] {
+    return this.network.listOpenSockets().map((socket) => this.#runner.connections.get(socket)!);
   }
 
   /** The disconnects so far, as "connection reason". */
@@ -578,14 +415,21 @@ export class ClusterHarness {
     return this.refreshes.map(({ atMs }) => atMs);
   }
 
-  requests(apiName: string): SeenRequest[] {
-    return this.network.requests.filter((request) => request.apiName === apiName);
+  /** Returns the requests of an API that brokers have received, or all except ApiVersions. */
+  requests(apiName?: string): (SeenRequest & { readonly connection: string })[] {
+    return this.#requests
+      .filter((request) =>
+        apiName ? request.apiName === apiName : request.apiName !== "ApiVersions"
+      )
+      .map((request) => ({
+        ...request,
+        connection: this.#runner.connections.get(request.socket)!,
+      }));
   }
 
-  /** Lists the requests that brokers have received as "time connection API", except ApiVersions. */
+  /** Lists those requests as "connection API". */
   requestLog(): string[] {
-    return this.network.requests.filter(({ apiName }) => apiName !== "ApiVersions")
-      .map(({ atMs, connection, apiName }) => `${atMs} ${connection} ${apiName}`);
+    return this.requests().map(({ connection, apiName }) => `${connection} ${apiName}`);
   }
 
   effects<Type extends ClusterEffect["type"]>(...types: Type[]): Effect<Type>[] {
@@ -606,12 +450,12 @@ export class ClusterHarness {
     ).map(({ atMs }) => atMs);
   }
 
-  /** Lists the effects of these types, or all, as "time connection type reason". */
+  /** Lists the effects of these types, or all, as "connection type reason". */
   timeline(...types: ClusterEffect["type"][]): string[] {
     return this.log.filter(({ effect }) => types.length === 0 || types.includes(effect.type))
-      .map(({ atMs, effect }) => {
+      .map(({ effect }) => {
         const { connection, type, reason, cause } = effect as { [field: string]: unknown };
-        return [`${atMs}`, connection, type, reason ?? cause].filter(Boolean).join(" ");
+        return [connection, type, reason ?? cause].filter(Boolean).join(" ");
       });
   }
 
@@ -641,4 +485,10 @@ export function range(count: number): number[] {
 /** Returns the differences between consecutive times. */
 export function intervals(times: readonly number[]): number[] {
   return times.slice(1).map((time, index) => time - times[index]!);
+}
+
+/** Checks that a time is at least `minMs`, and later only by a few round trips. */
+export function expectAbout(ms: number | undefined, minMs: number): void {
+  expect(ms).toBeGreaterThanOrEqual(minMs);
+  expect(ms).toBeLessThanOrEqual(minMs + 10);
 }

@@ -3,6 +3,7 @@ import {
   BOOTSTRAP,
   ClusterHarness,
   COORDINATOR,
+  expectAbout,
   intervals,
   range,
   startCluster,
@@ -11,7 +12,7 @@ import {
 describe("Cluster connections", () => {
   it("are opened only when a call or a refresh needs them", () => {
     const h = new ClusterHarness().start().runTo(200_000);
-    expect([h.timeline("open"), h.network.openSockets]).toEqual([["0 b:-1/main open"], []]);
+    expect([h.timeline("open"), h.openSockets]).toEqual([["b:-1/main open"], []]);
   });
 
   it("are not reopened after an idle close by either side, until the next call", () => {
@@ -20,11 +21,7 @@ describe("Cluster connections", () => {
       "normal",
     ).run(60_000);
     expect(h.disconnects).toEqual(["n:1/main PEER_IDLE_CLOSE", "n:2/main IDLE_EXPIRED"]);
-    expect([h.network.openSockets, h.refreshTimes, h.events("allNodesDown")]).toEqual([
-      [],
-      [2],
-      [],
-    ]);
+    expect([h.openSockets, h.refreshes.length, h.events("allNodesDown")]).toEqual([[], 1, []]);
     expect(h.servedBy(h.call({ node: 1 }))).toBe(1);
   });
 
@@ -40,7 +37,9 @@ describe("Cluster connections", () => {
   it("make one attempt per reconnect backoff, however many calls wait", () => {
     const h = startCluster({ reconnectBackoffMs: 1_000 }).connect(2).setMode("down", 1);
     for (const _ of range(100)) h.run(0).call({ node: 1 });
-    expect(h.run(3_600).times("open", "n:1/main")).toEqual([206, 1_207, 2_208, 3_209]);
+    const delays = intervals(h.run(3_600).times("open", "n:1/main"));
+    expect(delays).toHaveLength(3);
+    for (const delay of delays) expectAbout(delay, 1_000);
   });
 
   it("make one attempt per millisecond if the reconnect backoff is 0", () => {
@@ -48,15 +47,15 @@ describe("Cluster connections", () => {
       const h = startCluster({ reconnectBackoffMs: 0 }, [1]);
       Object.assign(h.listener(1), { mode: "down", latencyMs: 0 });
       const id = h.call(route);
-      expect(h.run(5).setMode("normal").summarize(id)).toBe("node 1 at 209");
-      expect(intervals(h.times("open", "n:1/main"))).toEqual(Array(6).fill(1));
+      expect(h.run(5).setMode("normal").servedBy(id)).toBe(1);
+      expect(new Set(intervals(h.times("open", "n:1/main")))).toEqual(new Set([1]));
     }
   });
 
   it("make no further attempt if the backoff ends just as the last call times out", () => {
     const h = startCluster().connect(1).setMode("down", 2);
     h.call({ node: 2 }, { timeoutMs: 51 });
-    expect(h.run(500).times("open", "n:2/main")).toEqual([206]);
+    expect(h.run(500).times("open", "n:2/main")).toHaveLength(1);
   });
 
   it("to bootstrap addresses finish their calls and close once metadata has arrived", () => {
@@ -70,31 +69,45 @@ describe("Cluster connections", () => {
   });
 });
 
+describe("A cluster connection that has been idle", () => {
+  for (const route of ["any", { node: 1 }] as const) {
+    it(`is probed before a call for ${JSON.stringify(route)}, which survives if it was dropped`, () => {
+      const h = startCluster({ connectTimeoutMs: 1_000 }).connect(1, 2);
+      h.network.idleTimeoutMs = 15_000;
+      expect(h.run(12_000).servedBy(h.call({ node: 1 }), 10)).toBe(1);
+      expect(h.run(20_000).finish(h.call(route, { retries: 0 }), 2_500)).toMatchObject({
+        type: "callCompleted",
+      });
+      expect(h.run(1_000).disconnects.sort()).toEqual([
+        "n:1/main PEER_IDLE_CLOSE",
+        "n:2/main PEER_IDLE_CLOSE",
+      ]);
+    });
+  }
+});
+
 describe("When a node changes its address", () => {
   it("the old connection finishes its requests, and new calls use a new connection", () => {
     const h = startCluster().connect(1, 2).hold("ListGroups", 1);
     const old = h.call({ node: 1 });
-    expect(h.moveNode(1, "two.test").refresh().summarize(h.call({ node: 1 }))).toBe(
-      "node 1 at 362",
-    );
+    expect(h.moveNode(1, "two.test").refresh().servedBy(h.call({ node: 1 }))).toBe(1);
     expect(h.states.get("n:1/main")).toBe("draining");
     expect([h.release(1).summarize(old), h.states.get("n:1/main")]).toEqual([
-      "node 1 at 363",
+      "node 1",
       "closed",
     ]);
     expect(h.moveNode(1, "three.test").refresh().connect(1).dials.slice(2))
       .toEqual(["n:1/main.2 two.test:9092", "n:1/main.3 three.test:9092"]);
   });
 
-  it("requests on the old connection fail after drainTimeoutMs", () => {
-    const h = startCluster({ drainTimeoutMs: 700 }).connect(1, 2).hold("ListGroups", 1);
-    const id = h.call({ node: 1 });
-    expect(h.moveNode(1, "two.test").requestRefresh().finish(id)).toMatchObject({
+  it("requests on the old connection fail after requestTimeoutMs, even if they have more time", () => {
+    const h = startCluster({ requestTimeoutMs: 700 }).connect(1, 2).hold("ListGroups", 1);
+    const id = h.call({ node: 1 }, { timeoutMs: 5_000 });
+    expect(h.moveNode(1, "two.test").requestRefresh().finish(id, 710)).toMatchObject({
       reason: "OUTCOME_UNKNOWN",
-      cause: "DRAIN_TIMEOUT",
+      lastFailure: "DRAIN_TIMEOUT",
       detail: expect.stringContaining("the request to node 1 failed with DRAIN_TIMEOUT"),
     });
-    expect(h.now).toBe(910);
   });
 
   it("reports for the old connection do not reach the new one", () => {
@@ -151,10 +164,10 @@ describe("The allNodesDown event", () => {
 
   it("is emitted if no bootstrap address resolves, and the cluster recovers later", () => {
     const h = new ClusterHarness({ bootstrapServers: `x.test:1,${BOOTSTRAP}` });
-    h.network.names.set("boot.test", null);
+    h.network.dns.set("boot.test", null).set("x.test", null);
     const id = h.call("any");
     expect(h.run(10_000).events("allNodesDown")).toHaveLength(1);
-    h.network.names.set("boot.test", "10.0.0.4");
+    h.network.dns.delete("boot.test");
     expect(h.finish(id)).toMatchObject({ type: "callCompleted" });
   });
 

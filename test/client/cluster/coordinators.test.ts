@@ -3,7 +3,7 @@ import { EffectQueue } from "../../../codec/client/cluster/effect_queue.ts";
 import { ClusterEngine } from "../../../codec/client/cluster/engine.ts";
 import { MetadataCache } from "../../../codec/client/cluster/metadata_cache.ts";
 import { resolveClusterOptions } from "../../../codec/client/cluster/settings.ts";
-import { peekRequestFrame } from "../../../codec/protocol/frame/mod.ts";
+
 import { FindCoordinatorServer } from "../../../codec/protocol/messages/find-coordinator.ts";
 import {
   BOOTSTRAP,
@@ -53,7 +53,8 @@ describe("Cluster coordinator lookup", () => {
       let failures = 2;
       h.patchCoordinator(() => failures-- > 0 ? result : { nodeId: 2 });
       expect(h.servedBy(h.call(COORDINATOR))).toBe(2);
-      expect(intervals(h.requests("FindCoordinator").map(({ atMs }) => atMs))).toEqual([101, 101]);
+      const delays = intervals(h.requests("FindCoordinator").map(({ atMs }) => atMs));
+      expect(delays.map((ms) => ms >= 100)).toEqual([true, true]);
     });
   }
 
@@ -68,9 +69,8 @@ describe("Cluster coordinator lookup", () => {
     expect(h.release(1).run(50).results.has(id)).toBe(false);
     isFirst = false;
     h.hold("FindCoordinator", 1).runUntil(() => countLookups(h) === 2).listener(1).held.clear();
-    const { correlationId } = peekRequestFrame(h.effects("write").at(-1)!.bytes);
-    const emptyBody = Uint8Array.of(0, 0, 0, 5, 0, 0, 0, correlationId, 0);
-    h.handle({ type: "received", ...h.socketId("n:1/main"), bytes: emptyBody });
+    const { correlationId, socket } = h.requests("FindCoordinator")[1]!;
+    socket.send(Uint8Array.of(0, 0, 0, 5, 0, 0, 0, correlationId, 0));
     expect([countLookups(h.run(150)), h.disconnects]).toEqual([3, []]);
   });
 
@@ -84,10 +84,10 @@ describe("Cluster coordinator lookup", () => {
     const h = startCluster({}, [1]).patchCoordinator(() => ({ errorCode: 30 }));
     for (const id of range(2).map(() => h.call(COORDINATOR))) {
       expect(h.finish(id)).toMatchObject({
-        reason: "RETRIES_EXHAUSTED",
+        reason: "ERROR_RESPONSE",
         sent: "no",
         errorCode: 30,
-        detail: "FindCoordinator failed: node 1 returned error code 30",
+        detail: expect.stringContaining("GROUP_AUTHORIZATION_FAILED"),
       });
     }
     expect(countLookups(h)).toBe(1);
@@ -96,7 +96,7 @@ describe("Cluster coordinator lookup", () => {
   it("fails all waiting calls if the broker does not support FindCoordinator", () => {
     const h = startCluster({}, [{ nodeId: 1, versions: { FindCoordinator: null } }]);
     for (const id of range(2).map(() => h.call(COORDINATOR))) {
-      expect(h.summarize(id)).toBe("UNSUPPORTED_VERSION, sent no, at 205");
+      expect(h.summarize(id)).toBe("UNSUPPORTED_VERSION, sent no");
     }
   });
 
@@ -104,14 +104,14 @@ describe("Cluster coordinator lookup", () => {
     const h = startCluster().hold("FindCoordinator", 1, 2);
     for (const _ of range(3)) h.call(COORDINATOR);
     expect(h.run(10).handle({ type: "close" }).timeline("callFailed")).toEqual(
-      Array(3).fill("213 callFailed CLOSED"),
+      Array(3).fill("callFailed CLOSED"),
     );
   });
 
   it("continues for other calls after the first call has timed out", () => {
     const h = startCluster().connect(1, 2).hold("FindCoordinator", 1, 2);
     const [short, long] = [h.call(COORDINATOR, { timeoutMs: 100 }), h.call(COORDINATOR)];
-    expect(h.summarize(short)).toBe("CALL_TIMEOUT, sent no, at 309");
+    expect(h.summarize(short)).toBe("CALL_TIMEOUT, sent no");
     expect(h.release(1, 2).finish(long, 1_000)).toMatchObject({ type: "callCompleted" });
   });
 
@@ -140,7 +140,7 @@ describe("A cluster call to a coordinator", () => {
     const h = connect().connect(2).hold("ListGroups", 2);
     const blocked = h.call({ node: 2 });
     h.listener(2).held.clear();
-    expect(h.finish(h.call(COORDINATOR))).toMatchObject({ nodeId: 2, latencyMs: 1 });
+    expect(h.servedBy(h.call(COORDINATOR), 10)).toBe(2);
     expect(h.results.has(blocked)).toBe(false);
     expect(h.dials.slice(1)).toEqual(["n:2/coordinator b2.test:9092", "n:2/main b2.test:9092"]);
   });
@@ -148,10 +148,7 @@ describe("A cluster call to a coordinator", () => {
   for (const [code, lookups] of [[14, 1], [15, 2], [16, 2]] as const) {
     it(`is retried ${lookups > 1 ? "with" : "without"} a new lookup after error ${code}`, () => {
       const h = connect().respondWith(2, code, 0);
-      expect(h.finish(h.call(COORDINATOR))).toMatchObject({
-        response: { errorCode: 0 },
-        latencyMs: 101 + lookups,
-      });
+      expect(h.finish(h.call(COORDINATOR), 110)).toMatchObject({ response: { errorCode: 0 } });
       expect([countLookups(h), h.refreshes.length]).toEqual([lookups, lookups]);
     });
   }

@@ -6,7 +6,6 @@ import {
   CLUSTER_ID,
   type ClusterHarness,
   COORDINATOR,
-  range,
   startCluster,
 } from "../../support/cluster_harness.ts";
 
@@ -55,34 +54,17 @@ describe("Cluster with metadata from another cluster", () => {
       .toEqual(["n:2/main CLUSTER_MISMATCH", "n:2/coordinator INVALIDATED"]);
   });
 
-  it('uses it with clusterCheck "accept"', () => {
-    const h = refreshFromNode2(start({ clusterCheck: "accept" })).run(50);
+  it("uses it without metadataClusterCheckEnable", () => {
+    const h = refreshFromNode2(start({ metadataClusterCheckEnable: false })).run(50);
     expect([h.view.clusterId, h.nodeIds, h.disconnects]).toEqual([OTHER_ID, [2], []]);
   });
 
-  it('returns to the bootstrap address with clusterCheck "rebootstrap"', () => {
-    const h = refreshFromNode2(start({ clusterCheck: "rebootstrap" })).run(50);
-    expect([h.events("rebootstrapped").length, h.view.clusterId, h.nodeIds]).toEqual([
-      1,
-      CLUSTER_ID,
-      [1, 2],
-    ]);
+  it("ignores it from the bootstrap address after an outage", () => {
+    const h = startCluster({ reconnectBackoffMs: 5_000 }).setMode("down", 1, 2);
+    h.listener(BOOTSTRAP).broker = h.addBroker(7, new FakeCluster({ clusterId: OTHER_ID }));
+    h.requestRefresh().runUntilNext("rebootstrapped").run(500);
+    expect([h.view.clusterId, h.nodeIds]).toEqual([CLUSTER_ID, []]);
   });
-
-  for (
-    const [clusterCheck, clusterId, nodeIds] of [["reject", CLUSTER_ID, []], [
-      "rebootstrap",
-      OTHER_ID,
-      [7],
-    ]] as const
-  ) {
-    it(`${nodeIds.length ? "uses" : "ignores"} metadata from the bootstrap address after an outage with clusterCheck "${clusterCheck}"`, () => {
-      const h = startCluster({ clusterCheck, reconnectBackoffMs: 5_000 }).setMode("down", 1, 2);
-      h.listener(BOOTSTRAP).broker = h.addBroker(7, new FakeCluster({ clusterId: OTHER_ID }));
-      h.requestRefresh().runUntilNext("rebootstrapped").run(500);
-      expect([h.view.clusterId, h.nodeIds]).toEqual([clusterId, nodeIds]);
-    });
-  }
 
   for (
     const [what, patch, cause] of [
@@ -92,12 +74,8 @@ describe("Cluster with metadata from another cluster", () => {
   ) {
     it(`discards responses that arrive in the same chunk after ${what}`, () => {
       const h = startCluster().connect(1).patchMetadata(() => patch).requestRefresh().deliver();
-      const id = h.call({ node: 1 });
-      h.deliver();
-      const chunks = range(2).map(() => h.network.takeReport() as { bytes: Uint8Array });
-      const bytes = Uint8Array.from(chunks.flatMap(({ bytes }) => [...bytes]));
-      h.handle({ type: "received", ...h.socketId("n:1/main"), bytes });
-      expect(h.summarize(id)).toBe(`OUTCOME_UNKNOWN ${cause}, sent maybe, at 206`);
+      h.network.faults = { joinChunks: 100 };
+      expect(h.summarize(h.call({ node: 1 }))).toBe(`OUTCOME_UNKNOWN ${cause}, sent maybe`);
     });
   }
 
@@ -118,8 +96,8 @@ describe("Cluster identity check in ApiVersions (KIP-1242)", () => {
   });
 
   for (
-    const options of [{ metadataRecoveryStrategy: "none" }, { metadataClusterCheckEnable: false }, {
-      clusterCheck: "accept",
+    const options of [{ metadataRecoveryStrategy: "none" }, {
+      metadataClusterCheckEnable: false,
     }] as const
   ) {
     it(`is disabled by ${JSON.stringify(options)}`, () => {
@@ -135,7 +113,7 @@ describe("Cluster identity check in ApiVersions (KIP-1242)", () => {
     h.listener(2).broker = h.broker(1);
     const id = h.call({ node: 2 });
     expect(h.run(20).timeline("disconnected", "rebootstrapped").slice(0, 2))
-      .toEqual(["205 n:2/main disconnected CLUSTER_MISMATCH", "205 rebootstrapped error-129"]);
+      .toEqual(["n:2/main disconnected CLUSTER_MISMATCH", "rebootstrapped error-129"]);
     h.listener(2).broker = h.broker(2);
     expect(h.servedBy(id)).toBe(2);
   });

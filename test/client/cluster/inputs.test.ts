@@ -29,7 +29,6 @@ describe("Cluster.handle with malformed input", () => {
       { coordinator: "x", key: "g" },
       { coordinator: "group" },
       { pod: null },
-      { pod: "p", podless: "maybe" },
     ]),
     "invalid retry options": [...toCalls("idempotent", [1]), ...toCalls("retries", [-1, NaN])],
     "an invalid timeout": [...toCalls("timeoutMs", [-1, 0, NaN, Infinity]), {
@@ -104,7 +103,7 @@ describe("Cluster.handle with unexpected input", () => {
     h.submit({ ...stale, type: "received", bytes: new Uint8Array(9) });
     h.submit({ ...stale, type: "opened", remote: "10.0.0.1:9092" });
     expect(h.poll()).toMatchObject([{ type: "abort", ...stale }]);
-    expect(h.summarize(h.call({ node: 1 }))).toBe("node 1 at 207");
+    expect(h.servedBy(h.call({ node: 1 }))).toBe(1);
   });
 
   it("ignores reports for connections that are closed or never existed", () => {

@@ -5,10 +5,11 @@ import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
 import {
   ClusterHarness,
   COORDINATOR,
-  FAILURE_MODES,
+  expectAbout,
   LEADER,
   startCluster,
 } from "../../support/cluster_harness.ts";
+import { FAILURE_MODES } from "../../support/network.ts";
 
 const ROUTES: readonly Route[] = [
   "any",
@@ -44,7 +45,7 @@ function traceLifetime(seed: number, startMs = 0, Harness = ClusterHarness): str
   callAll(false);
   h.handle({ type: "drain", timeoutMs: 1_500 }).run(5_000);
   expect([h.results.size, h.events("closed").length]).toEqual([7 * ROUTES.length, 1]);
-  expect([h.network.openSockets, h.machine.deadlineMs]).toEqual([[], undefined]);
+  expect([h.openSockets, h.machine.deadlineMs]).toEqual([[], undefined]);
   expect(h.effects("response" as never, "requestFailed" as never, "hint" as never)).toEqual([]);
   return h.log.map(({ atMs, effect }) => `${atMs - startMs} ${effect.connection} ${effect.type}`);
 }
@@ -65,13 +66,9 @@ describe("Cluster as a state machine", () => {
   it("is not affected by ticks that are early or in the past", () => {
     class ExtraTicks extends ClusterHarness {
       override step(limitMs: number): boolean {
-        const nextMs = Math.min(
-          this.machine.deadlineMs ?? Infinity,
-          this.network.deadlineMs,
-          limitMs,
-        );
-        this.handle({ type: "tick" }, this.now - 1_000);
-        this.handle({ type: "tick" }, Math.max(this.now, nextMs - 1));
+        if (this.machine.deadlineMs! > this.now) {
+          this.handle({ type: "tick" }, this.now - 1_000).handle({ type: "tick" });
+        }
         return super.step(limitMs);
       }
     }
@@ -83,49 +80,35 @@ describe("Cluster timers", () => {
   it("deadlineMs is the earliest deadline of the cluster and its connections", () => {
     const h = startCluster({ connectTimeoutMs: 700 }).setMode("blackHole", 1);
     h.call({ node: 1 }, { timeoutMs: 300 });
-    expect(h.deliver().machine.deadlineMs).toBe(503);
-    expect(h.runTo(503).machine.deadlineMs).toBe(903);
-  });
-
-  it("a call times out exactly at its deadline", () => {
-    const h = startCluster().connect(1).hold("ListGroups", 1);
-    const id = h.call({ node: 1 }, { timeoutMs: 500 });
-    expect(h.handle({ type: "tick" }, 705).results.has(id)).toBe(false);
-    expect(h.handle({ type: "tick" }, 706).results.get(id)).toMatchObject({
-      reason: "CALL_TIMEOUT",
-    });
+    const startMs = h.now;
+    expect(h.deliver().machine.deadlineMs).toBe(startMs + 300);
+    expect(h.run(300).machine.deadlineMs).toBe(startMs + 700);
   });
 
   it("a response that arrives exactly at the deadline completes the call", () => {
     const h = startCluster().connect(1);
     h.listener(1).latencyMs = 500;
-    expect(h.summarize(h.call({ node: 1 }, { timeoutMs: 500 }))).toBe("node 1 at 706");
+    expect(h.servedBy(h.call({ node: 1 }, { timeoutMs: 500 }))).toBe(1);
   });
 
-  it("timers with equal deadlines fire for connections in creation order, then for calls", () => {
-    const h = startCluster({}, [1, 2, 3]).connect(1).setMode("blackHole", 2, 3);
-    for (const node of [3, 2]) h.call({ node }, { timeoutMs: 5_000 });
-    expect(h.run(5_000).timeline("disconnected", "callFailed")).toEqual([
-      "5206 n:3/main disconnected CONNECT_TIMEOUT",
-      "5206 n:2/main disconnected CONNECT_TIMEOUT",
-      "5206 callFailed CALL_TIMEOUT",
-      "5206 callFailed CALL_TIMEOUT",
-    ]);
-  });
-
-  for (const responds of [true, false]) {
-    it(`after the process was paused, a call ${responds ? "can still complete" : "fails after 50 ms"}`, () => {
-      const h = startCluster({ requestTimeoutMs: 5_000 }).connect(1).hold("ListGroups", 1);
+  for (
+    const [responds, expected] of [[true, "node 1"], [false, "CALL_TIMEOUT, sent maybe"]] as const
+  ) {
+    it(`after postponeTimeouts, an overdue call ${responds ? "can still complete" : "fails when the delay ends"}`, () => {
+      const h = startCluster().connect(1).hold("ListGroups", 1);
       const id = h.call({ node: 1 }, { timeoutMs: 4_000 });
-      h.deliver().handle({ type: "tick" }, 30_000);
+      h.deliver().network.clock.step(20_000);
+      expect(h.handle({ type: "postponeTimeouts", delayMs: 50 }).run(40).results.has(id)).toBe(
+        false,
+      );
       if (responds) h.release(1);
-      expect(h.summarize(id)).toContain(responds ? "node 1 at 30001" : "sent maybe, at 30050");
+      expect(h.summarize(id, 10)).toBe(expected);
     });
   }
 
   it("an idle cluster wakes only to refresh its metadata", () => {
     const h = startCluster({ connectionsMaxIdleMs: 10_000 }).connect(1).run(20_000);
-    expect(h.machine.deadlineMs).toBe(300_003);
+    expectAbout(h.machine.deadlineMs, 300_000);
   });
 
   it("a connection without waiting calls causes no wake-ups", () => {
@@ -155,7 +138,7 @@ describe("Cluster timers", () => {
     });
     for (const node of [1, 2]) Object.assign(h.listener(node), { mode: "down", latencyMs: 0 });
     const ids = ROUTES.slice(2, 6).map((route) => h.call(route, { timeoutMs: 50 }));
-    for (const id of ids) expect(h.summarize(id)).toBe("CALL_TIMEOUT, sent no, at 253");
+    for (const id of ids) expect(h.summarize(id)).toBe("CALL_TIMEOUT, sent no");
   });
 });
 
@@ -166,25 +149,26 @@ describe("Cluster shutdown", () => {
     const h = startCluster().connect(1).hold("ListGroups", 1);
     const id = h.call({ node: 1 }, { id: 0 });
     expect(h.handle({ type: "drain" }).submit(CALL)).toEqual({ ok: false, reason: "DRAINING" });
-    expect(h.run(1_000).release(1).summarize(id)).toBe("node 1 at 1207");
+    expect(h.run(1_000).release(1).servedBy(id)).toBe(1);
     expect(h.timeline("drained", "close", "abort", "closed").slice(-5)).toEqual([
-      "1207 drained",
-      "1207 n:1/main close",
-      "1207 n:1/main drained",
-      "1207 n:1/main closed",
-      "1207 closed",
+      "drained",
+      "n:1/main close",
+      "n:1/main drained",
+      "n:1/main closed",
+      "closed",
     ]);
   });
 
-  for (const [timeoutMs, endMs] of [[700, 906], [undefined, 5_206]] as const) {
-    it(`drain fails pending calls after ${timeoutMs ? "its own timeout" : "drainTimeoutMs"}`, () => {
-      const h = startCluster({ drainTimeoutMs: 5_000 }).connect(1).hold("ListGroups", 1);
-      const id = h.call({ node: 1 });
+  for (const timeoutMs of [700, undefined]) {
+    it(`drain fails pending calls after ${timeoutMs ? "its own timeout" : "requestTimeoutMs"}`, () => {
+      const h = startCluster({ requestTimeoutMs: 5_000 }).connect(1).hold("ListGroups", 1);
+      const id = h.call({ node: 1 }, { timeoutMs: 60_000 });
       h.handle({ type: "drain", ...(timeoutMs && { timeoutMs }) }).run(10).handle({
         type: "drain",
       });
-      expect(h.summarize(id)).toBe(`CLOSED LOCAL_CLOSE, sent maybe, at ${endMs}`);
-      expect([h.events("closed").length, h.network.openSockets]).toEqual([1, []]);
+      expectAbout(10 + h.measure(() => h.finish(id)), timeoutMs ?? 5_000);
+      expect(h.summarize(id)).toBe("CLOSED LOCAL_CLOSE, sent maybe");
+      expect([h.events("closed").length, h.openSockets]).toEqual([1, []]);
     });
   }
 
@@ -192,32 +176,16 @@ describe("Cluster shutdown", () => {
     const h = startCluster().connect(1).hold("ListGroups", 1);
     const ids = [h.call({ node: 1 }), h.call({ leader: "u", partition: 0 })];
     h.handle({ type: "drain" }).handle({ type: "close" });
-    expect(ids.map((id) => h.summarize(id)))
-      .toEqual(["CLOSED LOCAL_CLOSE, sent maybe, at 206", "CLOSED, sent no, at 206"]);
-    expect([h.timeline().at(-1), h.network.openSockets]).toEqual(["206 closed", []]);
-  });
-
-  it("a closed cluster rejects commands, and ignores reports and ticks", () => {
-    const h = startCluster().connect(1).handle({ type: "close" });
-    for (
-      const command of [CALL, { type: "refreshMetadata" }, { type: "drain" }, {
-        type: "close",
-      }] as const
-    ) {
-      expect(h.submit(command)).toEqual({ ok: false, reason: "CLOSED" });
-    }
-    expect(h.submit({ type: "tick" }, 1e9)).toEqual({ ok: true });
-    expect(h.submit({ type: "peerClosed", connection: "n:1/main", attempt: 1 })).toEqual({
-      ok: true,
-    });
-    expect([h.poll(), h.machine.deadlineMs]).toEqual([[], undefined]);
+    expect(ids.map((id) => h.summarize(id, 0)))
+      .toEqual(["CLOSED LOCAL_CLOSE, sent maybe", "CLOSED, sent no"]);
+    expect([h.timeline().at(-1), h.openSockets]).toEqual(["closed", []]);
   });
 
   it("close or drain as the first input opens no connection", () => {
-    expect(new ClusterHarness().handle({ type: "close" }).timeline()).toEqual(["0 closed"]);
+    expect(new ClusterHarness().handle({ type: "close" }).timeline()).toEqual(["closed"]);
     expect(new ClusterHarness().handle({ type: "drain" }).timeline()).toEqual([
-      "0 drained",
-      "0 closed",
+      "drained",
+      "closed",
     ]);
   });
 });

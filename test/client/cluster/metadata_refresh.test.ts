@@ -3,6 +3,7 @@ import type { ClusterOptions } from "../../../codec/client/cluster/mod.ts";
 import {
   ClusterHarness,
   COORDINATOR,
+  expectAbout,
   intervals,
   LEADER,
   range,
@@ -27,36 +28,35 @@ function connectToOne(options: Partial<ClusterOptions> = {}): ClusterHarness {
   return new ClusterHarness({ connectionsMaxIdleMs: -1, ...options }, setup).start().connect(1);
 }
 
+/** Checks the approximate delays between the refreshes after the first. */
+function expectDelays(h: ClusterHarness, ...delaysMs: number[]): void {
+  const actual = intervals(h.refreshTimes.slice(1));
+  expect(actual).toHaveLength(delaysMs.length);
+  delaysMs.forEach((ms, i) => expectAbout(actual[i], ms));
+}
+
 const listTopics = (h: ClusterHarness) => h.refreshes.slice(1).map(({ topics }) => topics);
 
 describe("Cluster refreshes its metadata", () => {
   it("before it sends the first call", () => {
     const h = new ClusterHarness();
     h.servedBy(h.call("any"));
-    expect(h.requestLog()[0]).toBe("2 b:-1/main Metadata");
+    expect(h.requestLog()[0]).toBe("b:-1/main Metadata");
   });
 
   it("every metadataMaxAgeMs, from a known node rather than the bootstrap address", () => {
     const h = startCluster({ metadataMaxAgeMs: 10_000 }, [1]).runTo(30_100);
-    expect(h.requestLog()).toEqual([
-      "2 b:-1/main Metadata",
-      "10005 n:1/main Metadata",
-      "20006 n:1/main Metadata",
-      "30007 n:1/main Metadata",
-    ]);
+    expect(h.requestLog().slice(1)).toEqual(Array(3).fill("n:1/main Metadata"));
+    expectDelays(h, 10_000, 10_000);
   });
 
   it("after metadataMaxAgeMs without increasing the backoff, even if nothing has changed", () => {
     const h = startCluster({ metadataMaxAgeMs: 200, retryBackoffMaxMs: 1_000 }).run(4_000);
-    expect(Math.max(...intervals(h.refreshTimes.slice(1)))).toBe(201);
+    expectAbout(Math.max(...intervals(h.refreshTimes.slice(1))), 200);
   });
 
   it("on request, but not sooner than retryBackoffMs after the previous refresh", () => {
-    expect(connectToOne().requestRefresh().run(1).requestRefresh().run(500).refreshTimes).toEqual([
-      2,
-      206,
-      307,
-    ]);
+    expectDelays(connectToOne().requestRefresh().run(1).requestRefresh().run(500), 100);
   });
 
   it("with a growing backoff while refreshes fail, which a success resets", () => {
@@ -81,12 +81,12 @@ describe("Cluster refreshes its metadata", () => {
   it("only once more if several refreshes are requested while one is in flight", () => {
     const h = connectToOne().hold("Metadata", 1).requestRefresh();
     for (const _ of range(20)) h.requestRefresh().run(10);
-    expect(h.release(1).run(5_000).refreshTimes).toEqual([2, 206, 507]);
+    expectDelays(h.release(1).run(5_000), 300);
   });
 
   it("again on request, even if the refresh in flight returns something new", () => {
     const h = startCluster().connect(1).setLeader(2).requestRefresh().requestRefresh();
-    expect(h.run(5_000).refreshTimes).toEqual([2, 206, 307]);
+    expectDelays(h.run(5_000), 100);
   });
 
   for (const [epoch, count] of [[0, 2], [1, 1]] as const) {
@@ -115,20 +115,21 @@ describe("Cluster refreshes its metadata", () => {
   it("from another node if the connection fails or the request times out", () => {
     const start = () =>
       startCluster({ requestTimeoutMs: 2_000 }).connect(1).hold("Metadata", 1).requestRefresh();
-    expect(start().run(10).kill(1).run(300).requestLog().at(-1)).toBe("318 n:2/main Metadata");
-    expect(start().run(2_500).requestLog().at(-1)).toBe("2308 n:2/main Metadata");
+    expect(start().run(10).kill(1).run(300).requestLog().at(-1)).toBe("n:2/main Metadata");
+    expect(start().run(2_500).requestLog().at(-1)).toBe("n:2/main Metadata");
   });
 
   it("again after a response that cannot be decoded, and closes that connection", () => {
-    const h = startCluster().connect(1).requestRefresh();
-    const bytes = Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 2, 0, 0, 0, 0, 0);
-    h.handle({ type: "received", ...h.socketId("n:1/main"), bytes }).run(300);
+    const h = startCluster().connect(1).hold("Metadata", 1).requestRefresh();
+    h.network.socket.send(Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 2, 0, 0, 0, 0, 0));
+    h.listener(1).held.clear();
+    h.run(300);
     expect([h.disconnects, h.view.generation]).toEqual([["n:1/main PROTOCOL_ERROR"], 2]);
   });
 
   it("again if the request is too large for a frame", () => {
     const h = connectToOne({ receiveMaxFrameBytes: 1_000 }).useTopics(["x".repeat(1_000)]).run(50);
-    expect(h.useTopics([]).run(100).refreshTimes).toEqual([2, 306]);
+    expect(listTopics(h.useTopics([]).run(100))).toEqual([[]]);
   });
 
   it("from the least loaded node", () => {
@@ -156,7 +157,7 @@ describe("Cluster refreshes its metadata", () => {
     // The coordinator connection stays ready, but metadata needs the main one.
     h.setMode("blackHole", 1).run(1_000).handle({ type: "peerClosed", ...h.socketId("n:1/main") });
     h.run(60).requestRefresh();
-    expect(h.finish(h.call(COORDINATOR))).toMatchObject({ nodeId: 1, latencyMs: 3_001 });
+    expectAbout(h.measure(() => h.servedBy(h.call(COORDINATOR))), 3_000);
   });
 });
 
@@ -164,9 +165,8 @@ describe("The metadataRefreshed event", () => {
   it("follows a refresh that was sent after refreshMetadata, and has the ID of the latest command", () => {
     const h = connectToOne();
     for (const id of [1, 2, 3]) h.handle({ type: "refreshMetadata", id });
-    h.run(500).refresh();
-    expect([h.times("metadataRefreshed"), h.events("metadataRefreshed")])
-      .toEqual([[207, 308], [{ id: 1 }, { id: 3 }]]);
+    expect(h.run(50).events("metadataRefreshed")).toEqual([{ id: 1 }]);
+    expect(h.run(500).refresh().events("metadataRefreshed")).toEqual([{ id: 1 }, { id: 3 }]);
   });
 
   it("is emitted only after a refresh succeeds, even across a rebootstrap", () => {
@@ -174,7 +174,7 @@ describe("The metadataRefreshed event", () => {
     const h = connectToOne().patchMetadata(() => failures.shift() ?? {});
     h.handle({ type: "refreshMetadata", id: 0 }).run(1_000);
     expect(h.timeline("rebootstrapped", "metadataRefreshed"))
-      .toEqual(["308 rebootstrapped error-129", "311 metadataRefreshed"]);
+      .toEqual(["rebootstrapped error-129", "metadataRefreshed"]);
   });
 });
 
@@ -190,9 +190,7 @@ describe("A cluster's Metadata request", () => {
   it("lists only a new topic, and skips the backoff for it", () => {
     const h = connectToOne().requestRefresh().run(2).useTopics(["t"]).run(2);
     h.call({ leader: "u", partition: 0 });
-    expect([h.run(5).refreshTimes, listTopics(h)]).toEqual([[2, 206, 208, 210], [[], ["t"], [
-      "u",
-    ]]]);
+    expect(listTopics(h.run(5))).toEqual([[], ["t"], ["u"]]);
     expect(h.view.topics).toEqual(["t", "u"]);
   });
 
@@ -207,7 +205,7 @@ describe("A cluster's Metadata request", () => {
     const h = connectToOne().hold("Metadata", 1).requestRefresh().useTopics(["t"]).run(50).release(
       1,
     );
-    expect([h.run(5_000).refreshTimes, listTopics(h)]).toEqual([[2, 206, 357], [[], ["t"]]]);
+    expect(listTopics(h.run(5_000))).toEqual([[], ["t"]]);
   });
 
   it("lists all topics in use if a full refresh was also requested", () => {
@@ -218,9 +216,9 @@ describe("A cluster's Metadata request", () => {
 
   it("lists all topics in use if the metadata expires just as a topic is added", () => {
     const h = startCluster({ metadataMaxAgeMs: 2_000 }).connect(1);
-    h.now = 2_003;
+    h.deliver().network.clock.step(h.machine.deadlineMs!);
     h.call({ leader: "u", partition: 0 });
-    expect(h.refreshes[1]).toMatchObject({ atMs: 2_003, topics: ["t", "u"] });
+    expect(listTopics(h)).toEqual([["t", "u"]]);
   });
 
   for (const [idleMs, topics] of [[999, ["t"]], [1_000, []]] as const) {

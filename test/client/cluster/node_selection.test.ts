@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { type ClusterHarness, range, startCluster } from "../../support/cluster_harness.ts";
+import {
+  type ClusterHarness,
+  expectAbout,
+  range,
+  startCluster,
+} from "../../support/cluster_harness.ts";
 
 const SEEDS = range(8);
 
@@ -23,7 +28,7 @@ const STATES = {
   "3 in flight": withInFlight(3),
   "full": withInFlight(5),
   "still writing": (h: ClusterHarness, node: number) => {
-    h.connect(node).hold("ListGroups", node).listener(node).flushes = false;
+    h.connect(node).hold("ListGroups", node).network.socket.blockWrites();
     h.call({ node });
   },
   "throttled": (h: ClusterHarness, node: number) => {
@@ -85,46 +90,31 @@ describe('A cluster call for "any" node', () => {
   });
 
   for (
-    const [mode, options, latencies] of [
-      ["down", {}, [3, 4]],
-      ["hangUp", {}, [3, 4]],
-      ["blackHole", {}, [3, 5_003]],
-      ["blackHole", { connectTimeoutMs: 1_000 }, [3, 1_003]],
-      ["blackHole", { requestTimeoutMs: 2_000 }, [3, 2_003]],
-      ["silent", {}, [3, 30_003]],
+    const [mode, options, delayMs] of [
+      ["down", {}, 0],
+      ["hangUp", {}, 0],
+      ["blackHole", {}, 5_000],
+      ["blackHole", { connectTimeoutMs: 1_000 }, 1_000],
+      ["blackHole", { requestTimeoutMs: 2_000 }, 2_000],
+      ["silent", {}, 30_000],
     ] as const
   ) {
     const setting = Object.keys(options).map((name) => ` set by ${name}`).join();
-    it(`fails over from a node in mode "${mode}" within ${latencies[1]} ms${setting}, without using a retry`, () => {
-      const results = SEEDS.map((seed) => {
+    it(`fails over from a node in mode "${mode}" after ${delayMs} ms${setting}, without using a retry`, () => {
+      const latencies = SEEDS.map((seed) => {
         const h = startCluster({ ...options, seed }).setMode(mode, 1);
-        return h.summarize(h.call("any", { retries: 0 }));
+        return h.measure(() => expect(h.servedBy(h.call("any", { retries: 0 }))).toBe(2));
       });
-      expect(new Set(results)).toEqual(new Set(latencies.map((ms) => `node 2 at ${203 + ms}`)));
+      expectAbout(Math.max(...latencies), delayMs);
     });
   }
 
   it("reaches a live node after at most one connect timeout per unreachable node", () => {
     for (const seed of range(12)) {
       const h = startCluster({ seed }, range(5)).setMode("blackHole", 1, 4).setMode("down", 2);
-      h.network.names.set("b5.test", null);
-      expect(h.servedBy(h.call("any"), 2 * 5_000 + 4)).toBe(3);
+      h.network.dns.set("b5.test", null);
+      expect(h.servedBy(h.call("any"), 2 * 5_000 + 10)).toBe(3);
       expect(new Set(h.dials).size).toBe(h.dials.length);
-    }
-  });
-
-  it("never has more than connectConcurrentMax attempts running", () => {
-    for (const connectConcurrentMax of [1, 2, 3]) {
-      const h = startCluster(
-        { ...NO_REFRESH, requestTimeoutMs: 500, connectConcurrentMax },
-        range(5),
-      );
-      h.setMode("blackHole");
-      const counts = range(40).map(() => {
-        h.call("any");
-        return h.run(100).connecting.length;
-      });
-      expect(Math.max(...counts)).toBe(connectConcurrentMax);
     }
   });
 });

@@ -44,11 +44,11 @@ describe("Cluster options", () => {
         NOT_A_COUNT,
       ],
       ["metadataClusterCheckEnable", "metadata.cluster.check.enable", true, [false], [0, "true"]],
-      ["clusterCheck", "cluster.check", "reject", ["rebootstrap", "accept"], ["none", null]],
+
       ["retryBackoffMs", "retry.backoff.ms", 100, [0, MAX], NOT_A_COUNT],
       ["retryBackoffMaxMs", "retry.backoff.max.ms", 1_000, [0, MAX], NOT_A_COUNT],
       ["defaultApiTimeoutMs", "default.api.timeout.ms", 60_000, [1, MAX], [0, ...NOT_A_COUNT]],
-      ["connectConcurrentMax", "connect.concurrent.max", 2, [1, MAX], [0, ...NOT_A_COUNT]],
+
       ["requestTimeoutMs", "request.timeout.ms", 30_000, [1, MAX], [0, ...NOT_A_COUNT]],
     ] as const
   ) {
@@ -90,8 +90,8 @@ describe("Cluster options", () => {
 
   it("Cluster rejects unknown options, including those that identify one broker", () => {
     expect(() => new Cluster({ ...BASE, retryBackofMs: 1 } as never)).toThrow('"retryBackoffMs"?');
-    expect(check({ expectNodeId: 5, host: "b1" })).toEqual([
-      "expectNodeId UNKNOWN",
+    expect(check({ clusterId: 5, host: "b1" })).toEqual([
+      "clusterId UNKNOWN",
       "host UNKNOWN",
     ]);
   });

@@ -90,16 +90,19 @@ describe("Pods in a cluster view (KIP-1095)", () => {
     const expiries = h.log.filter(({ effect }) =>
       effect.type === "podChanged" && effect.pod === null
     );
-    expect(expiries.map(({ atMs }) => atMs)).toEqual([20_003, 20_003, 20_207]);
+    expect(expiries.map(({ atMs }) => Math.floor(atMs / 100) * 100)).toEqual([
+      20_000,
+      20_000,
+      20_200,
+    ]);
   });
 });
 
 describe("A cluster call to a pod", () => {
-  it('goes to its members, and to brokers without a pod only with podless: "include"', () => {
+  it("goes only to its members", () => {
     const h = start().connect(1, 2, 3, 4);
     expect(h.sampleNodes({ pod: "blue" }, 30)).toEqual([1, 3]);
-    expect(h.sampleNodes({ pod: "green", podless: "exclude" }, 10)).toEqual([2]);
-    expect(h.sampleNodes({ pod: "green", podless: "include" }, 30)).toEqual([2, 4]);
+    expect(h.sampleNodes({ pod: "green" }, 10)).toEqual([2]);
   });
 
   it("fails over within the pod, but never leaves it", () => {

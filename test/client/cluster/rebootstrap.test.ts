@@ -4,12 +4,12 @@ import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import {
   ClusterHarness,
   COORDINATOR,
-  FAILURE_MODES,
+  expectAbout,
   intervals,
   LEADER,
-  type ListenerMode,
   startCluster,
 } from "../../support/cluster_harness.ts";
+import { FAILURE_MODES, type ListenerMode } from "../../support/network.ts";
 
 const HOUR_MS = 3_600_000;
 
@@ -76,14 +76,20 @@ describe("Cluster rebootstrap after metadataRecoveryRebootstrapTriggerMs (KIP-11
   it("starts its timer when a refresh becomes due, and restarts it after a success", () => {
     const h = loseNodes(start(OPTIONS), "blackHole").run(15_000).setMode("normal").run(5_500);
     const dueMs = loseNodes(h, "blackHole").now;
-    expect(h.run(25_000).timeline("rebootstrapped")).toEqual([
-      `${dueMs + 20_000} rebootstrapped trigger`,
-    ]);
+    expect(h.run(25_000).events("rebootstrapped")).toEqual([{ cause: "trigger" }]);
+    expectAbout(h.times("rebootstrapped")[0], dueMs + 20_000);
+  });
+
+  it("does not happen if the response has arrived while the process was paused", () => {
+    const h = start(OPTIONS).hold("Metadata", 1, 2).requestRefresh().deliver();
+    h.network.clock.step(600_000);
+    h.handle({ type: "postponeTimeouts", delayMs: 1_000 }).release(1, 2).run(2_000);
+    expect([h.events("rebootstrapped"), h.view.generation]).toEqual([[], 2]);
   });
 
   it("does not wait for a request that is still in flight", () => {
     const h = start(OPTIONS).hold("Metadata", 1, 2).requestRefresh().run(21_000);
-    expect(h.timeline("rebootstrapped")).toEqual(["20209 rebootstrapped trigger"]);
+    expect(h.timeline("rebootstrapped")).toEqual(["rebootstrapped trigger"]);
   });
 
   for (const mode of FAILURE_MODES) {
@@ -126,7 +132,7 @@ describe("Cluster rebootstrap on REBOOTSTRAP_REQUIRED (KIP-1102)", () => {
     const [plain, idempotent] = [h.call({ node: 2 }), h.call({ node: 2 }, { idempotent: true })];
     h.deliver().listener(2).held.clear();
     requireRebootstrap(h).requestRefresh();
-    expect(h.summarize(plain)).toBe("OUTCOME_UNKNOWN INVALIDATED, sent maybe, at 210");
+    expect(h.summarize(plain)).toBe("OUTCOME_UNKNOWN INVALIDATED, sent maybe");
     expect(h.servedBy(idempotent)).toBe(2);
   });
 
@@ -145,7 +151,7 @@ describe("Cluster rebootstrap on REBOOTSTRAP_REQUIRED (KIP-1102)", () => {
     callMetadata();
     requireRebootstrap(h);
     callMetadata();
-    expect(h.timeline("rebootstrapped")).toEqual(["211 rebootstrapped error-129"]);
+    expect(h.timeline("rebootstrapped")).toEqual(["rebootstrapped error-129"]);
   });
 
   it("happens at most about once per second", () => {

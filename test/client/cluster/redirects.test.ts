@@ -15,7 +15,7 @@ import {
 } from "../../support/cluster_harness.ts";
 
 const toRedirector = (rules: string | Redirector | null) =>
-  typeof rules === "string" && rules !== "ask-driver" ? parseRedirector(rules) : rules;
+  typeof rules === "string" ? parseRedirector(rules) : rules;
 
 /** Node n is also reachable at gw<n>.test:9092 and tunnel.test:900<n>. tunnel.test:9092 is node 1. */
 function start(
@@ -30,10 +30,10 @@ function start(
     },
   );
   for (const [nodeId, broker] of h.brokers) {
-    h.network.listen(`gw${nodeId}.test`, 9092, broker);
-    h.network.listen("tunnel.test", 9000 + nodeId, broker);
+    h.listener(`gw${nodeId}.test:9092`).broker = broker;
+    h.listener(`tunnel.test:${9000 + nodeId}`).broker = broker;
   }
-  h.network.listen("tunnel.test", 9092, h.broker(1));
+  h.listener("tunnel.test:9092").broker = h.broker(1);
   return h.useTopics(["t"]).start();
 }
 
@@ -101,10 +101,20 @@ describe("Cluster with a redirector", () => {
     ]);
   });
 
-  it('requests each decision from the application with "ask-driver"', () => {
-    const h = start("ask-driver");
-    h.network.decide = ({ nodeId }) => nodeId === 2 ? { type: "to", host: "gw2.test" } : null;
-    expect(h.connect(1, 2).dials).toEqual(["n:1/main b1.test:9092", "n:2/main gw2.test:9092"]);
+  it("waits for the decision of an asynchronous function", () => {
+    const decision = Promise.resolve({ type: "to", host: "gw2.test" } as const);
+    const h = start(({ nodeId }) => nodeId === 2 ? decision : null);
+    const id = h.call({ node: 2 });
+    const [action] = h.run(100).effects("redirect");
+    expect([action!.decision === decision, h.dials]).toEqual([true, []]);
+    const { connection, attempt } = action!;
+    h.handle({
+      type: "redirected",
+      connection,
+      attempt,
+      decision: { type: "to", host: "gw2.test" },
+    }).servedBy(id);
+    expect(h.dials).toEqual(["n:2/main gw2.test:9092"]);
   });
 
   it('uses the purpose "controller" with bootstrapControllers', () => {
@@ -145,15 +155,16 @@ describe("Changing the redirector of a cluster", () => {
   it("moves queued calls from a connection attempt to the new target", () => {
     const h = start(null).setMode("blackHole", 1);
     const id = h.call({ node: 1 });
-    expect(setRules(h.run(100), "b1.test => gw1.test").summarize(id)).toBe("node 1 at 306");
+    expect(setRules(h.run(100), "b1.test => gw1.test").servedBy(id, 10)).toBe(1);
   });
 
-  it("applies a function's new decision only after refreshRedirects", () => {
+  it("applies a function's new decision only when it is set again", () => {
     let host = "gw1.test";
-    const h = start(({ nodeId }) => nodeId === 1 ? { type: "to", host } : null).connect(1, 2);
+    const redirector: Redirector = ({ nodeId }) => nodeId === 1 ? { type: "to", host } : null;
+    const h = start(redirector).connect(1, 2);
     host = "tunnel.test";
     expect(h.connect(1).dials).toHaveLength(2);
-    for (const _ of range(2)) h.handle({ type: "refreshRedirects" }).connect(1, 2);
+    for (const _ of range(2)) h.handle({ type: "setRedirector", redirector }).connect(1, 2);
     expect(h.dials.slice(2)).toEqual(["n:1/main.2 tunnel.test:9092"]);
   });
 });

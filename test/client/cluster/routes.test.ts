@@ -30,7 +30,11 @@ describe("Cluster routes", () => {
       const h = startCluster();
       h.fake.controllerId = controllerId;
       const id = h.refresh().call("controller");
-      expect(intervals(h.run(350).refreshTimes.slice(2))).toEqual([101, 101, 101]);
+      expect(intervals(h.run(350).refreshTimes.slice(2)).map((ms) => ms >= 100)).toEqual([
+        true,
+        true,
+        true,
+      ]);
       h.fake.controllerId = 2;
       expect(h.servedBy(id)).toBe(2);
     }
@@ -58,14 +62,14 @@ describe("Cluster routes", () => {
 describe("A cluster call to a node ID", () => {
   it("waits for the first metadata", () => {
     const h = new ClusterHarness();
-    expect(h.summarize(h.call({ node: 3 }))).toBe("node 3 at 6");
+    expect(h.servedBy(h.call({ node: 3 }))).toBe(3);
   });
 
   it("fails with NODE_GONE if one refresh does not list the node", () => {
     const h = startCluster().connect(1);
-    expect([h.summarize(h.call({ node: 9 })), h.refreshTimes]).toEqual([
-      "NODE_GONE, sent no, at 207",
-      [2, 206],
+    expect([h.summarize(h.call({ node: 9 })), h.refreshes.length]).toEqual([
+      "NODE_GONE, sent no",
+      2,
     ]);
   });
 
@@ -79,7 +83,7 @@ describe("A cluster call to a node ID", () => {
     const h = startCluster().connect(1).setMode("blackHole", 2);
     const id = h.call({ node: 2 });
     h.fake.nodes.delete(2);
-    expect(h.requestRefresh().summarize(id)).toBe("NODE_GONE, sent no, at 207");
+    expect(h.requestRefresh().summarize(id, 10)).toBe("NODE_GONE, sent no");
   });
 
   it("keeps waiting for its node beyond requestTimeoutMs", () => {
@@ -112,6 +116,18 @@ describe("A cluster call to a partition leader", () => {
     expect(h.setLeader(2).servedBy(id)).toBe(2);
   });
 
+  it("fails at once if its topic is denied, and names the error of a missing one at its timeout", () => {
+    for (const [errorCode, reason] of [[29, "ERROR_RESPONSE"], [3, "CALL_TIMEOUT"]] as const) {
+      const h = startCluster().patchMetadata(() => ({
+        topics: [{ errorCode, name: "u", partitions: [] }],
+      }));
+      expect(h.summarize(h.call({ leader: "u", partition: 0 }, { timeoutMs: 500 }))).toBe(
+        `${reason} ${errorCode}, sent no`,
+      );
+      expect(h.view.errorCodeOf("u")).toBe(errorCode);
+    }
+  });
+
   it("waits for its topic or partition to be created", () => {
     const h = startCluster();
     const ids = [h.call({ leader: "u", partition: 0 }), h.call({ leader: "t", partition: 1 })];
@@ -125,20 +141,20 @@ describe("A cluster call to a partition leader", () => {
     const h = startCluster().connect(2).setMode("blackHole", 1);
     const ids = [h.call(LEADER), h.call(LEADER)];
     h.run(50).setLeader(2).requestRefresh();
-    expect(ids.map((id) => h.summarize(id))).toEqual(["node 2 at 258", "node 2 at 258"]);
+    expect(ids.map((id) => h.servedBy(id, 10))).toEqual([2, 2]);
   });
 
   it("finds a new leader after one second, without waiting for the connect timeout", () => {
     const h = startCluster().connect(2).setMode("blackHole", 1);
     const id = h.call(LEADER);
-    expect(h.setLeader(2).summarize(id)).toBe("node 2 at 1208");
+    expect(h.setLeader(2).servedBy(id, 1_010)).toBe(2);
   });
 
   it("moves to the new leader when the old one leaves the cluster", () => {
     const h = startCluster().connect(2).setMode("blackHole", 1);
     const id = h.call(LEADER);
     h.run(10).fake.nodes.delete(1);
-    expect(h.setLeader(2).requestRefresh().summarize(id)).toBe("node 2 at 218");
+    expect(h.setLeader(2).requestRefresh().servedBy(id, 10)).toBe(2);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { CLUSTER_ID, ClusterHarness, startCluster } from "../../support/cluster_harness.ts";
+import { CLUSTER_ID, ClusterHarness, range, startCluster } from "../../support/cluster_harness.ts";
 
 describe("Cluster.view", () => {
   it("is empty at first, and then contains the nodes sorted by ID", () => {
@@ -112,6 +112,17 @@ describe("Leader epochs in cluster metadata (KIP-320)", () => {
       2,
     ]);
   });
+
+  for (const [max, responses] of [[8, 1], [9, 4], [13, 30]] as const) {
+    it(`an older epoch is believed after ${responses} Metadata v${max} responses in a row`, () => {
+      const h = startCluster(
+        {},
+        [1, 2].map((nodeId) => ({ nodeId, versions: { Metadata: { max } } })),
+      );
+      h.setLeader(1, 5).refresh().setLeader(2, 0);
+      expect(range(responses).map(() => getLeader(h.refresh())).indexOf(2)).toBe(responses - 1);
+    });
+  }
 
   it("a recreated topic starts again from any epoch", () => {
     const h = startCluster().setLeader(1, 5).refresh();

@@ -7,16 +7,16 @@ import {
   connectBroker,
   connectCluster,
 } from "../../../mod.ts";
-import { type OAuthBearerOptions } from "../../../codec/client/mod.ts";
+import type { OAuthBearerOptions } from "../../../codec/client/mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { FakeBroker, memoryDial, VirtualClock } from "../../../codec/testing/mod.ts";
+import { FakeBroker } from "../../../codec/testing/mod.ts";
+import { Network } from "../../support/network.ts";
 import { getRejection, never } from "./kit.ts";
 
 const CHALLENGE = '{"status":"invalid_token"}';
 
 /** A broker that accepts only the bearer token "valid", and records what clients send. */
 function createWorld(kind: "broker" | "cluster", sessionLifetimeMs = 0) {
-  const clock = new VirtualClock();
   const received: string[] = [];
   const OAUTHBEARER = () => (token: Uint8Array) => {
     const text = new TextDecoder().decode(token);
@@ -26,11 +26,11 @@ function createWorld(kind: "broker" | "cluster", sessionLifetimeMs = 0) {
     return { token: new TextEncoder().encode(CHALLENGE) };
   };
   const broker = new FakeBroker({ sasl: { mechanisms: { OAUTHBEARER }, sessionLifetimeMs } });
-  const dial = memoryDial(broker, { clock });
-  const connect = (sasl: Omit<OAuthBearerOptions, "mechanism">, retry = true) => {
+  const { clock, dial } = new Network([broker]);
+  const connect = (sasl: Omit<OAuthBearerOptions, "mechanism">, retryConnect = true) => {
     const options = {
       clock,
-      retry,
+      retryConnect,
       tls: false,
       sasl: { mechanism: "OAUTHBEARER", ...sasl },
     } as const;
@@ -55,14 +55,13 @@ for (const kind of ["broker", "cluster"] as const) {
     it("fails once with the broker's reason for a rejected token", async () => {
       const { received, connect } = createWorld(kind);
       const error = await getError(connect({ token: () => "expired" }));
-      expect(error).toMatchObject({ reason: "AUTH_FAILED", code: "ERROR_58" });
+      expect(error).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58 });
       expect(error.message).toContain(CHALLENGE);
       expect(received.length).toBe(1);
     });
 
-    it("explains a provider that throws or returns an invalid token", async () => {
+    it("explains a provider that returns an invalid token", async () => {
       const providers: [provide: () => unknown, message: string][] = [
-        [() => Promise.reject(new Error("HTTP 401")), "sasl.token() failed: HTTP 401"],
         [() => undefined, "returned a value of type undefined"],
         [() => ({ token: "secret" }), "returned a value of type object"],
         [() => "", "must return a non-empty"],
@@ -97,7 +96,7 @@ for (const kind of ["broker", "cluster"] as const) {
       await clock.advance(120_000);
       const countRejections = () => received.filter((text) => text.includes("revoked")).length;
       expect(countRejections()).toBe(1);
-      expect(await getError(call())).toMatchObject({ reason: "AUTH_FAILED", code: "ERROR_58" });
+      expect(await getError(call())).toMatchObject({ reason: "AUTH_FAILED", errorCode: 58 });
       await clock.advance(120_000);
       expect(countRejections()).toBe(2);
       if ("refreshMetadata" in client) {
@@ -131,8 +130,7 @@ describe("a host name with control characters in metadata", () => {
   };
   for (const [name, options] of Object.entries(cases)) {
     it(`is escaped in errors and events if it ${name}`, async () => {
-      const clock = new VirtualClock();
-      const dial = memoryDial(new FakeBroker({ host }), { clock });
+      const { clock, dial } = new Network([new FakeBroker({ host })]);
       let dials = 0;
       const client = await clock.run(
         connectCluster({

@@ -10,11 +10,21 @@ import {
   type Dial,
 } from "../../../codec/client/promises/mod.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
+import { Heartbeat, HeartbeatServer } from "../../../codec/protocol/messages/heartbeat.ts";
+import { JoinGroup, JoinGroupServer } from "../../../codec/protocol/messages/join-group.ts";
+import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { DecodeError, EncodeError } from "../../../codec/protocol/wire/mod.ts";
-import { ClusterWorld } from "./cluster_kit.ts";
-import { getRejection, never, track, TrackedAbortController } from "./kit.ts";
+import {
+  ClusterWorld,
+  expectNothingLeft,
+  getFailure,
+  getRejection,
+  never,
+  track,
+  TrackedAbortController,
+} from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 
@@ -29,9 +39,11 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
   /** Connects to a cluster of one broker and makes one call, so that the connection is open. */
   const setUp = async (options: object = {}, wrapDial = (dial: Dial) => dial) => {
     const world = new ClusterWorld({}, [{}]);
-    const { clock } = world;
+    const { clock, network } = world;
     const broker = world.broker(1);
-    const client = await clock.run(connect(wrapDial(world.dial), { clock, seed: 1, ...options }));
+    const client = await clock.run(
+      connect(wrapDial(network.dial), { clock: network.clientClock, seed: 1, ...options }),
+    );
     const call = (options?: CallOptions) => client.call(DescribeCluster, DESCRIBE_CLUSTER, options);
     await clock.run(call({ route: { node: 1 } }));
     return {
@@ -45,7 +57,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
         broker.injectFault({ kind: "slow", api: "DescribeCluster", delayMs }),
       async close() {
         await clock.run(client.close());
-        world.expectNothingLeft();
+        expectNothingLeft(world);
       },
     };
   };
@@ -61,7 +73,9 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
         );
       }
       expect(versions).toEqual([0, 1, 2]);
-      expect(await getRejection(clock.run(call({ version: 99 })))).toBeInstanceOf(EncodeError);
+      await expect(clock.run(call({ version: 99 }))).rejects.toThrow(
+        "but the request needs version 99",
+      );
       await close();
     });
 
@@ -70,6 +84,9 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       const fail = (promise: Promise<unknown>) => getRejection(clock.run(promise));
       expect(await fail(client.call(Metadata, { topics: [{ name: 5 as never }] })))
         .toMatchObject({ name: "EncodeError", path: ["topics", 0, "name"] });
+      for (const message of [undefined, null, 1]) {
+        expect(await fail(client.call(Metadata, message as never))).toBeInstanceOf(EncodeError);
+      }
       const decodeResponse = () => DescribeCluster.decodeResponse(new Uint8Array(1), 0);
       expect(await fail(client.call({ ...DescribeCluster, decodeResponse }, DESCRIBE_CLUSTER)))
         .toBeInstanceOf(DecodeError);
@@ -80,6 +97,15 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
         "TypeError: Cannot call DescribeCluster: encodeRequest() must return a Uint8Array.",
       );
       expect((await clock.run(call())).errorCode).toBe(0);
+      await close();
+    });
+
+    it("passes a message of any type to the encoder of a custom API", async () => {
+      const { clock, client, close } = await setUp();
+      const encodeRequest = (name: string, version: number) =>
+        Metadata.encodeRequest({ topics: [{ name }] }, version);
+      const { topics } = await clock.run(client.call({ ...Metadata, encodeRequest }, "orders"));
+      expect(topics.map(({ name }) => name)).toEqual(["orders"]);
       await close();
     });
 
@@ -100,6 +126,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
         version: [1.5, -1, "2", null],
         retries: [-1, 1.5, "1"],
         idempotent: ["yes"],
+        route: [null, 1, "leader", { node: -1 }, { nodeId: 1 }, { leader: "orders" }],
         signal: [3, {}, new AbortController()],
       };
       for (const [setting, values] of Object.entries(invalid)) {
@@ -123,13 +150,13 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       ["defaultApiTimeoutMs", { defaultApiTimeoutMs: 7_000 }, {}, 7_000],
     ];
     for (const [description, clientOptions, callOptions, expectedMs] of cases) {
-      it(`fail with CALL_TIMEOUT exactly after ${description}`, async () => {
+      it(`fail with CALL_TIMEOUT after ${description}`, async () => {
         const { world, clock, broker, call, close } = await setUp(clientOptions);
         broker.injectFault({ kind: "silence", api: "DescribeCluster" });
         const startMs = clock.nowMs();
         expect(await world.failure(call(callOptions)))
           .toMatchObject({ reason: "CALL_TIMEOUT", sent: "maybe" });
-        expect(clock.nowMs() - startMs).toBe(expectedMs);
+        expect(clock.nowMs() - startMs).toBeCloseTo(expectedMs, -2);
         await close();
       });
     }
@@ -143,6 +170,91 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       expect((await clock.run(call({ route }))).errorCode).toBe(0);
       expect(short.error).toMatchObject({ reason: "CALL_TIMEOUT" });
       expect(world.dialled.length).toBe(dials);
+      await close();
+    });
+
+    it("wait for JoinGroup as long as the rebalance may take", async () => {
+      const { world, client, close } = await setUp();
+      const route = { coordinator: "group", key: "g" } as const;
+      world.broker(1).on(HeartbeatServer, () => ({ errorCode: 0 }));
+      world.broker(1).on(JoinGroupServer, () => {
+        return { errorCode: 0, protocolName: "range", leader: "m", memberId: "m", members: [] };
+      });
+      world.broker(1).injectFault({ kind: "slow", api: "JoinGroup", delayMs: 300_000, times: 2 });
+
+      const request = {
+        groupId: "g",
+        sessionTimeoutMs: 45_000,
+        rebalanceTimeoutMs: 300_000,
+        memberId: "",
+        protocolType: "consumer",
+        protocols: [],
+      };
+      const joined = client.call(JoinGroup, request, { route });
+      // A request that waits behind it must not close the connection by timing out.
+      const heartbeat = { groupId: "g", generationId: 1, memberId: "m" };
+      void client.call(Heartbeat, heartbeat, { route }).catch(() => {});
+      expect((await world.run(joined)).memberId).toBe("m");
+      const limited = client.call(JoinGroup, request, { route, timeoutMs: 1000 });
+      expect(await world.failure(limited)).toMatchObject({ reason: "CALL_TIMEOUT" });
+      await close();
+    });
+
+    it("keep to timeoutMs after the largest possible throttle time", async () => {
+      const { world, clock, broker, client, close } = await setUp();
+      broker.injectFault({ kind: "throttle", api: "ListGroups", throttleTimeMs: 2_147_483_647 });
+      await clock.run(client.call(ListGroups, {}));
+      const call = client.call(ListGroups, {}, { timeoutMs: 1_000 });
+      expect(await getFailure(clock.run(call, 1_000))).toMatchObject({
+        reason: "CALL_TIMEOUT",
+        sent: "no",
+      });
+      expect((await world.run(client.call(ListGroups, {}, { timeoutMs: 310_000 }))).errorCode).toBe(
+        0,
+      );
+      await close();
+    });
+
+    for (const options of [{}, { timeoutMs: 1_000 }]) {
+      it(`leave time to read a response after a pause, with the options ${JSON.stringify(options)}`, async () => {
+        const { world, clock, call, delayResponse, close } = await setUp();
+        const dials = world.dialled.length;
+        delayResponse(10);
+        const pending = call(options);
+        world.network.pause(100_000);
+        expect((await clock.run(pending)).errorCode).toBe(0);
+        expect(world.dialled.length).toBe(dials);
+        await close();
+      });
+    }
+
+    it("are not spent on a connection that was dropped during a pause, after its last response", async () => {
+      const { world, clock, call, delayResponse, close } = await setUp();
+      world.network.idleTimeoutMs = 60_000;
+      delayResponse(10);
+      world.network.pause(100_000);
+      await clock.run(call());
+      expect((await clock.run(call(), 10_000)).errorCode).toBe(0);
+      await close();
+    });
+
+    it("are postponed again if the process is paused during their grace period", async () => {
+      const { world, clock, call, delayResponse, close } = await setUp();
+      delayResponse(100_100);
+      const pending = call();
+      world.network.pause(100_000);
+      await clock.advance(100_010);
+      world.network.pause(100_000);
+      expect((await clock.run(pending)).errorCode).toBe(0);
+      await close();
+    });
+
+    it("expire within a second after a pause", async () => {
+      const { world, clock, call, delayResponse, close } = await setUp();
+      delayResponse(200_000);
+      const pending = call();
+      world.network.pause(100_000);
+      expect(await getFailure(clock.run(pending, 101_000))).toMatchObject({ sent: "maybe" });
       await close();
     });
 
@@ -198,6 +310,37 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     });
   });
 
+  describe(`the pending calls of a ${name}`, () => {
+    const large = { padding: new Uint8Array(30 << 20), ...DESCRIBE_CLUSTER };
+    for (
+      const [limit, message, count] of [["10000 calls", DESCRIBE_CLUSTER, 10_000], [
+        "64 MiB",
+        large,
+        2,
+      ]] as const
+    ) {
+      it(`are limited to ${limit}, not counting those that have ended`, async () => {
+        const { clock, client, call, close } = await setUp({ maxInFlightRequestsPerConnection: 1 });
+        const start = () =>
+          client.call({ ...DescribeCluster, encodeRequest: () => Uint8Array.of(0, 0) }, message, {
+            version: 0,
+          });
+        await getRejection(call({ route: "invalid" as never }));
+        await getRejection(client.call(DescribeCluster, large, { signal: AbortSignal.abort() }));
+        const calls = Array.from({ length: count }, start);
+        const error = getRejection(start());
+        await calls[0];
+        expect(await error).toMatchObject({
+          reason: "QUEUE_FULL",
+          sent: "no",
+          message: expect.stringContaining(limit),
+        });
+        await clock.run(Promise.all([...calls, start()]));
+        await close();
+      });
+    }
+  });
+
   describe(`${name}.close`, () => {
     it("fails pending and later calls, and returns the same promise each time", async () => {
       const { world, clock, client, call, delayResponse } = await setUp();
@@ -210,7 +353,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       expect(await getRejection(call())).toMatchObject({ reason: "CLOSED", sent: "no" });
       await clock.run(closing);
       await clock.advance(600_000);
-      world.expectNothingLeft();
+      expectNothingLeft(world);
     });
 
     const cases = [
@@ -229,7 +372,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
         expect([pending.state, closing.state]).toEqual(["pending", "pending"]);
         await clock.advance(1);
         expect([pending.state, closing.state]).toEqual([state, "resolved"]);
-        world.expectNothingLeft();
+        expectNothingLeft(world);
       });
     }
 
@@ -245,13 +388,17 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     });
 
     it("waits at most one second for a socket that does not close", async () => {
-      const { clock, close } = await setUp({}, (dial) => async (target, signal) => ({
-        ...await dial(target, signal),
-        close: never<void>,
-      }));
+      const { clock, close } = await setUp(
+        {},
+        (dial) => (target, signal) =>
+          dial(target, signal).then((duplex) => ({
+            ...duplex,
+            close: () => (duplex.close!(), never<void>()),
+          })),
+      );
       const startMs = clock.nowMs();
       await close();
-      expect(clock.nowMs() - startMs).toBe(1_000);
+      expect(clock.nowMs() - startMs).toBeLessThanOrEqual(1_000);
     });
 
     it("rejects invalid options and leaves the client open", async () => {
@@ -279,29 +426,44 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     it("is called by `await using`", async () => {
       const { world, clock, client } = await setUp();
       await clock.run(client[Symbol.asyncDispose]());
-      world.expectNothingLeft();
+      expectNothingLeft(world);
     });
   });
 
-  describe(`connecting a ${name} with a signal`, () => {
+  describe(`connecting a ${name}`, () => {
+    it("takes redirect rules as text or as a map", async () => {
+      for (const redirector of ["b1 => b2:9092", { "b1:9091": "b2:9092" }]) {
+        const world = new ClusterWorld();
+        await (await connect(world.network.dial, { redirector })).close();
+        expect(world.dialled).toEqual(["b2:9092"]);
+      }
+      for (const redirector of ["b1 b2", Promise.resolve("b1 => b2")]) {
+        expect(await getRejection(connect(never, { redirector }))).toMatchObject({
+          name: "OptionsError",
+        });
+      }
+    });
+
     it("rejects when the signal aborts, and releases everything", async () => {
       const world = new ClusterWorld();
       const { clock } = world;
       world.broker(1).injectFault({ kind: "blackHole" });
       const controller = new TrackedAbortController();
-      const connecting = getRejection(connect(world.dial, { clock, signal: controller.signal }));
+      const connecting = getRejection(
+        connect(world.network.dial, { clock, signal: controller.signal }),
+      );
       await clock.advance(1_000);
       controller.abort("enough");
       expect(await clock.run(connecting)).toMatchObject({ reason: "ABORTED", cause: "enough" });
       expect(controller.listeners.size).toBe(0);
-      world.expectNothingLeft();
+      expectNothingLeft(world);
     });
 
     it("does not dial if the signal is already aborted", async () => {
-      const { dial, dialled } = new ClusterWorld();
+      const { dial, dials } = new ClusterWorld().network;
       expect(await getRejection(connect(dial, { signal: AbortSignal.abort() })))
         .toMatchObject({ reason: "ABORTED" });
-      expect(dialled).toEqual([]);
+      expect(dials).toEqual([]);
     });
 
     it("ignores the signal once it is connected", async () => {

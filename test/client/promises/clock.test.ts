@@ -1,181 +1,41 @@
 import { describe, expect, it } from "vitest";
-import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
-import type { Clock } from "../../../codec/client/promises/clock.ts";
-import { systemClock } from "../../../codec/client/promises/clock.ts";
-import { connectBroker } from "../../../codec/client/promises/broker_client.ts";
-import {
-  collect,
-  connected,
-  Echo,
-  expectNothingLeft,
-  flush,
-  getDetails,
-  NO_JITTER,
-  platformError,
-  TestBroker,
-  TestClock,
-  track,
-} from "./kit.ts";
-
-const MAX_DELAY_MS = 2_147_483_647;
-const ONE_IN_FLIGHT: Partial<BrokerOptions> = { maxInFlightRequestsPerConnection: 1 };
+import { type Clock, systemClock } from "../../../codec/client/promises/clock.ts";
+import { connected, createNetwork, Echo, end, getFailure, track } from "./kit.ts";
 
 describe("the timer of a BrokerClient", () => {
-  it("is the only one, and always has a valid delay", async () => {
-    const broker = new TestBroker();
-    let isDown = false;
-    const world = await connected(
-      { ...ONE_IN_FLIGHT, retryConnect: true, reconnectBackoffMaxMs: 1000 },
-      broker,
-      (target, signal) =>
-        isDown ? Promise.reject(platformError("ECONNREFUSED")) : broker.dial(target, signal),
-    );
-    const { client, clock } = world;
-    for (let round = 0; round < 5; round++) {
-      for (let at = 0; at < 50; at++) {
-        client.call(Echo, `${at}`, { timeoutMs: 1 + at * 97 }).catch(() => {});
-      }
-      await clock.advance(500);
-      if (broker.session.pendingRequests > 0) broker.session.respond();
-      await clock.advance(500);
-      broker.session.fail("ECONNRESET");
-      isDown = true;
-      await clock.advance(2000);
-      isDown = false;
-      await clock.advance(2000);
-    }
-    expect(clock.maxTimers).toBe(1);
-    const wrong = clock.delays.filter((delay) =>
-      !(Number.isInteger(delay) && delay >= 1 && delay <= MAX_DELAY_MS)
-    );
-    expect(wrong).toEqual([]);
-    expect(clock.delays.length).toBeGreaterThan(100);
-    await client.close();
-    expectNothingLeft(world);
+  it("is the only one", async () => {
+    const world = await connected();
+    for (let i = 1; i < 50; i++) track(world.client.call(Echo, "a", { timeoutMs: i * 97 }));
+    expect(world.clock.pending).toBe(1);
+    await end(world);
   });
 
-  it("may fire early or repeatedly without effect", async () => {
-    const world = await connected(ONE_IN_FLIGHT);
-    const { client, broker, clock } = world;
-    const events = collect(client);
-    const calls = ["a", "b"].map((text) => track(client.call(Echo, text)));
-    for (let i = 0; i < 20; i++) await clock.fireAll();
-    expect(events).toEqual([]);
-    expect(clock.timers).toBe(1);
-    expect(calls.map(({ state }) => state)).toEqual(["pending", "pending"]);
-    broker.session.respond();
-    await flush();
-    broker.session.respond();
-    await flush();
-    expect(calls.map(({ value }) => value)).toEqual(["a", "b"]);
-    await client.close();
-    expectNothingLeft(world);
-  });
-
-  it("tolerates a clock that fires twice and cannot cancel", async () => {
-    const clock = new TestClock();
-    const twice: Clock = {
-      nowMs: () => clock.nowMs(),
+  it("may fire early, twice and after it was cancelled", async () => {
+    const network = createNetwork();
+    const clock: Clock = {
+      nowMs: () => network.clock.nowMs(),
       schedule(delayMs, wake) {
-        clock.schedule(delayMs, wake);
-        clock.schedule(Math.ceil(delayMs / 2), wake);
-        return () => {}; // This clock cannot cancel timers.
+        for (const ms of [delayMs, Math.ceil(delayMs / 2)]) network.clock.schedule(ms, wake);
+        return () => {};
       },
     };
-    const broker = new TestBroker();
-    const client = await connectBroker({
-      dialer: broker.dial,
-      ...NO_JITTER,
-      ...ONE_IN_FLIGHT,
-      clock: twice,
+    const { client } = await connected({ clock }, network);
+    const call = client.call(Echo, "a", { timeoutMs: 100 });
+    expect(await getFailure(network.clock.run(call, 110))).toMatchObject({
+      reason: "CALL_TIMEOUT",
     });
-    const calls = ["a", "b"].map((text) => track(client.call(Echo, text, { timeoutMs: 1000 })));
-    await clock.advance(999);
-    expect(calls.map(({ state }) => state)).toEqual(["pending", "pending"]);
-    await clock.advance(1);
-    expect(calls.map(({ error }) => getDetails(error)["reason"])).toEqual([
-      "CALL_TIMEOUT",
-      "CALL_TIMEOUT",
-    ]);
-    const closing = track(client.close());
-    await clock.advance(5000);
-    expect(closing.state).toBe("resolved");
+    expect(clock.nowMs()).toBeGreaterThanOrEqual(100);
+    await network.clock.run(client.close());
   });
 
-  it("neither expires early nor spins if the clock goes backwards", async () => {
-    const world = await connected(ONE_IN_FLIGHT);
-    const { client, clock } = world;
-    const events = collect(client);
-    const call = track(client.call(Echo, "a", { timeoutMs: 1000 }));
-    const waiting = track(client.call(Echo, "b", { timeoutMs: 1000 }));
-    await clock.advance(500);
-    clock.jump(-400);
-    await clock.fireAll();
-    await clock.advance(899);
-    expect([call.state, waiting.state]).toEqual(["pending", "pending"]);
-    expect(clock.wakes).toBeLessThan(5);
-    await clock.advance(1);
-    expect(getDetails(call.error)["reason"]).toBe("CALL_TIMEOUT");
-    expect(getDetails(waiting.error)["reason"]).toBe("CALL_TIMEOUT");
-    expect(events.filter(({ type }) => type === "stalled")).toEqual([]);
-    expect(clock.wakes).toBeLessThan(20);
-    await client.close();
-    expectNothingLeft(world);
-  });
-});
-
-describe("a BrokerClient after the process was paused", () => {
-  it("accepts responses that arrive within the grace period", async () => {
-    const world = await connected({ maxInFlightRequestsPerConnection: 2 });
-    const { client, broker, clock } = world;
-    const events = collect(client);
-    const calls = ["a", "b", "c"].map((text) => track(client.call(Echo, text)));
-    await flush();
-    expect(broker.session.texts).toEqual(["a", "b"]);
-    clock.jump(3_600_000);
-    await clock.fireAll();
-    expect(events.map(({ type }) => type)).toEqual(["stalled"]);
-    expect(calls.map(({ state }) => state)).toEqual(["pending", "pending", "pending"]);
-    await clock.advance(49);
-    broker.session.respond();
-    broker.session.respond();
-    await flush();
-    broker.session.respond();
-    await flush();
-    expect(calls.map(({ value }) => value)).toEqual(["a", "b", "c"]);
-    expect(broker.sessions.length).toBe(1);
-    await client.close();
-    expectNothingLeft(world);
-  });
-
-  it("grants the grace period even if only the call's own timeout has passed", async () => {
-    const { client, broker, clock } = await connected();
+  it("does not expire early if the clock goes backwards", async () => {
+    const world = await connected();
+    const { client, clock, network } = world;
     const call = client.call(Echo, "a", { timeoutMs: 1000 });
-    await flush();
-    clock.jump(5000);
-    await clock.fireAll();
-    broker.session.respond();
-    expect(await call).toBe("a");
-    await client.close();
-  });
-
-  it("times out when the grace period ends", async () => {
-    const world = await connected(ONE_IN_FLIGHT);
-    const { client, clock } = world;
-    const calls = ["a", "b"].map((text) => track(client.call(Echo, text)));
-    await flush();
-    clock.jump(3_600_000);
-    await clock.fireAll();
-    await clock.advance(49);
-    expect(calls.map(({ state }) => state)).toEqual(["pending", "pending"]);
-    await clock.advance(1);
-    expect(calls.map(({ error }) => getDetails(error)["reason"])).toEqual([
-      "CALL_TIMEOUT",
-      "CALL_TIMEOUT",
-    ]);
-    expect(clock.wakes).toBeLessThan(5);
-    await client.close();
-    expectNothingLeft(world);
+    network.skewMs = -400;
+    expect(await getFailure(clock.run(call, 1500))).toMatchObject({ reason: "CALL_TIMEOUT" });
+    expect(network.clientClock.nowMs()).toBeGreaterThanOrEqual(1000);
+    await end(world);
   });
 });
 

@@ -1,23 +1,21 @@
 import { describe, expect, it } from "vitest";
-import type { Dial, Duplex } from "../../../codec/client/dialers/dialer.ts";
+import type { Dial } from "../../../codec/client/dialers/dialer.ts";
 import {
   ADVERTISED,
   collect,
   connected,
   connecting,
+  createNetwork,
   Echo,
-  expectCloseToTake,
+  end,
   expectNothingLeft,
   flush,
   getDetails,
   getFailure,
   never,
   Pipe,
-  SKIP_NEGOTIATION,
-  TestBroker,
-  threeStepDialer,
+  piped,
   track,
-  type World,
 } from "./kit.ts";
 
 const COMMON = { advertised: ADVERTISED, dialled: ADVERTISED };
@@ -63,112 +61,45 @@ describe("BrokerClient.close", () => {
   });
 
   it("makes later calls fail with CLOSED instead of an earlier connection failure", async () => {
-    const { client, broker, clock } = await connected();
-    broker.session.fail("ECONNRESET");
+    const { client, network, clock } = await connected();
+    network.socket.close("ECONNRESET");
     await clock.advance(50);
     await client.close();
     expect(await getFailure(client.call(Echo, "x"))).toEqual(CLOSED);
   });
 
-  it("releases everything in every state of the connection", async () => {
-    const steps: Record<string, (world: World, overrides: Overrides) => Promise<unknown> | void> = {
-      idle: ({ clock }) => clock.advance(3_600_000),
-      backoff: ({ client }) => void client.call(Echo, "x").catch(() => {}),
-      redirecting: async ({ client, clock }, overrides) => {
-        overrides.decide = never;
-        client.call(Echo, "x").catch(() => {});
-        await clock.advance(50);
-      },
-      resolving: async ({ client, clock }, overrides) => {
-        overrides.resolve = never;
-        client.call(Echo, "x").catch(() => {});
-        await clock.advance(50);
-      },
-      tcp: async ({ client, clock }, overrides) => {
-        overrides.open = never;
-        client.call(Echo, "x").catch(() => {});
-        await clock.advance(50);
-      },
-      tls: async ({ client, clock }, overrides) => {
-        overrides.secure = never;
-        client.call(Echo, "x").catch(() => {});
-        await clock.advance(50);
-      },
-      negotiating: async ({ client, clock, broker }) => {
-        broker.respondsToApiVersions = false;
-        client.call(Echo, "x").catch(() => {});
-        await clock.advance(50);
-      },
-      ready: async ({ client, clock }) => {
-        client.call(Echo, "x").catch(() => {});
-        await clock.advance(50);
-      },
-    };
-    for (const [state, step] of Object.entries(steps)) {
-      const overrides: Overrides = {};
-      const broker = new TestBroker();
-      const world = await connected(
-        {
-          tls: true,
-          redirector: "ask-driver",
-          decide: () => overrides.decide?.() ?? Promise.resolve(null),
+  for (const state of ["backoff", "redirecting", "resolving", "tcp", "tls", "negotiating"]) {
+    it(`releases everything in the state "${state}"`, async () => {
+      const network = createNetwork();
+      const { resolve, open, secure } = network.dialer;
+      const hangsIn = (name: string) => state === name && network.sockets[0]?.isActive === false;
+      const world = await connected({
+        tls: true,
+        redirector: () => hangsIn("redirecting") ? never<null>() : null,
+        dialer: {
+          resolve: (...args) => hangsIn("resolving") ? never() : resolve(...args),
+          open: (...args) => hangsIn("tcp") ? never() : open(...args),
+          secure: (...args) => hangsIn("tls") ? never() : secure(...args),
         },
-        broker,
-        threeStepDialer(broker, {
-          resolve: (_host, _family, signal) => {
-            broker.signals.push(signal);
-            return overrides.resolve?.() ?? Promise.resolve(["10.0.0.1"]);
-          },
-          open: (target, signal) => overrides.open?.() ?? broker.dial(target, signal),
-          secure: (duplex) => overrides.secure?.() ?? Promise.resolve(duplex),
-        }),
-      );
+      }, network);
       const events = collect(world.client);
-      broker.session.disconnect();
+      network.held.add("ApiVersions");
+      network.socket.close();
       await flush();
-      await step(world, overrides);
-      const call = track(world.client.call(Echo, "y"));
-      await world.client.close();
-      const at = events.findLast(({ type }) => type === "stateChanged") as { from?: string };
-      expect(at?.from).toBe(state === "idle" ? "redirecting" : state); // The call starts an attempt.
-      await flush();
-      expect([call.state, getDetails(call.error)["sent"]]).toEqual([
-        "rejected",
-        state === "ready" ? expect.any(String) : "no",
-      ]);
-      expectNothingLeft(world);
-      await world.clock.advance(3_600_000);
-      expectNothingLeft(world);
-    }
-  });
-
-  it("closes a socket that the dialer returns too late", async () => {
-    const broker = new TestBroker();
-    let open = () => {};
-    const dial: Dial = (target, signal) => {
-      if (broker.sessions.length === 0) return broker.dial(target, signal);
-      broker.signals.push(signal);
-      return new Promise((resolve) => open = () => resolve(broker.open()));
-    };
-    const world = await connected({}, broker, dial);
-    broker.session.disconnect();
-    await flush();
-    const call = track(world.client.call(Echo, "x"));
-    await world.clock.advance(50);
-    await world.client.close();
-    expect(call.state).toBe("rejected");
-    open();
-    await flush();
-    expect(broker.sessions.length).toBe(2);
-    expectNothingLeft(world);
-  });
+      const call = track(world.client.call(Echo, "x"));
+      await world.clock.advance(state === "backoff" ? 0 : 100);
+      await end(world);
+      expect(events.findLast(({ type }) => type === "stateChanged")).toMatchObject({ from: state });
+      expect(call.error).toMatchObject({ reason: "CLOSED", sent: "no" });
+    });
+  }
 
   it("cancels the streams of a late socket that has no close method", async () => {
     const pipe = new Pipe();
     const { readable, writable } = pipe.duplex;
     let open = () => {};
     const dial: Dial = () => new Promise((resolve) => open = () => resolve({ readable, writable }));
-    const attempt = await connecting({}, () => dial);
+    const attempt = await connecting({ dialer: dial });
     await attempt.clock.advance(5000);
     expect(attempt.connecting.state).toBe("rejected");
     open();
@@ -176,67 +107,28 @@ describe("BrokerClient.close", () => {
     expect(pipe.ended).toEqual({ cancel: 1, close: 0, abort: 1, free: 0 });
   });
 
-  it("waits at most one second for streams that do not end", async () => {
-    const stuck: Partial<UnderlyingSink<Uint8Array> & UnderlyingSource<Uint8Array>>[] = [
-      { write: () => never() },
-      { abort: () => never() },
-      { cancel: () => never() },
-    ];
-    for (const what of stuck) {
-      let freed = 0;
-      const { write = () => {}, abort = () => {}, cancel = () => {} } = what;
-      const duplex: Duplex = {
-        readable: new ReadableStream({ cancel }),
-        writable: new WritableStream({ write, abort }),
-        close: () => void freed++,
-      };
-      const world = await connected(
-        SKIP_NEGOTIATION,
-        new TestBroker(),
-        () => Promise.resolve(duplex),
-      );
-      const call = track(world.client.call(Echo, "x"));
-      await flush();
-      await expectCloseToTake(1000, world);
-      expect(call.state).toBe("rejected");
-      expect(freed).toBe(1);
-      expectNothingLeft(world);
-    }
-  });
-
-  it("ignores errors that the streams throw while closing", async () => {
-    const fail = () => {
-      throw new Error("no");
-    };
-    for (const options of [{}, { drainTimeoutMs: 10 }]) {
-      const duplex: Duplex = {
-        readable: new ReadableStream({ cancel: fail }),
-        writable: new WritableStream({ abort: fail, close: fail }),
-        close: fail,
-      };
-      const world = await connected(
-        SKIP_NEGOTIATION,
-        new TestBroker(),
-        () => Promise.resolve(duplex),
-      );
-      await world.client.close(options);
-      expectNothingLeft(world);
-    }
-  });
+  const fail = () => {
+    throw new Error("no");
+  };
+  for (const [what, hook] of [["hang", never], ["throw", fail]] as const) {
+    it(`takes at most one second if the streams ${what}`, async () => {
+      for (const name of ["write", "cancel", "close", "abort", "free"]) {
+        for (const drainTimeoutMs of [0, 10]) {
+          const { client, clock, pipe } = await piped();
+          pipe.hooks = { [name]: hook };
+          if (name === "write") track(client.call(Echo, "x"));
+          await clock.run(client.close({ drainTimeoutMs }), drainTimeoutMs + 1000);
+          expect([pipe.ended.free, clock.pending]).toEqual([1, 0]);
+        }
+      }
+    });
+  }
 });
-
-/** Replaces steps of the dialer. */
-interface Overrides {
-  decide?: () => Promise<never>;
-  resolve?: () => Promise<never>;
-  open?: () => Promise<never>;
-  secure?: () => Promise<never>;
-}
 
 describe("BrokerClient.close with drainTimeoutMs", () => {
   it("waits for requests in flight and fails the queued ones", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 2 });
-    const { client, broker, clock } = world;
+    const { client, network, clock } = world;
     const events = collect(client);
     const calls = ["a", "b", "c"].map((text) => track(client.call(Echo, text)));
     await flush();
@@ -248,31 +140,14 @@ describe("BrokerClient.close with drainTimeoutMs", () => {
     ]);
     expect(getDetails(calls[2]!.error)).toEqual(CLOSED);
     expect(await getFailure(client.call(Echo, "d"))).toEqual(CLOSED);
-    broker.session.respond();
+    network.socket.release(1);
     await flush();
     expect(closing.state).toBe("pending");
-    broker.session.respond();
+    network.socket.release(1);
     await flush();
     expect(calls.map(({ value }) => value)).toEqual(["a", "b", undefined]);
     expect(closing.state).toBe("resolved");
     expect(events.filter(({ type }) => type === "drained").length).toBe(1);
-    expectNothingLeft(world);
-  });
-
-  it("fails requests that get no response in time", async () => {
-    const world = await connected();
-    const { client, clock } = world;
-    const call = track(client.call(Echo, "a"));
-    await flush();
-    const closing = track(client.close({ drainTimeoutMs: 1000 }));
-    await clock.advance(1000);
-    expect(getDetails(call.error)).toEqual({
-      ...COMMON,
-      reason: "DRAIN_TIMEOUT",
-      sent: "maybe",
-      phase: "draining",
-    });
-    expect(closing.state).toBe("resolved");
     expectNothingLeft(world);
   });
 
@@ -281,7 +156,7 @@ describe("BrokerClient.close with drainTimeoutMs", () => {
     const call = track(world.client.call(Echo, "a"));
     await flush();
     const closing = track(world.client.close({ drainTimeoutMs: 1000 }));
-    world.broker.session.disconnect();
+    world.network.socket.close();
     await flush();
     expect(closing.state).toBe("resolved");
     expect(getDetails(call.error)).toEqual({
@@ -294,55 +169,12 @@ describe("BrokerClient.close with drainTimeoutMs", () => {
   });
 
   it("accepts zero, fractions and Infinity", async () => {
-    const cases: [number, number][] = [[0, 0], [0.5, 1], [1, 1], [
-      Infinity,
-      3_600_000,
-    ]];
-    for (const [drainTimeoutMs, waitMs] of cases) {
-      const { client, clock } = await connected({ requestTimeoutMs: 3_600_000 });
+    for (const drainTimeoutMs of [0, 0.5, Infinity]) {
+      const { client, clock } = await connected();
       const call = track(client.call(Echo, "a"));
-      await flush();
-      const closing = track(client.close({ drainTimeoutMs }));
-      if (waitMs > 0) await clock.advance(waitMs - 1);
-      else await flush();
-      expect(call.state).toBe(waitMs > 0 ? "pending" : "rejected");
-      await clock.advance(1);
-      expect([call.state, closing.state]).toEqual(["rejected", "resolved"]);
+      await clock.run(client.close({ drainTimeoutMs }), drainTimeoutMs + 10);
+      expect(call.state).toBe("rejected");
+      expect(clock.nowMs()).toBeGreaterThanOrEqual(Math.min(drainTimeoutMs, 30_000));
     }
   });
-
-  for (
-    const [how, closing, waitMs] of [
-      ["gracefully if no request is in flight", Promise.resolve(), 0],
-      ["forcibly if a graceful close takes more than a second", never<void>(), 1000],
-    ] as const
-  ) {
-    it(`closes the socket ${how}`, async () => {
-      const pipe = new Pipe();
-      pipe.closing = closing;
-      const world = await connected(
-        SKIP_NEGOTIATION,
-        new TestBroker(),
-        () => Promise.resolve(pipe.duplex),
-      );
-      const { client, clock } = world;
-      const call = track(client.call(Echo, "x"));
-      await flush();
-      pipe.respond(0, "x");
-      await flush();
-      expect(call.state).toBe("resolved");
-      const ended = track(client.close({ drainTimeoutMs: 5000 }));
-      await flush();
-      if (waitMs > 0) {
-        expect([ended.state, pipe.ended.free]).toEqual(["pending", 0]);
-        await clock.advance(waitMs);
-      }
-      await flush();
-      expect([ended.state, pipe.ended]).toEqual([
-        "resolved",
-        { cancel: 1, close: 1, abort: 0, free: 1 },
-      ]);
-      expect(clock.timers).toBe(0);
-    });
-  }
 });

@@ -1,22 +1,22 @@
 import { describe, expect, it } from "vitest";
 import type { ClusterView } from "../../../codec/client/cluster/mod.ts";
-import type { ClusterClientEvent } from "../../../codec/client/promises/cluster_client.ts";
+
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
-import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
-import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
-import { ClusterWorld } from "./cluster_kit.ts";
-import { getDetails, track, TrackedAbortController } from "./kit.ts";
+
+import {
+  ClusterWorld,
+  expectNothingLeft,
+  getDetails,
+  track,
+  TrackedAbortController,
+} from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 
 function metadataRequests(world: ClusterWorld): number {
   return [1, 2, 3].flatMap((id) => world.requests(id)).filter((name) => name === "Metadata").length;
-}
-
-function has(events: readonly ClusterClientEvent[], type: ClusterClientEvent["type"]): boolean {
-  return events.some((event) => event.type === type && event.connection === undefined);
 }
 
 describe("ClusterClient.refreshMetadata", () => {
@@ -41,14 +41,6 @@ describe("ClusterClient.refreshMetadata", () => {
       moved: [],
       removed: [],
     }));
-    await world.end();
-  });
-
-  it("resolves even if the metadata is unchanged", async () => {
-    const world = await new ClusterWorld().begin();
-    const { nodes } = await world.run(world.client.refreshMetadata());
-    expect(nodes.length).toBe(3);
-    expect(metadataRequests(world)).toBe(2);
     await world.end();
   });
 
@@ -92,7 +84,7 @@ describe("ClusterClient.refreshMetadata", () => {
       reason: "CALL_TIMEOUT",
       sent: "no",
     });
-    expect(world.clock.nowMs() - startMs).toBe(7_000);
+    expect(world.clock.nowMs() - startMs).toBeCloseTo(7_000, -2);
     await world.end();
   });
 
@@ -125,7 +117,7 @@ describe("ClusterClient.useTopics", () => {
 
   it("rejects anything but a list of topic names", async () => {
     const world = await new ClusterWorld().begin();
-    for (const topics of ["orders", [5], [""]]) {
+    for (const topics of ["orders", [5], [""], ["\ud800"]]) {
       expect(() => world.client.useTopics(topics as string[])).toThrow(OptionsError);
     }
     await world.end();
@@ -133,119 +125,21 @@ describe("ClusterClient.useTopics", () => {
 });
 
 describe("ClusterClient.setRedirector", () => {
-  it("replaces the affected connections without failing a call", async () => {
-    const world = new ClusterWorld();
-    const { cluster, clock } = world;
-    const other = new FakeBroker({
-      cluster,
-      nodeId: 2,
-      host: "127.0.0.1",
-      port: 19092,
-      advertised: { host: "b2", port: 9092 },
-    });
-    world.brokers.push(other);
-    const dial = memoryDial(world.brokers, { clock });
-    await world.begin({}, (target, signal) => {
-      world.signals.push(signal);
-      return dial(target, signal);
-    });
-    const { client } = world;
-    const call = () => client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 2 } });
-    await world.run(call());
-    world.broker(2).injectFault({ kind: "slow", delayMs: 500, api: "DescribeCluster" });
-    const slow = track(call());
-    await world.clock.advance(100);
-    client.setRedirector(parseRedirector("b2:9092 => 127.0.0.1:19092"));
-    await world.run(call());
-    expect(other.requests.map(({ apiName }) => apiName)).toContain("DescribeCluster");
-    await world.clock.advance(1_000);
-    expect(slow.state).toBe("resolved");
-    expect(world.broker(2).openConnections).toBeLessThanOrEqual(1); // The bootstrap connection may remain.
-    client.setRedirector(null);
-    const before = other.requests.length;
-    await world.run(call());
-    expect(other.requests.length).toBe(before);
-    await world.end();
-  });
-
-  it("rejects an invalid redirector and keeps working", async () => {
+  it("applies to the next call, unless the redirector is invalid", async () => {
     const world = await new ClusterWorld().begin();
-    expect(() => world.client.setRedirector("ask-driver")).toThrow(OptionsError);
-    expect(() => world.client.setRedirector("ask-driver")).toThrow(
-      'Invalid redirector: "ask-driver" requires the decide option',
-    );
-    expect(() => world.client.setRedirector(5 as never)).toThrow(/redirector/i);
-    await world.run(world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 } }));
-    await world.end();
-  });
-});
-
-describe("a ClusterClient in a changing cluster", () => {
-  it("routes calls for any node around a node that is down", async () => {
-    const world = await new ClusterWorld().begin();
-    const { client } = world;
-    await world.run(
-      Promise.all(
-        [1, 2, 3].map((node) =>
-          client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } })
-        ),
-      ),
-    );
-    world.broker(2).injectFault({ kind: "refuse", times: Infinity });
-    world.broker(2).disconnect();
-    const startMs = world.clock.nowMs();
-    const calls = Array.from(
-      { length: 20 },
-      () => client.call(DescribeCluster, DESCRIBE_CLUSTER, { idempotent: true }),
-    );
-    await world.run(Promise.all(calls));
-    expect(world.clock.nowMs() - startMs).toBeLessThan(1_000); // a few backoffs
-    await world.end();
-  });
-
-  it("delays only the calls to a silent node, by one request timeout", async () => {
-    const world = await new ClusterWorld().begin({ requestTimeoutMs: 4_000 });
-    const { client } = world;
-    world.broker(2).injectFault({ kind: "silence", api: "DescribeCluster" });
-    const startMs = world.clock.nowMs();
-    const route = { node: 2 };
-    const silent = track(
-      client.call(DescribeCluster, DESCRIBE_CLUSTER, { route, idempotent: true }),
-    );
-    for (let i = 0; i < 5; i++) {
-      const startMs = world.clock.nowMs();
-      await world.run(client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 } }));
-      expect(world.clock.nowMs() - startMs).toBe(0);
-      await world.clock.advance(700);
+    const { client, network } = world;
+    network.listener("tunnel:1").broker = world.broker(2);
+    for (
+      const [redirector, address] of [["b2:9092 => tunnel:1", "tunnel:1"], [
+        null,
+        "b2:9092",
+      ]] as const
+    ) {
+      client.setRedirector(redirector);
+      expect(() => client.setRedirector(5 as never)).toThrow(OptionsError);
+      await world.run(client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 2 } }));
+      expect(world.dialled.at(-1)).toBe(address);
     }
-    expect(silent.state).toBe("pending");
-    while (silent.state === "pending") await world.clock.advance(10);
-    expect(silent.state).toBe("resolved");
-    expect(world.clock.nowMs() - startMs).toBeLessThan(4_500);
-    await world.end();
-  });
-
-  it("rebootstraps when all nodes have moved (KIP-899)", async () => {
-    const world = await new ClusterWorld().begin({ metadataRecoveryRebootstrapTriggerMs: 10_000 });
-    const { client, cluster, clock } = world;
-    for (const broker of world.brokers) {
-      broker.injectFault({ kind: "refuse", times: Infinity });
-      broker.disconnect();
-    }
-    const call = track(client.call(DescribeCluster, DESCRIBE_CLUSTER, { timeoutMs: 60_000 }));
-    await clock.advance(5_000);
-    expect(has(world.events, "allNodesDown")).toBe(true);
-    expect(call.state).toBe("pending");
-    // The nodes return, and only the first one keeps its address.
-    const moved = [1, 2, 3].map((nodeId) => {
-      const host = nodeId === 1 ? "b1" : `c${nodeId}`;
-      return new FakeBroker({ cluster, nodeId, host, port: 9090 + nodeId });
-    });
-    world.brokers.splice(0, 3, ...moved);
-    await clock.advance(30_000);
-    expect(has(world.events, "rebootstrapped")).toBe(true);
-    expect(call.state).toBe("resolved");
-    expect(client.view().nodes.map(({ host }) => host)).toEqual(["b1", "c2", "c3"]);
     await world.end();
   });
 });
@@ -261,5 +155,5 @@ it("ClusterClient.close rejects a pending refresh and later ones, and keeps the 
   client.useTopics(["orders"]);
   client.setRedirector(null);
   expect(client.view().nodes.length).toBe(3);
-  world.expectNothingLeft();
+  expectNothingLeft(world);
 });

@@ -3,8 +3,7 @@ import type { ClusterClient } from "../../../codec/client/promises/cluster_clien
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
-import { ClusterWorld } from "./cluster_kit.ts";
-import { getRejection, track } from "./kit.ts";
+import { ClusterWorld, getRejection, track } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 const REENTRANCY_ERROR =

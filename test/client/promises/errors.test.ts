@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ClientError } from "../../../codec/client/client_error.ts";
 import { type Failure, rejectOperation } from "../../../codec/client/promises/errors.ts";
 import { Operation } from "../../../codec/client/promises/operation.ts";
-import { connected, connecting, Echo, flush, getRejection, platformError } from "./kit.ts";
+import { connected, connecting, Echo, flush, getRejection } from "./kit.ts";
 
 async function getMessage(failure: Failure): Promise<string> {
   const operation = new Operation(0, "connect");
@@ -18,7 +18,7 @@ describe("ClientError", () => {
   });
 
   it("states the operation, the reason, the address and a remedy for a failed connect", async () => {
-    const attempt = await connecting({}, () => () => Promise.reject(platformError("ECONNREFUSED")));
+    const attempt = await connecting({ dialer: () => Promise.reject({ code: "ECONNREFUSED" }) });
     const { message } = attempt.connecting.error as Error;
     expect(message).toMatch(/^Cannot connect \(CONNECT_REFUSED\): .*b1\.internal:9092/);
     expect(message).toMatch(/\. Check that the broker is running and listens on this address\.$/);
@@ -40,8 +40,8 @@ describe("ClientError", () => {
   });
 
   it("includes the last connection failure when a queued call times out", async () => {
-    const { client, broker, clock } = await connected();
-    broker.session.fail("ECONNRESET");
+    const { client, network, clock } = await connected();
+    network.socket.close("ECONNRESET");
     await flush();
     const error = getRejection(client.call(Echo, "a", { timeoutMs: 10 }));
     await clock.advance(10);

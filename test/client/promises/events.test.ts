@@ -8,21 +8,21 @@ function types(events: readonly ConnectionEvent[]): string[] {
 }
 
 /** Completes a number of calls in sequence. */
-async function completeCalls({ client, broker }: World, count: number): Promise<void> {
-  broker.onRequest = (_, session) => session.respond();
+async function completeCalls({ client, network }: World, count: number): Promise<void> {
+  network.held.clear();
   for (let i = 0; i < count; i++) await client.call(Echo, `${i}`);
 }
 
 describe("Client.events", () => {
   it("yields consecutively numbered events until the client is closed", async () => {
     const world = await connected();
-    const { client, broker, clock } = world;
+    const { client, network, clock } = world;
     const events = collect(client);
     const call = track(client.call(Echo, "a"));
     await flush();
-    broker.session.respond();
+    network.socket.release(1);
     await flush();
-    broker.session.disconnect();
+    network.socket.close();
     await flush();
     void client.call(Echo, "b").catch(() => {});
     await clock.advance(50);

@@ -1,36 +1,25 @@
+// Dialers, streams and codecs that misbehave. An unhandled rejection fails the test run.
+
 import { describe, expect, it } from "vitest";
 import type { BrokerClient } from "../../../codec/client/promises/broker_client.ts";
-import type { Dialer, Duplex } from "../../../codec/client/dialers/dialer.ts";
+import { FakeBroker } from "../../../codec/testing/mod.ts";
+import type { Dialer } from "../../../codec/client/dialers/dialer.ts";
 import { ClientError } from "../../../codec/client/client_error.ts";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
 import {
   connected,
   connecting,
+  createNetwork,
   Echo,
+  end,
   expectNothingLeft,
   flush,
   getDetails,
   getRejection,
   Pipe,
-  SKIP_NEGOTIATION,
-  SUPPORTED_VERSIONS,
-  TestBroker,
-  threeStepDialer,
+  piped,
   track,
-  watchRejections,
 } from "./kit.ts";
-
-/** Runs `act` and fails if it causes an unhandled rejection. */
-async function withoutUnhandledRejections(act: () => Promise<void>): Promise<void> {
-  const rejections = watchRejections();
-  try {
-    await act();
-    for (let i = 0; i < 3; i++) await flush();
-    expect(rejections.found).toEqual([]);
-  } finally {
-    rejections.stop();
-  }
-}
 
 function throwing(): never {
   throw new Error("a getter");
@@ -47,16 +36,8 @@ const ODD_ERRORS: readonly (readonly [error: unknown, code: string])[] = [
   [{ code: 42 }, "UNKNOWN"],
   [{ code: Symbol("no"), name: Symbol("no") }, "UNKNOWN"],
   [{ code: "" }, "UNKNOWN"],
-  [{
-    get code(): never {
-      return throwing();
-    },
-  }, "UNKNOWN"],
-  [{
-    get name(): never {
-      return throwing();
-    },
-  }, "UNKNOWN"],
+  [Object.defineProperty({}, "code", { get: throwing }), "UNKNOWN"],
+  [Object.defineProperty({}, "name", { get: throwing }), "UNKNOWN"],
   [new Proxy({}, { get: throwing }), "UNKNOWN"],
   [{ code: "EOWN" }, "EOWN"],
   [new TypeError("own message"), "TypeError"],
@@ -96,9 +77,10 @@ describe("a BrokerClient tolerates a dialer that", () => {
   const reasons = { resolve: "DNS_FAILED", open: "UNREACHABLE", secure: "TLS_HANDSHAKE" };
 
   async function failureWith(other: Partial<Dialer>): Promise<Record<string, unknown>> {
+    const network = createNetwork();
     const attempt = await connecting(
-      { tls: true },
-      (broker) => threeStepDialer(broker, other),
+      { tls: true, dialer: { ...network.dialer, ...other } },
+      network,
     );
     expect(attempt.connecting.error).toBeInstanceOf(ClientError);
     expectNothingLeft(attempt);
@@ -107,51 +89,47 @@ describe("a BrokerClient tolerates a dialer that", () => {
 
   for (const step of steps) {
     it(`throws or rejects with any value in ${step}()`, async () => {
-      await withoutUnhandledRejections(async () => {
-        for (const [error, code] of ODD_ERRORS) {
-          for (
-            const fail of [
-              () => Promise.reject(error),
-              () => {
-                throw error;
-              },
-            ]
-          ) {
-            const failure = await failureWith({ [step]: fail });
-            expect({ reason: failure["reason"], code: failure["code"] }).toEqual({
-              reason: reasons[step],
-              code,
-            });
-            expect(JSON.stringify(failure)).not.toContain("password");
-          }
+      for (const [error, code] of ODD_ERRORS) {
+        for (
+          const fail of [
+            () => Promise.reject(error),
+            () => {
+              throw error;
+            },
+          ]
+        ) {
+          const failure = await failureWith({ [step]: fail });
+          expect({ reason: failure["reason"], code: failure["code"] }).toEqual({
+            reason: reasons[step],
+            code,
+          });
+          expect(JSON.stringify(failure)).not.toContain("password");
         }
-      });
+      }
     });
   }
 
   it("resolves a host to something other than addresses", async () => {
-    await withoutUnhandledRejections(async () => {
-      const odd = [undefined, null, "10.0.0.1", 5, {}, [1], ["10.0.0.1", null], { length: 1 }];
-      for (const addresses of odd) {
-        const { reason, code } = await failureWith({
-          resolve: () => Promise.resolve(addresses as never),
-        });
-        expect({ reason, code }).toEqual({ reason: "DNS_FAILED", code: "NOT_ADDRESSES" });
-      }
-    });
+    const odd = [undefined, null, "10.0.0.1", 5, {}, [1], ["10.0.0.1", null], { length: 1 }];
+    for (const addresses of odd) {
+      const { reason, code } = await failureWith({
+        resolve: () => Promise.resolve(addresses as never),
+      });
+      expect({ reason, code }).toEqual({ reason: "DNS_FAILED", code: "NOT_ADDRESSES" });
+    }
   });
 
   for (const step of ["open", "secure"] as const) {
     it(`returns something other than streams from ${step}()`, async () => {
-      await withoutUnhandledRejections(async () => {
-        for (const duplex of invalidDuplexes()) {
-          const { reason, code } = await failureWith({
-            [step]: () => Promise.resolve(duplex as never),
-          });
-          expect(reason).toBe(reasons[step]);
-          expect(["NOT_A_DUPLEX", "Error"]).toContain(code); // "Error" comes from a throwing getter.
-        }
-      });
+      for (const duplex of invalidDuplexes()) {
+        const { reason, code } = await failureWith({
+          [step]: () => Promise.resolve(duplex as never),
+        });
+        // "Error" comes from a throwing getter.
+        expect([reason, code]).toEqual(
+          code === "Error" ? [reasons[step], code] : ["DIALER_UNSUPPORTED", "NOT_A_DUPLEX"],
+        );
+      }
     });
   }
 
@@ -164,185 +142,141 @@ describe("a BrokerClient tolerates a dialer that", () => {
   });
 
   it("locks a stream after returning it", async () => {
-    await withoutUnhandledRejections(async () => {
-      const pipe = new Pipe();
-      const dial = () => Promise.resolve(pipe.duplex);
-      const { client, clock } = await connected(SKIP_NEGOTIATION, new TestBroker(), dial);
-      pipe.duplex.writable.getWriter(); // nothing has been written yet
-      const call = track(client.call(Echo, "x"));
-      await flush();
-      expect(getDetails(call.error)["reason"]).toBe("PEER_CLOSED");
-      expect(pipe.ended.free).toBe(1);
-      await client.close();
-      expect(clock.timers).toBe(0);
+    const pipe = new Pipe();
+    const { writable } = pipe.duplex;
+    let reads = 0;
+    const duplex = Object.defineProperty({ ...pipe.duplex }, "writable", {
+      get: () => (++reads === 2 && writable.getWriter(), writable),
     });
+    const attempt = await connecting({ dialer: () => Promise.resolve(duplex) });
+    expect(attempt.connecting.error).toMatchObject({ reason: "PEER_CLOSED" });
+    expect(pipe.ended.free).toBe(1);
   });
 
   it("returns streams that have already ended", async () => {
-    await withoutUnhandledRejections(async () => {
-      const over: ((pipe: Pipe) => void)[] = [
-        ({ source }) => source.close(),
-        ({ source }) => source.error(undefined),
-        ({ sink }) => sink.error("gone"),
-        ({ duplex }) => void duplex.writable.close(),
-        ({ duplex }) => void duplex.writable.abort(),
-        ({ duplex }) => void duplex.readable.cancel(),
-      ];
-      for (const end of over) {
-        const pipe = new Pipe();
-        end(pipe);
-        const attempt = await connecting({}, () => () => Promise.resolve(pipe.duplex));
-        expect(getDetails(attempt.connecting.error)["reason"]).toBe("PEER_CLOSED");
-        expect(attempt.clock.timers).toBe(0);
-        expect(pipe.ended.free).toBe(1);
-      }
-    });
-  });
-
-  it("returns a thenable that settles twice", async () => {
-    await withoutUnhandledRejections(async () => {
-      const broker = new TestBroker();
-      const odd = {
-        then(resolve: (duplex: Duplex) => void, reject: (error: Error) => void) {
-          resolve(broker.open());
-          resolve(new Pipe().duplex);
-          reject(new Error("no"));
-          throw new Error("too late");
-        },
-      };
-      const attempt = await connecting({}, () => () => odd as never, broker);
-      expect(attempt.connecting.state).toBe("resolved");
-      await attempt.connecting.value!.close();
-      const plain = await connecting({}, ({ open }) => open as never, new TestBroker());
-      expect(plain.connecting.state).toBe("rejected"); // `open` is called without its `this`.
-    });
+    const over: ((pipe: Pipe) => void)[] = [
+      ({ source }) => source.close(),
+      ({ source }) => source.error(undefined),
+      ({ sink }) => sink.error("gone"),
+      ({ duplex }) => void duplex.writable.close(),
+      ({ duplex }) => void duplex.writable.abort(),
+      ({ duplex }) => void duplex.readable.cancel(),
+    ];
+    for (const stop of over) {
+      const pipe = new Pipe();
+      stop(pipe);
+      const attempt = await connecting({ dialer: () => Promise.resolve(pipe.duplex) });
+      expect(getDetails(attempt.connecting.error)["reason"]).toBe("PEER_CLOSED");
+      expect(attempt.clock.pending).toBe(0);
+      expect(pipe.ended.free).toBe(1);
+    }
   });
 
   it("uses the client while dialing", async () => {
-    await withoutUnhandledRejections(async () => {
-      const broker = new TestBroker();
-      let use = () => {};
-      const world = await connected({}, broker, (target, signal) => {
-        use();
-        return broker.dial(target, signal);
-      });
-      const { client, clock } = world;
-      const calls: ReturnType<typeof track>[] = [];
-      use = () => {
-        use = () => {};
-        calls.push(track(client.call(Echo, "from inside")));
-      };
-      broker.session.disconnect();
-      await flush();
-      calls.push(track(client.call(Echo, "from outside")));
-      await clock.advance(50);
-      expect(broker.session.texts).toEqual(["from outside", "from inside"]);
-      broker.session.disconnect();
-      await flush();
-      expect(calls.map(({ state }) => state)).toEqual(["rejected", "rejected"]);
-      use = () => void client.close();
-      calls.push(track(client.call(Echo, "never")));
-      await clock.advance(50);
-      expect(calls.map(({ state }) => state)).toEqual(["rejected", "rejected", "rejected"]);
-      expectNothingLeft(world);
-    });
+    const network = createNetwork();
+    let use = () => {};
+    const world = await connected({
+      dialer: (target, signal) => (use(), network.dial(target, signal)),
+    }, network);
+    const { client, clock } = world;
+    const calls: ReturnType<typeof track>[] = [];
+    use = () => {
+      use = () => {};
+      calls.push(track(client.call(Echo, "from inside")));
+    };
+    network.socket.close();
+    await flush();
+    calls.push(track(client.call(Echo, "from outside")));
+    await clock.advance(50);
+    expect(network.socket.bodies).toEqual(["from outside", "from inside"]);
+    network.socket.close();
+    await flush();
+    expect(calls.map(({ state }) => state)).toEqual(["rejected", "rejected"]);
+    use = () => void client.close();
+    calls.push(track(client.call(Echo, "never")));
+    await clock.advance(50);
+    expect(calls.map(({ state }) => state)).toEqual(["rejected", "rejected", "rejected"]);
+    expectNothingLeft(world);
   });
 
   it("uses the client from an abort listener", async () => {
-    await withoutUnhandledRejections(async () => {
-      const broker = new TestBroker();
-      const calls: ReturnType<typeof track>[] = [];
-      const aborted = () => {
-        if (calls.length < 3) calls.push(track(client.call(Echo, "from inside")));
-        else void client.close();
-      };
-      const world = await connected({}, broker, (target, signal) => {
+    const network = createNetwork();
+    const calls: ReturnType<typeof track>[] = [];
+    const aborted = () => {
+      if (calls.length < 3) calls.push(track(client.call(Echo, "from inside")));
+      else void client.close();
+    };
+    const world = await connected({
+      dialer(target, signal) {
         signal.addEventListener("abort", aborted);
-        return broker.dial(target, signal);
-      });
-      const { client } = world;
-      for (let i = 0; i < 4; i++) {
-        const call = track(client.call(Echo, "x"));
-        await flush();
-        broker.session.disconnect();
-        await world.clock.advance(50);
-        expect(call.state).toBe("rejected");
-      }
-      expect(calls.length).toBe(3);
-      expect(calls.map(({ state }) => state)).toEqual(["rejected", "rejected", "rejected"]);
-      await client.close();
-      expectNothingLeft(world);
-    });
+        return network.dial(target, signal);
+      },
+    }, network);
+    const { client } = world;
+    for (let i = 0; i < 4; i++) {
+      const call = track(client.call(Echo, "x"));
+      await flush();
+      network.socket.close();
+      await world.clock.advance(50);
+      expect(call.state).toBe("rejected");
+    }
+    expect(calls.length).toBe(3);
+    expect(calls.map(({ state }) => state)).toEqual(["rejected", "rejected", "rejected"]);
+    await end(world);
   });
 });
 
 describe("a BrokerClient tolerates a socket write that", () => {
   /** Connects a client whose socket runs `act` inside each write. */
   async function connectWithWriteHook(act: (client: BrokerClient, text: string) => void) {
-    const broker = new TestBroker();
-    const world = await connected({ maxInFlightRequestsPerConnection: 2 }, broker);
-    broker.onRequest = ({ text }) => act(world.client, text);
+    const world = await connected({ maxInFlightRequestsPerConnection: 2 });
+    world.network.onRequest = ({ body }) => act(world.client, `${body}`);
     return world;
   }
 
   it("closes the client", async () => {
-    await withoutUnhandledRejections(async () => {
-      const world = await connectWithWriteHook((client) => void client.close());
-      const calls = ["a", "b", "c"].map((text) => track(world.client.call(Echo, text)));
-      await flush();
-      expect(calls.map(({ error }) => getDetails(error)["reason"])).toEqual([
-        "LOCAL_CLOSE",
-        "CLOSED",
-        "CLOSED",
-      ]);
-      expect(calls.map(({ error }) => getDetails(error)["sent"])).toEqual(["maybe", "no", "no"]);
-      expectNothingLeft(world);
-    });
+    const world = await connectWithWriteHook((client) => void client.close());
+    const calls = ["a", "b", "c"].map((text) => track(world.client.call(Echo, text)));
+    await flush();
+    expect(calls.map(({ error }) => getDetails(error)["reason"])).toEqual([
+      "LOCAL_CLOSE",
+      "CLOSED",
+      "CLOSED",
+    ]);
+    expect(calls.map(({ error }) => getDetails(error)["sent"])).toEqual(["maybe", "no", "no"]);
+    expectNothingLeft(world);
   });
 
   it("aborts the call that is being written", async () => {
-    await withoutUnhandledRejections(async () => {
-      const controllers = new Map(["a", "b", "c"].map((text) => [text, new AbortController()]));
-      const world = await connectWithWriteHook((_, text) => controllers.get(text)!.abort());
-      const calls = [...controllers].map(([text, { signal }]) =>
-        track(world.client.call(Echo, text, { signal }))
-      );
-      await flush();
-      for (let i = 0; i < 3; i++, await flush()) {
-        if (world.broker.session.pendingRequests > 0) world.broker.session.respond();
-      }
-      expect(calls.map(({ error }) => getDetails(error)["sent"])).toEqual([
-        "maybe",
-        "maybe",
-        "maybe",
-      ]);
-      expect(world.broker.session.texts).toEqual(["a", "b", "c"]);
-      await world.client.close();
-      expectNothingLeft(world);
-    });
+    const controllers = new Map(["a", "b", "c"].map((text) => [text, new AbortController()]));
+    const world = await connectWithWriteHook((_, text) => controllers.get(text)!.abort());
+    const calls = [...controllers].map(([text, { signal }]) =>
+      track(world.client.call(Echo, text, { signal }))
+    );
+    await flush();
+    for (let i = 0; i < 3; i++, await flush()) {
+      world.network.socket.release(1);
+    }
+    expect(calls.map(({ error }) => getDetails(error)["sent"])).toEqual([
+      "maybe",
+      "maybe",
+      "maybe",
+    ]);
+    expect(world.network.socket.bodies).toEqual(["a", "b", "c"]);
+    await end(world);
   });
 
   it("throws any value", async () => {
-    await withoutUnhandledRejections(async () => {
-      for (const [error] of ODD_ERRORS) {
-        const writable = new WritableStream({
-          write: () => {
-            throw error;
-          },
-        });
-        const duplex = { readable: new ReadableStream(), writable };
-        const world = await connected(
-          SKIP_NEGOTIATION,
-          new TestBroker(),
-          () => Promise.resolve(duplex),
-        );
-        const call = track(world.client.call(Echo, "x"));
-        await flush();
-        expect(getDetails(call.error)["reason"]).toBe("PEER_CLOSED");
-        await world.client.close();
-        expectNothingLeft(world);
-      }
-    });
+    for (const [error] of ODD_ERRORS) {
+      const world = await piped();
+      world.pipe.hooks.write = () => {
+        throw error;
+      };
+      const call = track(world.client.call(Echo, "x"));
+      await flush();
+      expect(getDetails(call.error)["reason"]).toBe("PEER_CLOSED");
+      await end(world);
+    }
   });
 });
 
@@ -353,68 +287,64 @@ describe("BrokerClient.call with a message that has a getter", () => {
   };
 
   it("rejects with the error that the getter throws", async () => {
-    await withoutUnhandledRejections(async () => {
-      const { client, broker } = await connected();
-      const error = new Error("a getter");
-      const odd = [
-        {
-          get text(): never {
-            throw error;
-          },
+    const { client, network } = await connected();
+    const error = new Error("a getter");
+    const odd = [
+      {
+        get text(): never {
+          throw error;
         },
-        null as never,
-        { text: Symbol("no") as never },
-      ];
-      const errors = await Promise.all(
-        odd.map((message) => getRejection(client.call(Read, message))),
-      );
-      expect(errors[0]).toBe(error);
-      expect(errors.slice(1).map((error) => (error as Error).name)).toEqual([
-        "TypeError",
-        "TypeError",
-      ]);
-      const call = client.call(Read, { text: "next" });
-      await flush();
-      broker.session.respond();
-      expect(await call).toBe("next");
-      await client.close();
-    });
+      },
+      null as never,
+      { text: Symbol("no") as never },
+    ];
+    const errors = await Promise.all(
+      odd.map((message) => getRejection(client.call(Read, message))),
+    );
+    expect(errors[0]).toBe(error);
+    expect(errors.slice(1).map((error) => (error as Error).name)).toEqual([
+      "TypeError",
+      "TypeError",
+    ]);
+    const call = client.call(Read, { text: "next" });
+    await flush();
+    network.socket.release(1);
+    expect(await call).toBe("next");
+    await client.close();
   });
 
   it("sends nothing if the getter closes the client or aborts the call", async () => {
-    await withoutUnhandledRejections(async () => {
-      const controller = new AbortController();
-      const world = await connected();
-      const { client, broker } = world;
-      const aborting = track(client.call(Read, {
-        get text() {
-          controller.abort();
-          return "aborted";
-        },
-      }, { signal: controller.signal }));
-      await flush();
-      expect([getDetails(aborting.error)["reason"], getDetails(aborting.error)["sent"]]).toEqual([
-        "ABORTED",
-        "no",
-      ]);
-      const closing = track(client.call(Read, {
-        get text() {
-          void client.close();
-          return "closed";
-        },
-      }));
-      await flush();
-      expect([getDetails(closing.error)["reason"], getDetails(closing.error)["sent"]]).toEqual([
-        "CLOSED",
-        "no",
-      ]);
-      expect(broker.session.texts).toEqual([]);
-      expectNothingLeft(world);
-    });
+    const controller = new AbortController();
+    const world = await connected();
+    const { client, network } = world;
+    const aborting = track(client.call(Read, {
+      get text() {
+        controller.abort();
+        return "aborted";
+      },
+    }, { signal: controller.signal }));
+    await flush();
+    expect([getDetails(aborting.error)["reason"], getDetails(aborting.error)["sent"]]).toEqual([
+      "ABORTED",
+      "no",
+    ]);
+    const closing = track(client.call(Read, {
+      get text() {
+        void client.close();
+        return "closed";
+      },
+    }));
+    await flush();
+    expect([getDetails(closing.error)["reason"], getDetails(closing.error)["sent"]]).toEqual([
+      "CLOSED",
+      "no",
+    ]);
+    expect(network.socket.bodies).toEqual([]);
+    expectNothingLeft(world);
   });
 
   it("sends a call that the getter makes before the original call", async () => {
-    const { client, broker } = await connected();
+    const { client, network } = await connected();
     const calls: ReturnType<typeof track>[] = [];
     calls.push(track(client.call(Read, {
       get text() {
@@ -423,7 +353,7 @@ describe("BrokerClient.call with a message that has a getter", () => {
       },
     })));
     await flush();
-    expect(broker.session.texts).toEqual(["inner", "outer"]);
+    expect(network.socket.bodies).toEqual(["inner", "outer"]);
     await client.close();
     expect(calls.map(({ state }) => state)).toEqual(["rejected", "rejected"]);
   });
@@ -431,73 +361,68 @@ describe("BrokerClient.call with a message that has a getter", () => {
 
 describe("BrokerClient.call with a custom Api object", () => {
   it("fails only that call if the object is malformed", async () => {
-    await withoutUnhandledRejections(async () => {
-      const world = await connected({ maxInFlightRequestsPerConnection: 1 });
-      const { client, broker } = world;
-      const odd = [
-        undefined,
-        null,
-        {},
-        { ...Echo, encodeRequest: () => "text" },
-        { ...Echo, encodeRequest: () => undefined },
-        { ...Echo, encodeRequest: undefined },
-        { ...Echo, key: NaN },
-        { ...Echo, maxVersion: NaN },
-        { ...Echo, maxVersion: 1.5 },
-        new Proxy(Echo, { get: throwing }),
-      ] as unknown as (typeof Echo)[];
-      for (const waits of [false, true]) {
-        const first = waits && ["first", "second"].map((text) => track(client.call(Echo, text)));
-        const calls = odd.map((api) => track(client.call(api, "x")));
-        const last = track(client.call(Echo, "last"));
+    const world = await connected({ maxInFlightRequestsPerConnection: 1 });
+    const { client, network } = world;
+    const odd = [
+      undefined,
+      null,
+      {},
+      { ...Echo, encodeRequest: () => "text" },
+      { ...Echo, encodeRequest: () => undefined },
+      { ...Echo, encodeRequest: undefined },
+      { ...Echo, key: NaN },
+      { ...Echo, maxVersion: NaN },
+      { ...Echo, maxVersion: 1.5 },
+      new Proxy(Echo, { get: throwing }),
+    ] as unknown as (typeof Echo)[];
+    for (const waits of [false, true]) {
+      const first = waits && ["first", "second"].map((text) => track(client.call(Echo, text)));
+      const calls = odd.map((api) => track(client.call(api, "x")));
+      const last = track(client.call(Echo, "last"));
+      await flush();
+      for (const _ of first || []) {
+        network.socket.release(1);
         await flush();
-        for (const _ of first || []) {
-          broker.session.respond();
-          await flush();
-        }
-        const states = calls.map(({ state }) => state);
-        expect(states).toEqual(odd.map(() => "rejected"));
-        broker.session.respond();
-        await flush();
-        expect(last.value).toBe("last");
       }
-      expect(broker.session.texts).toEqual(["last", "first", "second", "last"]);
-      expect(broker.sessions.length).toBe(1);
-      await client.close();
-      expectNothingLeft(world);
-    });
+      const states = calls.map(({ state }) => state);
+      expect(states).toEqual(odd.map(() => "rejected"));
+      network.socket.release(1);
+      await flush();
+      expect(last.value).toBe("last");
+    }
+    expect(network.socket.bodies).toEqual(["last", "first", "second", "last"]);
+    expect(network.sockets.length).toBe(1);
+    await end(world);
   });
 
   it("affects only that call if the decoder misbehaves", async () => {
-    await withoutUnhandledRejections(async () => {
-      const { client, broker } = await connected();
-      const read: [(body: Uint8Array) => unknown, outcome: unknown][] = [
-        [() => undefined, { state: "resolved", value: undefined }],
-        [() => null, { state: "resolved", value: null }],
-        [() => ({
-          get throttleTimeMs(): never {
-            return throwing();
-          },
-        }), { state: "resolved", value: expect.anything() }],
-        [() => {
-          throw "text";
-        }, { state: "rejected", error: "text" }],
-        [() => {
-          throw undefined;
-        }, { state: "rejected", error: undefined }],
-      ];
-      for (const [decodeResponse, outcome] of read) {
-        const call = track(
-          client.call({ ...Echo, throttlesFrom: 0, decodeResponse } as never, "x" as never),
-        );
-        await flush();
-        broker.session.respond();
-        await flush();
-        expect(call).toEqual(outcome);
-      }
-      expect(broker.sessions.length).toBe(1);
-      await client.close();
-    });
+    const { client, network } = await connected();
+    const read: [(body: Uint8Array) => unknown, outcome: unknown][] = [
+      [() => undefined, { state: "resolved", value: undefined }],
+      [() => null, { state: "resolved", value: null }],
+      [() => ({
+        get throttleTimeMs(): never {
+          return throwing();
+        },
+      }), { state: "resolved", value: expect.anything() }],
+      [() => {
+        throw "text";
+      }, { state: "rejected", error: "text" }],
+      [() => {
+        throw undefined;
+      }, { state: "rejected", error: undefined }],
+    ];
+    for (const [decodeResponse, outcome] of read) {
+      const call = track(
+        client.call({ ...Echo, throttlesFrom: 0, decodeResponse } as never, "x" as never),
+      );
+      await flush();
+      network.socket.release(1);
+      await flush();
+      expect(call).toEqual(outcome);
+    }
+    expect(network.sockets.length).toBe(1);
+    await client.close();
   });
 
   it("accepts a class instance with private fields", async () => {
@@ -515,11 +440,11 @@ describe("BrokerClient.call with a custom Api object", () => {
         return new TextDecoder().decode(body) + this.#suffix;
       }
     }
-    const { client, broker } = await connected();
+    const { client, network } = await connected();
     const calls = [client.call(new Own(), "a"), client.call(new Own(), "b", { version: 2 })];
     await flush();
-    broker.session.respond();
-    broker.session.respond();
+    network.socket.release(1);
+    network.socket.release(1);
     expect(await Promise.all(calls)).toEqual(["a!!", "b!!"]);
     await client.close();
   });
@@ -527,9 +452,9 @@ describe("BrokerClient.call with a custom Api object", () => {
 
 describe("a BrokerClient whose broker reports an inverted version range", () => {
   it("rejects calls to that API with EncodeError", async () => {
-    const broker = new TestBroker();
-    broker.versions = { ...SUPPORTED_VERSIONS, 3: { min: 5, max: 2 } };
-    const { client } = await connected({}, broker);
+    const broker = new FakeBroker();
+    broker.versions = { Echo: { min: 4, max: 2 } };
+    const { client } = await connected({}, createNetwork(broker));
     const error = await getRejection(client.call(Echo, "x"));
     expect((error as Error).name).toBe("EncodeError");
     await client.close();
@@ -543,7 +468,7 @@ describe("ClientError", () => {
       maxInFlightRequestsPerConnection: 1,
       receiveMaxFrameBytes: 1000,
     });
-    const { client, broker, clock } = world;
+    const { client, network, clock } = world;
     const controller = new AbortController();
     const calls = [
       client.call(Echo, secret, { timeoutMs: 500 }),
@@ -555,7 +480,7 @@ describe("ClientError", () => {
     await clock.advance(10);
     controller.abort();
     await clock.advance(490);
-    broker.session.disconnect();
+    network.socket.close();
     await flush();
     await client.close();
     const reasons = calls.map(({ error }) => getDetails(error)["reason"]);

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, connectCluster, type Dialer } from "../../../codec/client/promises/mod.ts";
+import { connectBroker, connectCluster } from "../../../codec/client/promises/mod.ts";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
-import { ClusterWorld } from "./cluster_kit.ts";
-import { connected, getRejection, never, TestBroker, threeStepDialer } from "./kit.ts";
+import { ClusterWorld, getRejection, never } from "./kit.ts";
 
 const authenticator = { mechanism: "SCRAM-SHA-512", start: () => ({ respond: never }) };
 const plain = { mechanism: "PLAIN", username: "alice", password: "alice-secret" };
@@ -16,8 +15,8 @@ for (
   /** Returns the error for invalid options, after checking that nothing was started. */
   const getError = async (options: object): Promise<OptionsError> => {
     const world = new ClusterWorld();
-    const all = { ...address, clock: world.clock, ...options };
-    const error = await getRejection(connect(world.dial, all as never));
+    const all = { ...address, dialer: world.network.dial, clock: world.clock, ...options };
+    const error = await getRejection(connect(all as never));
     expect(error).toBeInstanceOf(OptionsError);
     expect([world.dialled, world.clock.pending]).toEqual([[], 0]);
     return error as OptionsError;
@@ -26,28 +25,16 @@ for (
     (await getError(options)).issues.map(({ setting }) => setting);
 
   describe(`the arguments of ${connect.name}`, () => {
-    it("must start with a dialer, and the error points to the platform entries", async () => {
-      for (const dialer of [undefined, address, "node"]) {
-        await expect(connect(dialer as never, address as never))
-          .rejects.toThrow(/first argument must be a dialer.*kafka-wire\/node/);
-      }
-    });
-
     it("must include an options object", async () => {
       for (const options of [undefined, null, "b1:9091"]) {
-        await expect(connect(never, options as never))
+        await expect(connect(options as never))
           .rejects.toThrow("Invalid options: expected an object");
       }
     });
 
     it("are reported all at once, for both the client and its state machine", async () => {
-      const options = { requestTimeoutMs: -1, retry: "no", seed: 0.5, redirector: "ask-driver" };
-      expect(await getSettings(options)).toEqual([
-        "seed",
-        "retry",
-        "redirector",
-        "requestTimeoutMs",
-      ]);
+      const options = { requestTimeoutMs: -1, retryConnect: "no", seed: 0.5, redirector: 5 };
+      expect((await getSettings(options)).sort()).toEqual(Object.keys(options).sort());
     });
 
     it("get a suggestion if their name is misspelled", async () => {
@@ -57,15 +44,16 @@ for (
       );
     });
 
-    it("are rejected if the signal, clock, sasl, tls or transport is invalid", async () => {
+    it("are rejected if they have the wrong type", async () => {
       const invalid = {
         signal: [new AbortController(), {}],
         clock: [null, {}, { nowMs: () => 0 }],
         sasl: ["PLAIN", null, () => authenticator],
         tls: ["true", null, { ca: "" }],
-        decide: [5],
+        dialer: [address, "node"],
+        redirector: [5],
         transport: [{}],
-        topics: ["orders", [""]],
+        topics: ["orders", [""], ["\ud800"]],
       };
       for (const [setting, values] of Object.entries(invalid)) {
         for (const value of values) {
@@ -105,10 +93,6 @@ for (
       }
     });
 
-    it("are rejected if decide is set but would never be called", async () => {
-      expect(await getSettings({ decide: never })).toEqual(["redirector"]);
-    });
-
     it("do not leak an invalid password into the error", async () => {
       const sasl = { ...plain, password: "alice\0secret" };
       const error = await getError({ tls: true, sasl });
@@ -116,36 +100,11 @@ for (
     });
 
     it("are not modified", async () => {
-      const { clock, dial } = new ClusterWorld();
-      const options = Object.freeze({ ...address, clock });
-      const client = await clock.run<{ close(): Promise<void> }>(connect(dial, options as never));
+      const { clock, dial: dialer } = new ClusterWorld().network;
+      const options = Object.freeze({ ...address, dialer, clock });
+      const client = await clock.run<{ close(): Promise<void> }>(connect(options as never));
       await clock.run(client.close());
-      expect(options).toEqual({ ...address, clock });
+      expect(options).toEqual({ ...address, dialer, clock });
     });
   });
 }
-
-describe("the capabilities of a dialer", () => {
-  const getUsage = async (createDialer: (broker: TestBroker) => Dialer) => {
-    const broker = new TestBroker();
-    const { client } = await connected({ tls: true }, broker, createDialer(broker));
-    await client.close();
-    const { address, tls } = broker.targets[0]!;
-    return { resolves: address !== null, upgrades: tls === undefined };
-  };
-  const NEITHER = { resolves: false, upgrades: false };
-
-  it("follow from its resolve and secure methods", async () => {
-    expect(await getUsage(threeStepDialer)).toEqual({ resolves: true, upgrades: true });
-    expect(await getUsage(({ dial }) => ({ open: dial }))).toEqual(NEITHER);
-  });
-
-  it("can be restricted by its capabilities field, but not extended", async () => {
-    const none = { resolve: false, tls: "with-open" } as const;
-    const all = { resolve: true, tls: "upgrade" } as const;
-    expect(await getUsage((broker) => threeStepDialer(broker, { capabilities: none }))).toEqual(
-      NEITHER,
-    );
-    expect(await getUsage(({ dial }) => ({ capabilities: all, open: dial }))).toEqual(NEITHER);
-  });
-});

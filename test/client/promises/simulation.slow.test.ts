@@ -3,7 +3,7 @@ import { simulateAll } from "./simulation.ts";
 
 const SEEDS = 500;
 
-describe("BrokerClient under random faults", () => {
+describe("A broker client or cluster client under random faults", () => {
   it(`settles each call in time, sends nothing twice and leaks nothing (${SEEDS} seeds)`, async () => {
     const { violations, counts } = await simulateAll(1, SEEDS);
     expect(violations).toEqual([]);

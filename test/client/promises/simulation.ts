@@ -1,15 +1,18 @@
-// Runs a BrokerClient against a fake broker with random calls and faults, and checks its invariants.
+// Runs a broker client or a cluster client with random calls, faults, idle periods and pauses of the
+// process, and checks its invariants.
 
 import {
-  type BrokerClient,
   type BrokerOptions,
   type CallOptions,
+  type Client,
   ClientError,
   connectBroker,
+  connectCluster,
 } from "../../../codec/client/promises/mod.ts";
 import { Metadata, MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
-import { FakeBroker, type Fault, memoryDial, VirtualClock } from "../../../codec/testing/mod.ts";
+import { FakeBroker, type Fault } from "../../../codec/testing/mod.ts";
+import { Network, RANDOM_FAULTS } from "../../support/network.ts";
 import { Random } from "../../support/random.ts";
 
 export interface Outcome {
@@ -20,57 +23,76 @@ export interface Outcome {
 }
 
 const STEPS = 60;
-const TIMER_SLACK_MS = 1;
+/** How long timeouts are postponed after a timer that is slightly late, and after a long pause. */
+const MIN_GRACE_MS = 6;
+const MAX_GRACE_MS = 1_001;
+/** The only failures if nothing is wrong but pauses and a load balancer that drops idle connections. */
+const HARMLESS = ["ABORTED", "CALL_TIMEOUT", "CLOSED", "DRAIN_TIMEOUT", "LOCAL_CLOSE"];
+
+type AnyClient = Client<{ readonly type: string; readonly seq: number }>;
 
 class Run {
   readonly #random: Random;
-  readonly #clock = new VirtualClock();
+  readonly #network: Network;
+  readonly #isCluster: boolean;
+  /** Whether the broker and the packets are free of faults. */
+  readonly #isCalm: boolean;
   readonly #broker: FakeBroker;
-  readonly #options: BrokerOptions;
+  readonly #options: Omit<BrokerOptions, "host" | "port">;
   readonly #violations: string[] = [];
   readonly #counts = new Map<string, number>();
   /** The numbers of the calls that the broker received, in order. */
   readonly #received: number[] = [];
   readonly #open = new Set<number>();
   #calls = 0;
+  #resumeMs = -Infinity;
 
   constructor(seed: number) {
-    this.#random = new Random(seed);
+    const random = this.#random = new Random(seed);
+    this.#isCluster = seed % 2 === 0;
+    this.#isCalm = seed % 3 === 0;
     const usesSasl = this.#random.chance(30);
     this.#broker = new FakeBroker({ ...(usesSasl && { sasl: { users: { alice: "secret" } } }) })
       .on(MetadataServer, (request, context) => {
-        this.#receive(request.topics![0]!.name!);
+        for (const { name } of request.topics!) this.#receive(name!);
         return context.next(request);
       })
       .on(ProduceServer, (request) => {
         this.#receive(request.topicData[0]!.name);
         return null;
       });
+    const network = this.#network = new Network([this.#broker], { seed });
+    network.jittersMs = random.one([[0], [0, 1, 3]]);
+    network.idleTimeoutMs = random.one([Infinity, 35_000, this.#isCalm ? 60_000 : 500]);
+    if (!this.#isCalm) network.faults = { [random.one(RANDOM_FAULTS)]: 5 };
     this.#options = this.#createOptions(usesSasl);
+  }
+
+  get #clock(): Network["clock"] {
+    return this.#network.clock;
   }
 
   async run(): Promise<Outcome> {
     if (this.#random.chance(60)) this.#fault();
-    const dial = memoryDial(this.#broker, { clock: this.#clock });
-    const client = await this.#settled(
-      "connect",
-      connectBroker({ dialer: dial, ...this.#options }),
-    );
+    const connecting: Promise<AnyClient> = this.#isCluster
+      ? connectCluster({ ...this.#options, bootstrapServers: "localhost:9092" })
+      : connectBroker({ ...this.#options, host: "localhost", port: 9092 });
+    if (this.#random.chance(20)) await this.#pause();
+    const client = await this.#settled("connect", connecting);
     if (client) await this.#use(client);
-    this.#checkForLeaks();
+    await this.#checkForLeaks();
     return { violations: this.#violations, counts: this.#counts };
   }
 
-  #createOptions(usesSasl: boolean): BrokerOptions {
+  #createOptions(usesSasl: boolean): Omit<BrokerOptions, "host" | "port"> {
     const random = this.#random;
     const plain = { username: "alice", password: "secret" };
     return {
-      host: "localhost",
-      port: 9092,
-      clock: this.#clock,
+      dialer: this.#network.dialer,
+      clock: this.#network.clientClock,
       seed: random.uint32(),
       retryConnect: random.chance(50),
-      requestTimeoutMs: random.one([50, 1_000, 30_000]),
+      requestTimeoutMs: random.one([this.#isCalm ? 5_000 : 50, 1_000, 30_000]),
       connectTimeoutMs: random.one([null, 100, 5_000]),
       socketConnectionSetupTimeoutMs: 2_000,
       connectionsMaxIdleMs: random.one([-1, 500, 540_000]),
@@ -79,13 +101,16 @@ class Run {
     };
   }
 
-  async #use(client: BrokerClient): Promise<void> {
+  async #use(client: AnyClient): Promise<void> {
     const events = this.#follow(client);
     const calls: Promise<void>[] = [];
     for (let i = 0; i < STEPS; i++) {
       if (this.#random.chance(60)) calls.push(this.#call(client));
       if (this.#random.chance(15)) this.#fault();
-      if (this.#random.chance(3)) this.#broker.disconnect(this.#random.one(["close", "reset"]));
+      if (this.#random.chance(4)) await this.#pause();
+      if (this.#random.chance(3)) {
+        await this.#clock.advance(this.#random.one([9_000, 11_000, 70_000]));
+      }
       if (this.#random.chance(40)) await this.#clock.advance(this.#random.one([0, 1, 7, 60, 700]));
     }
     if (this.#random.chance(50)) await this.#clock.run(Promise.all(calls));
@@ -97,8 +122,17 @@ class Run {
     await events;
   }
 
+  /** The application may continue before the client's timers and sockets, as in a serverless function. */
+  async #pause(): Promise<void> {
+    const ms = this.#random.one([2, 300, 15_000, 600_000]);
+    await this.#clock.advance(0);
+    this.#resumeMs = this.#clock.nowMs() + ms;
+    this.#network.pause(ms);
+    await this.#clock.advance(this.#random.one([ms - 1, ms]));
+  }
+
   /** Events are numbered and end with `closed`. */
-  async #follow(client: BrokerClient): Promise<void> {
+  async #follow(client: AnyClient): Promise<void> {
     let last = -1;
     let type = "";
     for await (const event of client.events()) {
@@ -109,7 +143,7 @@ class Run {
     if (type !== "closed") this.#violations.push(`the last event is ${type}`);
   }
 
-  async #call(client: BrokerClient): Promise<void> {
+  async #call(client: AnyClient): Promise<void> {
     const number = this.#calls++;
     const timeoutMs = this.#random.one([undefined, 20, 400, 10_000]);
     const startMs = this.#clock.nowMs();
@@ -123,12 +157,15 @@ class Run {
     await this.#settled(`call ${number}`, outcome, (error) => this.#checkSent(number, error));
     this.#open.delete(number);
     cancel();
-    const limitMs = (timeoutMs ?? 60_000) + TIMER_SLACK_MS;
+    const limitMs = Math.max(
+      (timeoutMs ?? 60_000) + MIN_GRACE_MS,
+      this.#resumeMs + MAX_GRACE_MS - startMs,
+    );
     const tookMs = this.#clock.nowMs() - startMs;
     if (tookMs > limitMs) this.#violations.push(`call ${number} took ${tookMs} ms of ${limitMs}`);
   }
 
-  async #metadata(client: BrokerClient, number: number, options: CallOptions): Promise<void> {
+  async #metadata(client: AnyClient, number: number, options: CallOptions): Promise<void> {
     const topics = [{ name: topicName(number) }];
     const { topics: found } = await client.call(Metadata, { topics }, options);
     if (found[0]?.name !== topicName(number)) {
@@ -146,7 +183,10 @@ class Run {
     const { signal } = controller;
     if (this.#random.chance(20)) controller.abort();
     const delayMs = this.#random.one([1, 5, 100]);
-    return { signal, cancel: this.#clock.schedule(delayMs, () => controller.abort()) };
+    return {
+      signal,
+      cancel: this.#network.clientClock.schedule(delayMs, () => controller.abort()),
+    };
   }
 
   #checkSent(number: number, error: ClientError): void {
@@ -159,11 +199,18 @@ class Run {
     const number = Number(name.slice(NAME.length));
     if (this.#received.includes(number)) this.#violations.push(`call ${number} was sent twice`);
     const last = this.#received.at(-1) ?? -1;
-    if (number < last) this.#violations.push(`call ${number} was sent after ${last}`);
+    // A delayed request on an old connection can arrive after those on the next one.
+    if (number < last && !this.#isCluster && !this.#network.faults.delay) {
+      this.#violations.push(`call ${number} was sent after ${last}`);
+    }
     this.#received.push(number);
   }
 
   #fault(): void {
+    if (this.#isCalm) return;
+    if (this.#random.chance(15)) {
+      return this.#broker.disconnect(this.#random.one(["close", "reset"]));
+    }
     const delayMs = this.#random.one([1, 30, 500, 3_000]);
     const throttleTimeMs = this.#random.one([1, 50, 400]);
     const fault = this.#random.one<Fault>([
@@ -199,6 +246,11 @@ class Run {
     } catch (error) {
       if (error instanceof ClientError) check(error);
       else this.#checkOther(what, error as Error);
+      // A pause can outlast the socket of the only connection attempt.
+      const wasInterrupted = what === "connect" && this.#resumeMs > 0;
+      if (this.#isCalm && !wasInterrupted && !HARMLESS.includes((error as ClientError).reason)) {
+        this.#violations.push(`${what} failed without a fault: ${error}`);
+      }
       this.#count(error instanceof ClientError ? error.reason : (error as Error).name);
       return undefined;
     }
@@ -213,11 +265,15 @@ class Run {
     this.#counts.set(kind, (this.#counts.get(kind) ?? 0) + 1);
   }
 
-  #checkForLeaks(): void {
-    const { pending } = this.#clock;
-    const { openConnections } = this.#broker;
-    if (pending > 0) this.#violations.push(`${pending} timers are left`);
-    if (openConnections > 0) this.#violations.push(`${openConnections} transports are left`);
+  async #checkForLeaks(): Promise<void> {
+    // Only packets of the client may still be in transit, so it must not use its clock any more.
+    const clock = this.#network.clientClock;
+    clock.nowMs = () => this.#violations.push("a timer fired after close");
+    await this.#clock.advance(600_000);
+    const leaks = { ...this.#network.countLeaks(), sessions: this.#broker.openConnections };
+    if (Object.values(leaks).some(Boolean)) {
+      this.#violations.push(`leaks: ${JSON.stringify(leaks)}`);
+    }
   }
 }
 

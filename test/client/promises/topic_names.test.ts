@@ -14,8 +14,7 @@ import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
 import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
 import type { FakeNodeOptions } from "../../../codec/testing/mod.ts";
-import { ClusterWorld } from "./cluster_kit.ts";
-import { getRejection } from "./kit.ts";
+import { ClusterWorld, expectNothingLeft, getRejection } from "./kit.ts";
 
 const route = { leader: "orders", partition: 0 };
 const records = await encodeBatch({ records: [{ timestamp: 1n, value: Uint8Array.of(1) }] });
@@ -43,11 +42,11 @@ async function withClient(
 ): Promise<void> {
   const world = new ClusterWorld(options, [{}]);
   const client = kind === "cluster" ? (await world.begin()).client : await world.run(
-    connectBroker({ dialer: world.dial, host: "b1", port: 9091, clock: world.clock }),
+    connectBroker({ dialer: world.network.dial, host: "b1", port: 9091, clock: world.clock }),
   );
   await test(world, client);
   await world.run(client.close());
-  world.expectNothingLeft();
+  expectNothingLeft(world);
 }
 
 function listVersions(world: ClusterWorld, api: { readonly name: string }): number[] {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { connectCluster } from "../../../codec/client/promises/mod.ts";
-import { FakeCluster, memoryDial, VirtualClock } from "../../../codec/testing/mod.ts";
+import { FakeCluster, VirtualClock } from "../../../codec/testing/mod.ts";
+import { Network } from "../../support/network.ts";
 
 const KINDS = [
   ["bootstrapServers", "bootstrapControllers", /bootstrap.?controllers/i],
@@ -10,7 +11,7 @@ const KINDS = [
 function createCluster(nodes: number) {
   const clock = new VirtualClock();
   const kafka = new FakeCluster({ brokers: nodes, controllers: nodes, clock });
-  const dial = memoryDial([...kafka.brokers, ...kafka.controllers], { clock });
+  const { dial } = new Network([...kafka.brokers, ...kafka.controllers], { clock });
   const connect = (options: object) =>
     clock.run(connectCluster({ dialer: dial, ...options, clock }));
   return { clock, kafka, connect };

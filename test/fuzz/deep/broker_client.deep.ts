@@ -4,7 +4,7 @@ import { Progress } from "../../support/progress.ts";
 
 const SEEDS = 10_000;
 
-describe("BrokerClient under random faults", () => {
+describe("A broker client or cluster client under random faults", () => {
   it(`settles each call in time, sends nothing twice and leaks nothing (${SEEDS} seeds)`, async () => {
     const progress = new Progress("BrokerClient");
     const { violations, counts } = await simulateAll(1, SEEDS, (seed) => progress.at(seed));

@@ -6,7 +6,7 @@ import {
 } from "../../../codec/proposals/dynamic_config/follow_config.ts";
 import type { DynamicConfigEvent } from "../../../codec/proposals/dynamic_config/mod.ts";
 import { enableClientConfigs } from "../../../codec/testing/mod.ts";
-import { ClusterWorld } from "../../client/promises/cluster_kit.ts";
+import { expectNothingLeft, ClusterWorld } from "../../client/promises/kit.ts";
 import { STATIC } from "./harness.ts";
 
 /** Follows the configuration of the producer `shop`. */
@@ -106,7 +106,7 @@ it("followConfig leaves no timer when it is stopped after the cluster client has
   await world.run(world.client.close());
   follower.stop();
   expect(world.clock.pending).toBe(0);
-  world.expectNothingLeft();
+  expectNothingLeft(world);
 });
 
 it("followConfig stops polling if no broker of the cluster supports DescribeConfigs", async () => {

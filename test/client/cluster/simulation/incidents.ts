@@ -2,16 +2,16 @@
 
 import type { ClusterInput } from "../../../../codec/client/cluster/mod.ts";
 import type { Fault } from "../../../../codec/testing/mod.ts";
-import type { FaultyClock } from "../../../support/network/faulty_clock.ts";
+
+import { FAILURE_MODES, type Socket } from "../../../support/network.ts";
 import type { Random } from "../../../support/random.ts";
 import { PODS, REDIRECTORS, RELEASES } from "./scenario.ts";
-import { NAMES, type World } from "./world.ts";
+import type { World } from "./world.ts";
 
 export type Incident = (
   world: World,
   random: Random,
   client: {
-    readonly clock: FaultyClock;
     handle(input: ClusterInput): void;
     idle(ms: number): void;
   },
@@ -33,10 +33,12 @@ const BROKER_FAULTS: readonly Fault[] = [
   { kind: "hangUp" },
 ];
 
-const HOSTS = Object.keys(NAMES).filter((host) => !host.startsWith("tunnel"));
+const pickHost = ({ allNodes }: World, random: Random) => random.one(allNodes).host;
 
-/** The second host is one that is likely to be in use. */
-const pickHosts = (random: Random) => [random.one(HOSTS), random.one(HOSTS.slice(0, 4))] as const;
+function pickListener({ network, allNodes }: World, random: Random) {
+  const { host, port } = random.one(random.chance(70) ? allNodes.slice(0, 3) : allNodes);
+  return network.listener(`${host}:${port}`);
+}
 
 const pickNodeId = ({ kafka }: World, random: Random) =>
   random.one(random.chance(85) ? kafka.brokers : kafka.controllers).node.nodeId;
@@ -106,41 +108,36 @@ export const INCIDENTS: { readonly [name: string]: Incident } = {
   coordinatorError: (world, random) => world.coordinatorErrors.push(random.one([14, 14, 15, 16])),
   brokerFault: (world, random) =>
     world.injectFault(random.one(world.allNodes), random.one(BROKER_FAULTS)),
-  partition: ({ network }, random) =>
-    network.addCondition({ type: "partition", hosts: pickHosts(random) }),
-  blockNewConnections: ({ network }, random) =>
-    network.addCondition({ type: "firewall", hosts: pickHosts(random) }),
-  delay: ({ network }, random) =>
-    network.addCondition({
-      type: "delay",
-      delayMs: random.one([5, 100, 1_000]),
-      hosts: pickHosts(random),
-    }),
+  partition: (world, random) => pickListener(world, random).isPartitioned = true,
+  blockNewConnections: (world, random) =>
+    pickListener(world, random).mode = random.one(FAILURE_MODES),
+  delay: (world, random) => pickListener(world, random).latencyMs += random.one([5, 100, 1_000]),
   healNetwork: ({ network }) => network.heal(),
-  breakSockets({ network }, random) {
-    const how = random.one(["close", "reset", "resetMidFrame", "halfOpen", "stall"] as const);
-    network.breakSockets(how, random.chance(70) ? pickHosts(random) : undefined);
+  breakSockets(world, random) {
+    const listener = random.chance(70) ? pickListener(world, random) : undefined;
+    world.network.listOpenSockets(listener).filter(({ hasOpened }) => hasOpened).forEach(
+      random.one<(socket: Socket) => void>([
+        (socket) => socket.close(),
+        (socket) => socket.cut("ECONNRESET"),
+        (socket) => socket.drop(),
+        (socket) => socket.delay(random.one([50, 500, 5_000, 120_000])),
+      ]),
+    );
   },
   dropIdleSockets: ({ network }, random) =>
     network.idleTimeoutMs = random.one([Infinity, 100, 2_000, 10_000, 10_000]),
-  swapAddresses({ network }, random) {
-    const [first, second] = pickHosts(random);
-    network.swapAddresses(random.chance(30) ? "foreign-1" : first, second);
+  swapAddresses(world, random) {
+    const [first, second] = [pickHost(world, random), pickHost(world, random)];
+    world.network.dns.set(first, [second]).set(second, [first]);
   },
-  changeDns({ network }, random) {
-    const host = random.one(pickHosts(random));
-    network.overrideDns(host, random.chance(33) ? null : NAMES[host]!, random.one([0, 200, 3_000]));
-  },
-  pointDnsAtForeignCluster({ kafka, network }, random) {
-    const restores = random.chance(60);
-    for (const { host } of kafka.brokers) {
-      network.overrideDns(host, NAMES[restores ? host : "foreign-1"]!);
-    }
+  removeDnsName: (world, random) => world.network.dns.set(pickHost(world, random), null),
+  resetDns: (world) => world.resetDns(),
+  pointDnsAtForeignCluster({ kafka, network }) {
+    for (const { host } of kafka.brokers) network.dns.set(host, ["foreign-1"]);
   },
   changeRedirector(_, random, client) {
     client.handle({ type: "setRedirector", redirector: random.one(REDIRECTORS) });
   },
   idle: (_, random, client) => client.idle(random.one([9_000, 11_000, 11_000, 70_000])),
-  jumpClock: (_, random, { clock }) =>
-    clock.jump(random.one([-60_000, -500, 500, 60_000, 3_600_000])),
+  pause: ({ network }, random) => network.pause(random.one([3, 200, 1_500, 11_000, 3_600_000])),
 };

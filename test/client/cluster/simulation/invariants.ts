@@ -12,7 +12,7 @@ import type { CommandResult } from "../../../../codec/client/machine/machine.ts"
 import { ApiKey, ErrorCode } from "../../../../codec/protocol/catalog/constants.ts";
 import { FrameReader, peekRequestFrame } from "../../../../codec/protocol/frame/mod.ts";
 import { ZERO_UUID } from "../../../../codec/protocol/wire/mod.ts";
-import { type NetworkReport, toKey } from "../../../support/network/network_emulator.ts";
+import { type SocketReport, toKey } from "../../../support/action_runner.ts";
 import { readFrameToken, readResult, readToken, requiresRetry } from "./messages.ts";
 import type { Check } from "./report.ts";
 import type { Scenario } from "./scenario.ts";
@@ -171,7 +171,7 @@ export class InvariantChecker {
     this.#topicUseTimes.set(route.leader, this.#nowMs);
   }
 
-  #recordReport(report: NetworkReport): void {
+  #recordReport(report: SocketReport): void {
     const socket = this.#sockets.get(toKey(report));
     if (!socket) return;
     const connection = this.#getConnection(report.connection);

@@ -3,8 +3,7 @@
 import type { ClusterOptions } from "../../../../codec/client/cluster/mod.ts";
 import { parseRedirector, type Redirector } from "../../../../codec/client/redirect/mod.ts";
 import type { FakeNodeOptions } from "../../../../codec/testing/mod.ts";
-import type { ClockFaults } from "../../../support/network/faulty_clock.ts";
-import { NETWORK_FAULTS, type NetworkFaults } from "../../../support/network/network_emulator.ts";
+import { RANDOM_FAULTS, type RandomFaults } from "../../../support/network.ts";
 import { Random } from "../../../support/random.ts";
 
 export interface Scenario {
@@ -16,8 +15,13 @@ export interface Scenario {
   readonly usesAnyNodeOnly: boolean;
   /** Whether the run has no faults or incidents. */
   readonly isHealthy: boolean;
-  readonly networkFaults: NetworkFaults;
-  readonly clockFaults: ClockFaults;
+  readonly networkFaults: RandomFaults;
+  /** The percentage of inputs before which the clock jumps forwards or backwards. */
+  readonly clockJumps: number;
+  /** The percentage of timers that fire early or late. */
+  readonly timerErrors: number;
+  /** The percentage of reports that are repeated after their attempt has ended. */
+  readonly staleReports: number;
   readonly startMs: number;
   /** The delays between two commands, and between two incidents, to choose from. */
   readonly commandIntervals: readonly number[];
@@ -76,7 +80,7 @@ const CORRECT_REDIRECTORS: readonly (Redirector | null)[] = [
 
 export const REDIRECTORS: readonly (Redirector | null)[] = [
   ...CORRECT_REDIRECTORS,
-  parseRedirector("purpose:broker => 10.0.0.1:9092"),
+  parseRedirector("purpose:broker => broker-1:9092"),
   ({ attempt }) =>
     ([
       null,
@@ -102,9 +106,13 @@ export function createScenario(seed: number, isLongRun = false): Scenario {
   const isHealthy = seed % 8 === 0;
   const usesControllers = random.chance(8);
   const severity = isHealthy ? 0 : random.one([0, 0.3, 1, 2]);
-  const rates = NETWORK_FAULTS.map((
-    fault,
-  ) => [fault, random.chance(60) ? severity * (1 + random.below(10)) : 0]);
+  const rates = RANDOM_FAULTS.map((fault) => {
+    const isPerPacket = ["drop", "cut", "delay", "cutMidFrame"].includes(fault);
+    return [
+      fault,
+      random.chance(60) ? severity * (1 + random.below(10)) / (isPerPacket ? 8 : 1) : 0,
+    ];
+  });
   const hasJumps = !isHealthy && random.chance(30);
   return {
     seed,
@@ -121,11 +129,10 @@ export function createScenario(seed: number, isLongRun = false): Scenario {
       ...Object.fromEntries(rates),
       splitChunk: random.one([0, 20, 60]),
       joinChunks: random.one([0, 20, 60]),
-      lateReport: isHealthy ? 0 : random.one([0, 20, 60]),
     },
-    clockFaults: hasJumps
-      ? { jumps: 2, timerErrors: 10 }
-      : { jumps: 0, timerErrors: isHealthy ? 0 : 3 },
+    clockJumps: hasJumps ? 2 : 0,
+    timerErrors: isHealthy ? 0 : hasJumps ? 10 : 3,
+    staleReports: isHealthy ? 0 : random.one([0, 5, 30]),
     startMs: random.one([0, 1_000, 123_456.75, -5_000, 2_147_483_000, 1_700_000_000_000]),
     commandIntervals: isLongRun
       ? [100, 1_000, 10_000, 30_000]

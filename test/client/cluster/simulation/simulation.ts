@@ -13,20 +13,25 @@ import {
   resolveClusterOptions,
 } from "../../../../codec/client/cluster/settings.ts";
 import { timerDelayMs } from "../../../../codec/client/machine/machine.ts";
-import { FaultyClock } from "../../../support/network/faulty_clock.ts";
+import { ActionRunner, type SocketId, type SocketReport } from "../../../support/action_runner.ts";
+import type { Network } from "../../../support/network.ts";
 import { Random } from "../../../support/random.ts";
 import { INCIDENTS } from "./incidents.ts";
 import { InvariantChecker } from "./invariants.ts";
 import { createRequest } from "./messages.ts";
 import { type Check, Report } from "./report.ts";
 import { createScenario, PODS, type Scenario } from "./scenario.ts";
-import { NAMES, World } from "./world.ts";
+import { World } from "./world.ts";
+
+type TimerName = "tick" | "poll" | "command" | "incident";
 
 const INPUTS_PER_SEED = 300;
 const MAX_INPUTS_TO_SETTLE = 30_000;
 const MAX_REBOOTSTRAP_BACKOFF_MS = 36_000;
 const DRAIN_TIMEOUT_MS = 400;
 const MAX_GRACE_MS = 1_000;
+const CLOCK_JUMPS_MS = [1, 1, 50, 50, 999, 7_000, 7_000, 3_600_000, 315_576_000_000];
+const TIMER_ERRORS_MS = [-1, -1, -500, 1, 20, 1_500, 600_000];
 
 const CONTROLLER_ROUTES: readonly Route[] = ["any", "controllerQuorum", "controller", {
   node: 100,
@@ -61,7 +66,8 @@ class Simulation {
   readonly #check: Check;
   readonly #random: Random;
   readonly #world: World;
-  readonly #clock: FaultyClock;
+  readonly #network: Network;
+  readonly #runner: ActionRunner;
   readonly #settings: ClusterSettings;
   readonly #machine: Cluster;
   readonly #checker: InvariantChecker;
@@ -72,11 +78,10 @@ class Simulation {
   #isRecovered = false;
   #inputCount = 0;
   #lastToken = 0;
-  #nowMs = 0;
-  #timerMs = Infinity;
-  #pollMs = Infinity;
-  #commandMs = 0;
-  #incidentMs: number;
+  #maxSkewMs: number;
+  #lastReports: SocketReport[] = [];
+  /** The functions that cancel the pending timers. */
+  readonly #timers = new Map<TimerName, () => void>();
 
   constructor(scenario: Scenario, report: Report) {
     const { seed } = scenario;
@@ -90,18 +95,24 @@ class Simulation {
     this.#scenario = scenario;
     this.#report = report;
     this.#check = report.createCheck(seed);
-    this.#clock = new FaultyClock(seed ^ 0x3c6ef372, scenario.startMs, scenario.clockFaults);
+    this.#network = world.network;
+    this.#runner = new ActionRunner(world.network);
+    this.#maxSkewMs = world.network.skewMs = scenario.startMs;
     this.#machine = new Cluster(options);
     this.#settings = resolveClusterOptions(options);
     this.#checker = new InvariantChecker(scenario, this.#settings, world, this.#check);
-    this.#incidents = [...Object.keys(INCIDENTS), "startNode", "healNetwork"]
+    this.#incidents = [...Object.keys(INCIDENTS), "startNode", "healNetwork", "resetDns"]
       .flatMap((name) => random.chance(60) ? Array(1 + random.below(4)).fill(name) : []);
-    this.#incidentMs = scenario.isHealthy ? Infinity : random.one(scenario.incidentIntervals);
+  }
+
+  get #nowMs(): number {
+    return this.#network.clock.nowMs();
   }
 
   run(maxInputs: number, endMs: number): void {
-    this.#world.network.advance(0);
     this.#handle({ type: "tick" });
+    this.#scheduleCommand(0);
+    if (!this.#scenario.isHealthy) this.#scheduleIncident();
     while (this.#nowMs < endMs && this.#inputCount < maxInputs) this.#step();
     this.#recover();
     this.#probeRoutes();
@@ -110,8 +121,10 @@ class Simulation {
 
   #recover(): void {
     this.#isRecovered = true;
-    this.#commandMs = this.#incidentMs = Infinity;
-    this.#clock.repair();
+    this.#timers.get("command")?.();
+    this.#timers.get("incident")?.();
+    this.#network.skewMs = this.#maxSkewMs;
+    while (this.#nowMs < this.#network.readableAtMs && this.#step()) continue;
     if (!this.#scenario.isHealthy) this.#world.repair();
     this.#handle({ type: "setRedirector", redirector: null });
     const haveEnded = this.#runUntil(() => this.#checker.pendingCount === 0);
@@ -157,10 +170,11 @@ class Simulation {
 
   #shutDown(): void {
     const { seed } = this.#scenario;
-    const { network } = this.#world;
     const startMs = this.#nowMs;
     this.#checker.isHealthy = false;
-    if (seed % 4 === 0) network.addCondition({ type: "partition", hosts: Object.keys(NAMES) });
+    for (const listener of this.#network.listeners.values()) {
+      listener.isPartitioned = seed % 4 === 0;
+    }
     for (let i = 0; i < 3; i++) this.#handle(this.#createCall("any"));
     this.#handle(
       seed % 2 === 0 ? { type: "drain", timeoutMs: DRAIN_TIMEOUT_MS } : { type: "close" },
@@ -176,7 +190,7 @@ class Simulation {
         this.#createCall("any"),
       ] as const
     ) this.#handle(input);
-    this.#runUntil(() => network.deadlineMs === Infinity);
+    this.#runUntil(() => false);
     this.#checker.checkEnd();
   }
 
@@ -226,57 +240,96 @@ class Simulation {
     ]);
   }
 
+  #scheduleCommand(delayMs: number = this.#random.one(this.#scenario.commandIntervals)): void {
+    this.#setTimer("command", delayMs, () => {
+      this.#scheduleCommand();
+      this.#handle(this.#createCommand());
+    });
+  }
+
+  #scheduleIncident(delayMs: number = this.#random.one(this.#scenario.incidentIntervals)): void {
+    this.#setTimer("incident", delayMs, () => {
+      const name = this.#random.one(this.#incidents);
+      this.#report.seen.add(name);
+      this.#scheduleIncident();
+      INCIDENTS[name]!(this.#world, this.#random, {
+        handle: (input) => this.#handle(input),
+        idle: (ms) => this.#scheduleCommand(ms),
+      });
+    });
+  }
+
   // The driver
 
+  /** Returns whether a fault with this probability occurs now. */
+  #occurs(percent: number): boolean {
+    return !this.#isRecovered && this.#random.chance(percent);
+  }
+
+  /** Passes an input to the machine. Like `Driver`, it postpones the timeouts if it is late. */
   #handle(input: ClusterInput): void {
-    this.#inputCount++;
-    const clockMs = this.#clock.read(this.#nowMs);
-    const { deadlineMs: missedMs = Infinity } = this.#machine;
-    if (clockMs > missedMs && missedMs > this.#checker.graceEndMs) {
-      const postpone = {
-        type: "postponeTimeouts",
-        delayMs: Math.min(Math.max(clockMs - missedMs, 5), MAX_GRACE_MS),
-      } as const;
-      this.#report.seen.add(postpone.type);
-      this.#checker.recordInput(
-        postpone,
-        clockMs,
-        this.#machine.handle(postpone, clockMs),
-        this.#machine,
-      );
+    const random = this.#random;
+    const network = this.#network;
+    if (this.#occurs(this.#scenario.clockJumps)) {
+      network.skewMs += random.one(CLOCK_JUMPS_MS) * random.one([1, -1]);
+      this.#maxSkewMs = Math.max(this.#maxSkewMs, network.skewMs);
+    }
+    const nowMs = network.clientClock.nowMs();
+    const { deadlineMs: dueMs = Infinity } = this.#machine;
+    const delayMs = Math.min(Math.max(nowMs - dueMs, 5), MAX_GRACE_MS);
+    const { graceEndMs } = this.#checker;
+    const isLate = nowMs > dueMs && (dueMs > graceEndMs || nowMs > graceEndMs + MAX_GRACE_MS);
+    for (const next of isLate ? [{ type: "postponeTimeouts", delayMs } as const, input] : [input]) {
+      this.#report.seen.add(next.type);
+      this.#checker.recordInput(next, nowMs, this.#machine.handle(next, nowMs), this.#machine);
       this.#poll();
     }
-    this.#checker.recordInput(input, clockMs, this.#machine.handle(input, clockMs), this.#machine);
-    this.#poll();
+    this.#inputCount++;
     const { deadlineMs } = this.#machine;
-    this.#timerMs = deadlineMs === undefined
-      ? Infinity
-      : this.#clock.schedule(this.#nowMs, timerDelayMs(deadlineMs, this.#clock.read(this.#nowMs)));
+    if (deadlineMs === undefined) return this.#timers.get("tick")?.();
+    const errorMs = this.#occurs(this.#scenario.timerErrors) ? random.one(TIMER_ERRORS_MS) : 0;
+    this.#setTimer("tick", timerDelayMs(deadlineMs + errorMs, nowMs), () => {
+      this.#checker.recordWake(this.#nowMs);
+      this.#handle({ type: "tick" });
+    });
   }
 
   /** Polls all effects, or sometimes only a few of them. */
   #poll(): void {
-    const isLazy = !this.#isRecovered && this.#random.chance(this.#scenario.lazyPolls);
+    const isLazy = this.#occurs(this.#scenario.lazyPolls);
     for (let left = isLazy ? this.#random.below(4) : Infinity; left > 0; left--) {
       const effect = this.#machine.poll();
-      if (!effect) {
-        this.#pollMs = Infinity;
-        return this.#checker.checkState();
-      }
+      if (!effect) return this.#checker.checkState();
       this.#checker.recordEffect(effect);
-      this.#world.network.perform(effect);
-      this.#report.seen.add(effect.type);
-      if (effect.type === "rebootstrapped") this.#report.seen.add(effect.cause);
-      if (effect.type === "disconnected" || effect.type === "callFailed") {
-        this.#report.seen.add(effect.reason);
-      }
-      if (effect.type === "disconnected") this.#report.seen.add(`${effect.detail.code}`);
+      this.#runner.perform(effect);
+      const { seen } = this.#report;
+      seen.add(effect.type);
+      if (effect.type === "rebootstrapped") seen.add(effect.cause);
+      if (effect.type === "disconnected") seen.add(effect.reason).add(`${effect.detail.code}`);
+      if (effect.type === "callFailed") seen.add(effect.reason);
       if (effect.type === "callCompleted" || effect.type === "callFailed") {
         this.#results.set(effect.id, effect.type === "callCompleted");
       }
+      if (effect.type === "abort" || effect.type === "close") this.#addStaleReport(effect);
     }
     this.#checker.isCaughtUp = false;
-    this.#pollMs = this.#nowMs + this.#random.below(30);
+    this.#setTimer("poll", this.#random.below(30), () => this.#poll());
+  }
+
+  /** Later repeats a report about a socket that the client has closed, or reports that it opened. */
+  #addStaleReport({ connection, attempt }: SocketId): void {
+    if (!this.#occurs(this.#scenario.staleReports)) return;
+    const report = this.#random.one<SocketReport>([
+      { type: "opened", remote: "late", connection, attempt },
+      ...this.#lastReports.filter((it) => it.connection === connection && it.attempt === attempt),
+    ]);
+    const delayMs = this.#random.one([1, 60, 2_000]);
+    this.#network.clientClock.schedule(delayMs, () => this.#handle(report));
+  }
+
+  #setTimer(name: TimerName, delayMs: number, callback: () => void): void {
+    this.#timers.get(name)?.();
+    this.#timers.set(name, this.#network.clientClock.schedule(Math.max(delayMs, 1), callback));
   }
 
   #runUntil(condition: () => boolean): boolean {
@@ -285,51 +338,15 @@ class Simulation {
     return condition();
   }
 
-  /** Advances to the next event and handles it. Returns `false` if there is none. */
+  /** Handles the next report or timer. Returns `false` if there is none. */
   #step(): boolean {
-    const random = this.#random;
-    const { network } = this.#world;
-    const events: readonly (readonly [atMs: number, handle: () => void])[] = [
-      [network.deadlineMs, () => this.#receive()],
-      [this.#timerMs, () => this.#wake()],
-      [this.#pollMs, () => this.#poll()],
-      [this.#commandMs, () => this.#sendCommand()],
-      [this.#incidentMs, () => this.#causeIncident()],
-    ];
-    const nextMs = Math.min(...events.map(([atMs]) => atMs));
-    if (nextMs === Infinity) return false;
-    const isPaused = !this.#isRecovered && random.chance(this.#scenario.pauses);
-    this.#nowMs = Math.max(this.#nowMs, nextMs) +
-      (isPaused ? random.one([500, 1_500, 1_500, 60_000]) : 0);
-    network.advance(this.#nowMs);
-    random.one(events.filter(([atMs]) => atMs <= this.#nowMs))[1]();
+    const report = this.#runner.reports.shift();
+    if (report) {
+      this.#lastReports = [...this.#lastReports.slice(-15), report];
+      this.#handle(report);
+    } else if (this.#occurs(this.#scenario.pauses)) {
+      this.#network.pause(this.#random.one([500, 1_500, 1_500, 60_000]));
+    } else return this.#network.clock.step(Infinity);
     return true;
-  }
-
-  #receive(): void {
-    const report = this.#world.network.poll();
-    if (report) this.#handle(report);
-  }
-
-  #wake(): void {
-    this.#checker.recordWake(this.#nowMs);
-    this.#handle({ type: "tick" });
-    if (this.#clock.firesTwice()) this.#timerMs = Math.min(this.#timerMs, this.#nowMs + 1);
-  }
-
-  #sendCommand(): void {
-    this.#commandMs = this.#nowMs + this.#random.one(this.#scenario.commandIntervals);
-    this.#handle(this.#createCommand());
-  }
-
-  #causeIncident(): void {
-    this.#incidentMs = this.#nowMs + this.#random.one(this.#scenario.incidentIntervals);
-    const name = this.#random.one(this.#incidents);
-    this.#report.seen.add(name);
-    INCIDENTS[name]!(this.#world, this.#random, {
-      clock: this.#clock,
-      handle: (input) => this.#handle(input),
-      idle: (ms) => this.#commandMs = this.#incidentMs = this.#nowMs + ms,
-    });
   }
 }

@@ -12,29 +12,17 @@ import {
   type Fault,
   type RequestContext,
 } from "../../../../codec/testing/mod.ts";
-import { range } from "../../../support/cluster_harness.ts";
-import { NetworkEmulator } from "../../../support/network/network_emulator.ts";
+import { Network } from "../../../support/network.ts";
 import { provesNoEffect, readResult, readToken } from "./messages.ts";
 import { CREDENTIALS, type Scenario } from "./scenario.ts";
 
 const MAX_BROKERS = 12;
 const FOREIGN_TOPIC_IDS = ["Zm9yZWlnbi10b3BpYy0wMQ", "Zm9yZWlnbi10b3BpYy0wMg"];
 
-/** DNS. `tunnel-n` is an alias of `broker-n`. `other-n` is where it can move, with one dead address. */
-export const NAMES: { readonly [host: string]: readonly string[] } = Object.fromEntries([
-  ...range(MAX_BROKERS).flatMap((n) => [
-    [`broker-${n}`, [`10.0.0.${n}`]],
-    [`tunnel-${n}`, [`10.0.0.${n}`]],
-    [`other-${n}`, [`10.0.3.${n}`, `10.9.9.${n}`]],
-  ]),
-  ...range(2).map((n) => [`foreign-${n}`, [`10.0.1.${n}`]]),
-  ...range(3).map((n) => [`controller-${99 + n}`, [`10.0.2.${n}`]]),
-]);
-
 /** The client's Kafka cluster, a foreign one with the same node IDs, and the network. */
 export class World {
   readonly kafka: FakeCluster;
-  readonly network: NetworkEmulator;
+  readonly network: Network;
   /** Brokers that report outdated leaders, by "topic partition". */
   readonly laggingBrokers: Map<FakeBroker, Map<string, { leaderId: number; leaderEpoch: number }>> =
     new Map();
@@ -59,19 +47,19 @@ export class World {
       ...sasl,
     });
     this.#foreign = new FakeCluster({
-      brokers: range(2).map((n) => ({ host: `foreign-${n}` })),
+      brokers: [1, 2].map((n) => ({ host: `foreign-${n}` })),
       clusterId: "Zm9yZWlnbi1jbHVzdGVyMQ",
       topics: topics.map((topic, i) => ({ ...topic, topicId: FOREIGN_TOPIC_IDS[i]! })),
       ...sasl,
     });
     for (const node of this.allNodes) this.#addHandlers(node);
-    this.network = new NetworkEmulator({
-      seed: seed ^ 0x1b873593,
-      names: NAMES,
-      listBrokers: () => this.allNodes,
-      faults: networkFaults,
-      latencies: isHealthy ? [0, 0, 1, 1, 2, 5, 20] : [0, 0, 0, 1, 1, 2, 5, 20, 80],
-    });
+    this.network = new Network(
+      (host, port) => this.allNodes.find((node) => node.host === host && node.port === port),
+      { seed: seed ^ 0x1b873593 },
+    );
+    this.network.faults = networkFaults;
+    this.network.jittersMs = isHealthy ? [0, 0, 1, 1, 2, 5, 20] : [0, 0, 0, 1, 1, 2, 5, 20, 80];
+    this.resetDns();
   }
 
   get allNodes(): readonly FakeBroker[] {
@@ -81,6 +69,15 @@ export class World {
   /** Returns, for each time a broker received a call, whether it may have had an effect. */
   listReceipts(token: number): readonly boolean[] {
     return this.#receipts.get(token) ?? [];
+  }
+
+  /** `tunnel-n` is an alias of `broker-n`. `other-n` is where it can move, with one dead address. */
+  resetDns(): void {
+    const { dns } = this.network;
+    dns.clear();
+    for (let n = 1; n <= MAX_BROKERS; n++) {
+      dns.set(`tunnel-${n}`, [`broker-${n}`]).set(`other-${n}`, [`other-${n}`, "nowhere"]);
+    }
   }
 
   addBroker(): void {
@@ -94,9 +91,12 @@ export class World {
   /** Ends all faults, and restarts every broker at its original address. */
   repair(): void {
     const { kafka, network } = this;
-    network.repair();
-    // Open sockets may still lead to a swapped address.
-    network.breakSockets("reset");
+    network.faults = {};
+    network.idleTimeoutMs = Infinity;
+    network.heal();
+    this.resetDns();
+    // Open sockets may still lead to another broker.
+    for (const socket of network.listOpenSockets()) socket.cut("ECONNRESET");
     this.laggingBrokers.clear();
     this.rebootstrapSenders.clear();
     this.coordinatorErrors.length = 0;
