@@ -10,6 +10,7 @@ import { describe, expect, it } from "vitest";
 import type { SaslAuthenticator } from "../../codec/client/mod.ts";
 import {
   type BrokerClient,
+  type BrokerOptions,
   ClientError,
   connectBroker,
   connectCluster,
@@ -21,6 +22,7 @@ import { BrokerRegistration } from "../../codec/protocol/messages/broker-registr
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { OffsetCommit } from "../../codec/protocol/messages/offset-commit.ts";
 import { OffsetFetch } from "../../codec/protocol/messages/offset-fetch.ts";
@@ -32,7 +34,7 @@ import { runExample } from "../docs/run_example.ts";
 import { openBlackHole } from "./black_hole.ts";
 import { Broker, CLUSTER_ID } from "./broker.ts";
 import { findVersionMismatches } from "./broker_client/compare_versions.ts";
-import { type ConnectOptions, listSecuritySetups } from "./broker_client/listeners.ts";
+import { listSecuritySetups } from "./broker_client/listeners.ts";
 import {
   BROKER_RESOURCE,
   describeBroker,
@@ -53,7 +55,7 @@ const address = `127.0.0.1:${broker.port}`;
 const listeners = { ports: { plaintext: broker.port, ...broker.ports }, ca: broker.ca };
 const SSL = { tls: { ca: broker.ca } } as const;
 
-function connect(options: Partial<ConnectOptions> = {}): Promise<BrokerClient> {
+function connect(options: Partial<BrokerOptions> = {}): Promise<BrokerClient> {
   return connectBroker({ host: "localhost", port: broker.port, ...options });
 }
 
@@ -90,7 +92,7 @@ const getToolOutput = memoize(async () => {
 });
 
 const PROBES = {
-  Node: memoize(() => probeBroker(connectBroker, listeners, TOPIC, "node")),
+  Node: memoize(() => probeBroker(listeners, TOPIC, "node")),
   Deno: memoize(async (): Promise<ProbeResults> => {
     const script = "test/interop/broker_client/probe_deno.ts";
     const input = JSON.stringify({ listeners, topic: TOPIC });
@@ -213,7 +215,7 @@ describe("connectBroker", () => {
     if (!usesSasl) continue;
     it(`reports a wrong password over ${name} without revealing it`, async () => {
       const error = await catchClientError(connectBroker(options));
-      expect(error).toMatchObject({ reason: "AUTH_FAILED", phase: "sasl", code: "ERROR_58" });
+      expect(error).toMatchObject({ reason: "AUTH_FAILED", phase: "sasl", errorCode: 58 });
       expect(`${error.message} ${JSON.stringify(error)}`).not.toContain("wrong-secret");
     });
   }
@@ -222,40 +224,48 @@ describe("connectBroker", () => {
     mechanism: "GSSAPI",
     start: () => ({ respond: () => Promise.reject(new Error("The handshake should have failed")) }),
   };
-  const FAILURES: [when: string, options: Partial<ConnectOptions>, reason: string, code: string][] =
+  const FAILURES: [
+    when: string,
+    options: Partial<BrokerOptions>,
+    reason: string,
+    detail: object,
+  ][] = [
     [
-      [
-        "the broker has not enabled the SASL mechanism",
-        {
-          port: broker.ports.saslPlaintext,
-          tls: false,
-          sasl: gssapi,
-        },
-        "SASL_UNSUPPORTED",
-        "ERROR_33",
-      ],
-      [
-        "it sends plaintext to a TLS listener",
-        { port: broker.ports.ssl },
-        "PROTOCOL_ERROR",
-        "PEER_SPEAKS_TLS",
-      ],
-      ["it sends TLS to a plaintext listener", SSL, "PEER_RESET", "PEER_NOT_TLS"],
-      [
-        "the broker has a different node ID (KIP-1242)",
-        { expectClusterId: CLUSTER_ID, expectNodeId: 2 },
-        "CLUSTER_MISMATCH",
-        "ERROR_129",
-      ],
-    ];
-  for (const [when, options, reason, code] of FAILURES) {
+      "the broker has not enabled the SASL mechanism",
+      {
+        port: broker.ports.saslPlaintext,
+        tls: false,
+        sasl: gssapi,
+      },
+      "SASL_UNSUPPORTED",
+      { errorCode: 33 },
+    ],
+    [
+      "it sends plaintext to a TLS listener",
+      { port: broker.ports.ssl },
+      "PROTOCOL_ERROR",
+      { code: "PEER_SPEAKS_TLS" },
+    ],
+    ["it sends TLS to a plaintext listener", SSL, "PEER_RESET", { code: "PEER_NOT_TLS" }],
+    [
+      "the broker has a different node ID (KIP-1242)",
+      { clusterId: CLUSTER_ID, nodeId: 2 },
+      "CLUSTER_MISMATCH",
+      { errorCode: 129 },
+    ],
+  ];
+  for (const [when, options, reason, detail] of FAILURES) {
     it(`fails with ${reason} when ${when}`, async () => {
-      expect(await catchClientError(connect(options))).toMatchObject({ reason, code, sent: "no" });
+      expect(await catchClientError(connect(options))).toMatchObject({
+        reason,
+        ...detail,
+        sent: "no",
+      });
     });
   }
 
   it("succeeds when the broker has the expected cluster and node IDs (KIP-1242)", async () => {
-    const client = await connect({ expectClusterId: CLUSTER_ID, expectNodeId: 1 });
+    const client = await connect({ clusterId: CLUSTER_ID, nodeId: 1 });
     expect(await fetchClusterId(client)).toBe(CLUSTER_ID);
     await client.close();
   });
@@ -493,6 +503,21 @@ describe("topic names in versions that have topic IDs", () => {
   }
 });
 
+it("OffsetFetch with groupId and FindCoordinator with key use a version that has the field", async () => {
+  const groupId = "single-group";
+  const [admin, client] = [await connect(), await connectCluster({ bootstrapServers: address })];
+  await createTopic(admin, groupId);
+  const route = { coordinator: "group", key: groupId } as const;
+  const topics = [{ name: groupId, partitions: [{ partitionIndex: 0, committedOffset: 7n }] }];
+  await client.call(OffsetCommit, { groupId, topics }, { route });
+  expect(await client.call(OffsetFetch, { groupId, topics: null }, { route }))
+    .toMatchObject({ errorCode: 0, topics });
+  expect(await admin.call(FindCoordinator, { key: groupId }))
+    .toMatchObject({ errorCode: 0, nodeId: 1 });
+  await deleteTopic(admin, groupId);
+  await Promise.all([admin.close(), client.close()]);
+});
+
 describe("the CLI's network commands", () => {
   const bundle = "build/interop/kafka-wire.mjs";
   const buildOnce = memoize(() => buildCommand(bundle));
@@ -555,7 +580,7 @@ describe("the CLI's network commands", () => {
   });
 });
 
-it("BrokerClient with retry survives a broker crash and fails only the calls in flight", async () => {
+it("BrokerClient with retryConnect survives a broker crash and fails only the calls in flight", async () => {
   const client = await connect({ retryConnect: true });
   let succeeded = 0;
   let failed = 0;

@@ -4,11 +4,12 @@ import { createPrivateKey } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import * as node from "../../mod.ts";
+import { connectBroker, connectCluster, readClientProperties } from "../../mod.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { readPem } from "../client/dialers/loopback.ts";
 import { runDeno } from "../client/dialers/run.ts";
 import { Broker } from "./broker.ts";
+import { eventually } from "./eventually.ts";
 import { PASSPHRASE, type Report, runLogins, type Setup } from "./security/logins.ts";
 
 const broker = await Broker.start({
@@ -53,7 +54,7 @@ const REJECTIONS: [name: string, reason: string, message: string][] = [
 
 // runDeno also checks that the program prints nothing else.
 const RUNTIMES: Record<string, () => Promise<Report>> = {
-  Node: () => runLogins(node, setup),
+  Node: () => runLogins(setup),
   Deno: async () =>
     JSON.parse(await runDeno("test/interop/security/logins_deno.ts", JSON.stringify(setup))),
 };
@@ -120,11 +121,11 @@ describe("a client.properties file that Kafka's tools accept", () => {
       );
       const args = ["cluster-id", "--bootstrap-server", address, "--command-config", path];
       const output = await broker.tool("cluster", ...args);
-      const options = node.readClientProperties(path);
+      const options = readClientProperties(path);
       for (
         const client of [
-          await node.connectCluster(options),
-          await node.connectBroker({ host: "127.0.0.1", port, ...options }),
+          await connectCluster(options),
+          await connectBroker({ host: "127.0.0.1", port, ...options }),
         ]
       ) {
         expect(output).toContain((await client.call(Metadata, { topics: [] })).clusterId);
@@ -134,8 +135,40 @@ describe("a client.properties file that Kafka's tools accept", () => {
   }
 });
 
+describe("a cluster client", () => {
+  const logIn = (password: string) =>
+    connectCluster({
+      bootstrapServers: `127.0.0.1:${broker.ports.saslPlaintext}`,
+      tls: false,
+      sasl: { mechanism: "PLAIN", username: "alice", password },
+    });
+
+  it("reports the error code of a wrong password", async () => {
+    await expect(logIn("wrong-secret")).rejects
+      .toMatchObject({ reason: "AUTH_FAILED", errorCode: 58 });
+  });
+
+  const DENIED = [
+    ["topic", { leader: "denied", partition: 0 }, 29],
+    ["group", { coordinator: "group", key: "denied" }, 30],
+  ] as const;
+  for (const [resource, route, errorCode] of DENIED) {
+    it(`fails a call for a denied ${resource} with error code ${errorCode}, without waiting`, async () => {
+      const acls = ["--bootstrap-server", `127.0.0.1:${broker.port}`, `--${resource}`, "denied"];
+      await broker.tool("acls", ...acls, "--add", "--deny-principal", "User:alice");
+      await eventually(async () =>
+        expect(await broker.tool("acls", ...acls, "--list")).toContain("User:alice")
+      );
+      const client = await logIn("alice-secret");
+      await expect(client.call(Metadata, { topics: [] }, { route })).rejects
+        .toMatchObject({ reason: "ERROR_RESPONSE", errorCode, sent: "no" });
+      await client.close();
+    });
+  }
+});
+
 it("the test broker shuts down and stops listening", async () => {
   await broker.stop();
-  await expect(node.connectBroker({ host: "127.0.0.1", port: broker.port }))
+  await expect(connectBroker({ host: "127.0.0.1", port: broker.port }))
     .rejects.toThrow("ECONNREFUSED");
 });

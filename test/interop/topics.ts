@@ -8,7 +8,6 @@ import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
-import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { eventually } from "./eventually.ts";
 
 const CONSUMER_REPLICA_ID = -1;
@@ -63,7 +62,7 @@ export async function fetchRecords(client: BrokerClient, topic: string): Promise
 
 /** Deletes a topic and waits until it is gone from the broker's metadata. */
 export async function deleteTopic(client: BrokerClient, name: string): Promise<void> {
-  const request = { topics: [{ name, topicId: ZERO_UUID }], timeoutMs: 30_000 };
+  const request = { topics: [{ name }], timeoutMs: 30_000 };
   const { responses } = await client.call(DeleteTopics, request);
   expect(responses.map(({ errorCode }) => errorCode)).toEqual([0]);
   await eventually(async () => {

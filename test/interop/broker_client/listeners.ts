@@ -6,14 +6,11 @@ export interface BrokerListeners {
   readonly ca: string;
 }
 
-/** The options of `connectBroker` in `kafka-wire/node` and `kafka-wire/deno`. */
-export type ConnectOptions = BrokerOptions;
-
 /** Returns connection options for every combination of security protocol and SASL mechanism. */
 export function listSecuritySetups(
   { ports, ca }: BrokerListeners,
   password = "alice-secret",
-): { name: string; usesSasl: boolean; options: ConnectOptions }[] {
+): { name: string; usesSasl: boolean; options: BrokerOptions }[] {
   const mechanisms = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
   const listeners = {
     PLAINTEXT: { port: ports.plaintext },

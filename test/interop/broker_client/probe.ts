@@ -1,7 +1,7 @@
 // Exercises a broker through every listener. This file runs on both Node and Deno.
 
 import { expect } from "vitest";
-import type { BrokerClient } from "../../../codec/client/promises/mod.ts";
+import { type BrokerClient, connectBroker } from "../../../mod.ts";
 import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
 import {
   ApiVersions,
@@ -23,7 +23,7 @@ import { decompressors } from "../../protocol/records/decompressors.ts";
 import { eventually } from "../eventually.ts";
 import { storedZstd } from "../stored_zstd.ts";
 import { createTopic, deleteTopic, fetchRecords, produce } from "../topics.ts";
-import { type BrokerListeners, type ConnectOptions, listSecuritySetups } from "./listeners.ts";
+import { type BrokerListeners, listSecuritySetups } from "./listeners.ts";
 
 const TOPIC_RESOURCE = 2;
 export const BROKER_RESOURCE = 4;
@@ -41,14 +41,13 @@ export type ProbeResults = Record<string, Description & { roundTrips: Record<str
 
 /** Describes the broker and round-trips records once per security setup. */
 export async function probeBroker(
-  connect: (options: ConnectOptions) => Promise<BrokerClient>,
   listeners: BrokerListeners,
   describedTopic: string,
   runtime: string,
 ): Promise<ProbeResults> {
   const results: ProbeResults = {};
   for (const { name, options } of listSecuritySetups(listeners)) {
-    const client = await connect(options);
+    const client = await connectBroker(options);
     const description = await describeBroker(client, describedTopic);
     const roundTrips: Record<string, number> = {};
     for (const codec of ["none", "gzip", "snappy", "lz4", "zstd"] as const) {

@@ -1,13 +1,21 @@
 // Logs in to a real broker in every way, and reports what happens. It runs on Node, Deno and Bun.
 
 import { inspect } from "node:util";
-import type * as node from "../../../mod.ts";
+import {
+  type BrokerClient,
+  type BrokerOptions,
+  type ClientError,
+  type ClusterClient,
+  connectBroker,
+  connectCluster,
+  type SaslOptions,
+  type TlsOptions,
+} from "../../../mod.ts";
 import { CreateDelegationToken } from "../../../codec/protocol/messages/create-delegation-token.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { formatBase64 } from "../../../codec/protocol/wire/base64.ts";
 
-type Platform = Pick<typeof node, "connectBroker" | "connectCluster">;
-type Security = Pick<node.BrokerOptions, "tls" | "sasl">;
+type Security = Pick<BrokerOptions, "tls" | "sasl">;
 
 /** The broker's listeners and the PEM files to use, as JSON that can be passed to a process. */
 export interface Setup {
@@ -52,17 +60,15 @@ function createToken(lifetimeMs: number): string {
   return `${encode({ alg: "none" })}.${claims}.`;
 }
 
-export async function runLogins(platform: Platform, setup: Setup): Promise<Report> {
+export async function runLogins(setup: Setup): Promise<Report> {
   const { ports, ca, cert, untrustedCert, key } = setup;
   const logins: Record<string, Outcome[]> = {};
   const logIn = async (name: string, port: number, security: Security, rule?: string) => {
     logins[name] = await Promise.all(
-      (["broker", "cluster"] as const).map((kind) =>
-        tryLogin(platform, kind, port, security, rule)
-      ),
+      (["broker", "cluster"] as const).map((kind) => tryLogin(kind, port, security, rule)),
     );
   };
-  const logInWithSasl = (name: string, sasl: node.SaslOptions) =>
+  const logInWithSasl = (name: string, sasl: SaslOptions) =>
     logIn(name, ports.saslSsl, { tls: { ca }, sasl });
 
   for (const mechanism of ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
@@ -78,13 +84,13 @@ export async function runLogins(platform: Platform, setup: Setup): Promise<Repor
   await logInWithSasl("OAUTHBEARER", { ...oauth, token: () => createToken(600_000) });
   await logInWithSasl("an expired token", { ...oauth, token: () => createToken(-60_000) });
 
-  const delegated = await createDelegationToken(platform, setup);
+  const delegated = await createDelegationToken(setup);
   await logInWithSasl("a delegation token", delegated);
   await logInWithSasl("a wrong delegation token", { ...delegated, password: "wrong-secret" });
 
   const tls = { ca, cert, key, passphrase: PASSPHRASE };
   for (const maxVersion of ["TLSv1.2", "TLSv1.3"] as const) {
-    const logInWithTls = (name: string, tls: node.TlsOptions) =>
+    const logInWithTls = (name: string, tls: TlsOptions) =>
       logIn(`${name} over ${maxVersion}`, ports.mutualTls, { tls: { ...tls, maxVersion } });
     await logInWithTls("a client certificate", tls);
     await logInWithTls("no client certificate", { ca });
@@ -103,30 +109,28 @@ export async function runLogins(platform: Platform, setup: Setup): Promise<Repor
     password: "alice-secret",
   } as const;
   const [broker, cluster, password] = await Promise.all([
-    runLoad(await connect(platform, "broker", host, ports.saslSsl, expiring)),
-    runLoad(await connect(platform, "cluster", host, ports.saslSsl, expiring)),
+    runLoad(await connect("broker", host, ports.saslSsl, expiring)),
+    runLoad(await connect("cluster", host, ports.saslSsl, expiring)),
     runLoad(
-      await connect(platform, "broker", host, ports.saslPlaintext, { tls: false, sasl: scram }),
+      await connect("broker", host, ports.saslPlaintext, { tls: false, sasl: scram }),
     ),
   ]);
   return { logins, renewals: { broker, cluster, password } };
 }
 
 function connect(
-  platform: Platform,
   kind: "broker" | "cluster",
   host: string,
   port: number,
-  options: Security & Pick<node.BrokerOptions, "redirector" | "retry">,
-): Promise<node.BrokerClient | node.ClusterClient> {
+  options: Security & Pick<BrokerOptions, "redirector" | "retryConnect">,
+): Promise<BrokerClient | ClusterClient> {
   const signal = AbortSignal.timeout(30_000);
-  if (kind === "broker") return platform.connectBroker({ host, port, signal, ...options });
-  return platform.connectCluster({ bootstrapServers: `${host}:${port}`, signal, ...options });
+  if (kind === "broker") return connectBroker({ host, port, signal, ...options });
+  return connectCluster({ bootstrapServers: `${host}:${port}`, signal, ...options });
 }
 
-/** Connects with `retry`, so that a failure that is taken to be retriable shows in `attempts`. */
+/** Connects with `retryConnect`, so that a failure that is taken to be retriable shows in `attempts`. */
 async function tryLogin(
-  platform: Platform,
   kind: "broker" | "cluster",
   port: number,
   security: Security,
@@ -138,13 +142,13 @@ async function tryLogin(
   let outcome = { reason: "OK", message: "" };
   try {
     const options = { ...security, redirector, retryConnect: true };
-    const client = await connect(platform, kind, advertisedHost, port, options);
+    const client = await connect(kind, advertisedHost, port, options);
     const events = client.events();
     visible.push(print(client));
     await client.call(Metadata, { topics: [] }).finally(() => client.close());
     for await (const event of events) visible.push(event);
   } catch (error) {
-    const { reason, message } = error as node.ClientError;
+    const { reason, message } = error as ClientError;
     outcome = { reason, message };
     visible.push(error);
   }
@@ -156,10 +160,10 @@ function print(value: unknown): string {
   return inspect(value, { depth: null, showHidden: true, maxStringLength: null });
 }
 
-async function createDelegationToken(platform: Platform, { ports, ca }: Setup) {
+async function createDelegationToken({ ports, ca }: Setup) {
   const options = { host, port: ports.saslSsl, tls: { ca } };
   const sasl = { mechanism: "SCRAM-SHA-512", username: "alice", password: "alice-secret" } as const;
-  const owner = await platform.connectBroker({ ...options, sasl });
+  const owner = await connectBroker({ ...options, sasl });
   const request = { ownerPrincipalType: null, ownerPrincipalName: null, maxLifetimeMs: -1n };
   const { tokenId, hmac } = await owner.call(CreateDelegationToken, { ...request, renewers: [] });
   await owner.close();
@@ -167,7 +171,7 @@ async function createDelegationToken(platform: Platform, { ports, ca }: Setup) {
   secrets.add(token.password);
   // The broker learns of the token some time after the controller has created it.
   for (let i = 0; i < 50; i++) {
-    const client = await platform.connectBroker({ ...options, sasl: token }).catch(() => {});
+    const client = await connectBroker({ ...options, sasl: token }).catch(() => {});
     await client?.close();
     if (client) break;
   }
@@ -175,7 +179,7 @@ async function createDelegationToken(platform: Platform, { ports, ca }: Setup) {
 }
 
 /** Keeps 10 calls pending for more than two session lifetimes. */
-async function runLoad(client: node.BrokerClient | node.ClusterClient) {
+async function runLoad(client: BrokerClient | ClusterClient) {
   await client.call(Metadata, { topics: [] });
   const result = { calls: 0, errors: [] as string[], disconnects: [] as string[] };
   const watching = (async () => {
