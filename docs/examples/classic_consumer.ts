@@ -44,7 +44,7 @@ try {
     });
   }
 } finally {
-  const leave = { groupId, members: [{ memberId }] };
+  const leave = { groupId, memberId };
   await client.call(LeaveGroup, leave, coordinator).finally(() => client.close());
 }
 

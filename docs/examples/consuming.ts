@@ -27,11 +27,10 @@ export async function fetchCommitted(
   partitionIndexes: readonly number[],
 ): Promise<Positions> {
   if (partitionIndexes.length === 0) return new Map();
-  const groups = [{ groupId, topics: [{ name: topic, partitionIndexes }] }];
   const route = { coordinator: "group", key: groupId } as const;
-  const request = { groups, requireStable: true };
+  const request = { groupId, topics: [{ name: topic, partitionIndexes }], requireStable: true };
   const response = await callWithRetries(client, OffsetFetch, request, { route });
-  const { partitions } = response.groups[0]!.topics[0]!;
+  const { partitions } = response.topics[0]!;
   return new Map(partitions.map((it) => [it.partitionIndex, it.committedOffset]));
 }
 

@@ -10,12 +10,12 @@ import { listOffset } from "./consuming.ts";
 const [bootstrapServers, groupId] = process.argv.slice(2);
 if (!bootstrapServers || !groupId) throw new Error("Usage: lag.ts HOST:PORT,… GROUP");
 const client = await connectCluster({ bootstrapServers });
-const request = { groups: [{ groupId, topics: null }] }; // All topics
+const request = { groupId, topics: null }; // All topics
 const route = { coordinator: "group", key: groupId } as const;
-const { groups } = await callWithRetries(client, OffsetFetch, request, { route });
+const { topics } = await callWithRetries(client, OffsetFetch, request, { route });
 
 console.log("TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG");
-for (const { name, partitions } of groups[0]!.topics) {
+for (const { name, partitions } of topics) {
   for (const { partitionIndex, committedOffset } of partitions) {
     if (committedOffset < 0n) continue;
     const end = await listOffset(client, name, partitionIndex, OffsetSpec.LATEST);

@@ -8,7 +8,7 @@
 
 import process from "node:process";
 import { callWithRetries, connectCluster } from "kafka-wire";
-import { EndTxn, InitProducerId, Produce, TxnOffsetCommit } from "kafka-wire/messages";
+import { ApiVersions, EndTxn, InitProducerId, Produce, TxnOffsetCommit } from "kafka-wire/messages";
 import { encodePlainBatch, type LogRecord, type RecordInit } from "kafka-wire/records";
 import { fetchCommitted, poll } from "./consuming.ts";
 
@@ -19,6 +19,12 @@ if (!bootstrapServers || !input || !output || !id) {
   throw new Error("Usage: transactional_loop.ts HOST:PORT,… INPUT OUTPUT ID");
 }
 const client = await connectCluster({ bootstrapServers, topics: [input, output] });
+// Without KIP-890, a broker may accept the writes below and leave their transaction open for ever.
+const software = { clientSoftwareName: "transactional-loop", clientSoftwareVersion: "1" };
+const { finalizedFeatures } = await client.call(ApiVersions, software);
+if (!finalizedFeatures.some((it) => it.name === "transaction.version" && it.maxVersionLevel >= 2)) {
+  throw new Error("The cluster needs transaction.version=2, from Kafka 4.0 or later");
+}
 const inputs = client.view().partitionsOf(input).map(({ partition }) => partition);
 if (inputs.length === 0 || inputs.length !== client.view().partitionsOf(output).length) {
   throw new Error("Both topics must exist and have the same number of partitions");

@@ -5,7 +5,7 @@ import {
   type FindCoordinatorResponse,
 } from "../../protocol/messages/find-coordinator.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
-import { describeVersionMismatch, findCommonVersion, hasResponse } from "../connection/calls.ts";
+import { describeUnsupportedApi, findCommonVersion, hasResponse } from "../connection/calls.ts";
 import type { FailureDetail, RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
 import { isRetriable } from "../connection/failure.ts";
 import { addTopicIds, listRequiredLookups } from "../connection/topic_ids.ts";
@@ -230,10 +230,7 @@ export class Dispatcher {
     const version = findCommonVersion(api, connection.versions);
     if (version === undefined) {
       const node = this.#cache.describeNode(connection.nodeId);
-      const range = connection.versions[api.key];
-      const detail = range
-        ? `${node} supports ${api.name} ${describeVersionMismatch(api, range)}`
-        : `${node} does not support ${api.name}`;
+      const detail = `${node} ${describeUnsupportedApi(api, connection.versions[api.key])}`;
       return this.fail(call, "UNSUPPORTED_VERSION", detail);
     }
     let timeoutMs = this.#settings.requestTimeoutMs;
@@ -517,7 +514,7 @@ export class Dispatcher {
           waiting.errorCode = errorCode;
           waiting.lastFailure = lastFailure ?? waiting.lastFailure;
           waiting.nodeId ??= nodeId;
-          this.fail(waiting, reason, `FindCoordinator failed: ${detail}`);
+          this.fail(waiting, reason, `FindCoordinator failed: ${detail}`, thrown);
         }
       }
       return;

@@ -1,9 +1,13 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
+import type { Path } from "../../protocol/wire/errors.ts";
 import { type Api, DecodeError, type DecodeOptions, EncodeError } from "../../protocol/wire/mod.ts";
-import { findLastVersionOfField } from "../../protocol/wire/write.ts";
+import { findVersionsOfField } from "../../protocol/wire/write.ts";
 import type { VersionTable } from "./effects.ts";
 import type { SendCommand } from "./inputs.ts";
-import { selectVersion } from "./topic_ids.ts";
+import { findUnsupportedValue, suggestAlternative } from "./old_brokers.ts";
+import { moveTopicNames, selectVersion } from "./topic_ids.ts";
+
+type Range = { readonly min: number; readonly max: number };
 
 /**
  * Encodes a request as a `send` command, at the highest version that both sides support and that can
@@ -13,7 +17,7 @@ import { selectVersion } from "./topic_ids.ts";
  * @param api An API constant, such as `Metadata` from `kafka-wire/messages/metadata`.
  * @param request `id` identifies the request in events, `versions` comes from the `ready` event,
  *   and `timeoutMs` overrides `requestTimeoutMs`.
- * @throws {EncodeError} If there is no common version, or the message is invalid for it.
+ * @throws {EncodeError} If no common version can carry the request, or the message is invalid.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
@@ -35,13 +39,10 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   const range = versions[api.key];
   const highest = findCommonVersion(api, versions);
   if (highest === undefined) {
-    const problem = range
-      ? `the broker supports ${describeVersionMismatch(api, range)}`
-      : `the broker does not support this API (key ${api.key})`;
+    const problem = `the broker ${describeUnsupportedApi(api, range)}`;
     throw new EncodeError(`${api.name}Request`, [], problem);
   }
-  const lowest = Math.max(api.minVersion, range!.min);
-  const { apiVersion, body } = encodeRequest(api, message, lowest, highest);
+  const { apiVersion, body } = encodeRequest(api, message, range!, highest);
   const command: { -readonly [Field in keyof SendCommand]: SendCommand[Field] } = {
     type: "send",
     id,
@@ -58,29 +59,49 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
 function encodeRequest<Req>(
   api: Api<Req, unknown>,
   message: Req,
-  lowest: number,
+  range: Range,
   highest: number,
 ): { apiVersion: number; body: Uint8Array } {
+  const lowest = Math.max(api.minVersion, range.min);
   const apiVersion = selectVersion(api, message, lowest, highest);
+  const needsVersion = (path: Path, minVersion: number) =>
+    new EncodeError(
+      `${api.name}Request`,
+      path,
+      `this value needs version ${minVersion} or later, but ` +
+        (range.max < minVersion
+          ? `the broker is too old and supports only versions ${range.min} to ${range.max}.` +
+            suggestAlternative(api.name, path.at(-1))
+          : `the request uses version ${apiVersion}`),
+    );
+  const unsupported = findUnsupportedValue(api.key, message, apiVersion);
+  if (unsupported) throw needsVersion(unsupported.path, unsupported.minVersion);
   try {
-    return { apiVersion, body: api.encodeRequest(message, apiVersion) };
+    const body = api.encodeRequest(moveTopicNames(api, message, apiVersion), apiVersion);
+    return { apiVersion, body };
   } catch (error) {
-    const last = error instanceof EncodeError ? findLastVersionOfField(error.problem) : undefined;
-    if (last === undefined || last >= apiVersion || last < lowest) throw error;
-    return encodeRequest(api, message, lowest, last);
+    if (!(error instanceof EncodeError)) throw error;
+    const field = findVersionsOfField(error.problem);
+    if (field && field.min > range.max) throw needsVersion(error.path, field.min);
+    if (!field || field.max >= apiVersion || field.max < lowest) throw error;
+    return encodeRequest(api, message, range, field.max);
   }
 }
 
-/** Describes two ranges without a common version, to follow "the broker supports". */
-export function describeVersionMismatch(
-  { minVersion, maxVersion }: Pick<Api<never, unknown>, "minVersion" | "maxVersion">,
-  { min, max }: { readonly min: number; readonly max: number },
+/** Explains why an API has no common version, to follow the name of the broker. */
+export function describeUnsupportedApi(
+  { name, minVersion, maxVersion }: Pick<Api<never, unknown>, "name" | "minVersion" | "maxVersion">,
+  range: Range | undefined,
 ): string {
+  if (!range) {
+    return `does not support ${name}. It is too old, or does not offer this API on this listener.` +
+      suggestAlternative(name);
+  }
   // The `version` option of a call narrows the API to one version.
   const wanted = minVersion === maxVersion
     ? `the request needs version ${minVersion}`
     : `this client supports ${minVersion} to ${maxVersion}`;
-  return `versions ${min} to ${max}, but ${wanted}`;
+  return `supports ${name} versions ${range.min} to ${range.max}, but ${wanted}`;
 }
 
 /** Accepts what the Java client accepts in a response, because not every broker is Apache Kafka. */

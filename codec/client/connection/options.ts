@@ -42,7 +42,10 @@ export interface ConnectionOptions extends ConnectionSettings {
   readonly port: number;
   /** Seeds the jitter of timeouts and backoffs. Pass a random integer, or a fixed one in tests. */
   readonly seed: number;
-  /** The `client.id` sent in every request header. Default `null`. */
+  /**
+   * The `client.id` sent in every request header. Default `"kafka-wire"`. Avoid `null`, with which
+   * SyncGroup fails on Kafka 2.8.
+   */
   readonly clientId?: string | null;
   /** The broker's node ID, or `null` (the default) if it is unknown, as for bootstrap servers. */
   readonly nodeId?: number | null;

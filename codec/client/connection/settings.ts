@@ -108,7 +108,7 @@ export const CONNECTION_SETTINGS: SettingsTable<ConnectionSettings> = /* @__PURE
 export const SHARED_OPTIONS: SettingsTable<SharedOptions> = /* @__PURE__ */ (() => ({
   ...CONNECTION_SETTINGS,
   seed: aSeed,
-  clientId: withDefault(nullable(aProtocolString), null),
+  clientId: withDefault(nullable(aProtocolString), "kafka-wire"),
   redirector: withDefault(aRedirector, null),
   tls: withDefault({ ...aBoolean, secret: true }, false),
   sasl: { ...anObject(), secret: true },

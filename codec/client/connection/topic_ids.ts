@@ -64,6 +64,16 @@ export function selectVersion(
   throw new EncodeError(`${api.name}Request`, path, problem);
 }
 
+/** Moves the `topics` of DeleteTopics to `topicNames` if the version needs that and none has an ID. */
+export function moveTopicNames<Req>(api: TopicApi, message: Req, version: number): Req {
+  if (api.key !== ApiKey.DeleteTopics || version > LAST_VERSION_WITH_TOPIC_NAMES) return message;
+  const { topics } = findTopics(message, [{ path: ["topics"], nameField: "name" }]);
+  const { topics: entries, topicNames, ...rest } = Object(message);
+  const names = topics.flatMap(({ name, id }) => id === undefined ? name ?? [] : []);
+  const isMovable = names.length === entries?.length && !topicNames?.length;
+  return isMovable ? { ...rest, topicNames: names } : message;
+}
+
 /** Returns the names of the topics whose IDs must be looked up before a request can be sent. */
 export function listRequiredLookups(
   api: TopicApi,

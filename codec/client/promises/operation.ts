@@ -77,8 +77,9 @@ export class Call extends Operation {
       flexibleFrom: api.flexibleFrom,
       ...(api.throttlesFrom !== undefined && { throttlesFrom: api.throttlesFrom }),
       ...(api.topicIds && { topicIds: api.topicIds }),
-      // Only a message with topic IDs can differ from the caller's, which need not be an object.
-      encodeRequest: (sent, version) => this.#encode(api, api.topicIds ? sent : message, version),
+      // A cluster wraps a message that is not an object, but the encoder must see the caller's value.
+      encodeRequest: (sent, version) =>
+        this.#encode(api, Object(message) === message ? sent : message, version),
       decodeResponse: (body, version) => api.decodeResponse(body, version, LENIENT_DECODING),
     };
   }

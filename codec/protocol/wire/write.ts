@@ -276,10 +276,12 @@ export function describeUnsupportedField(versions: string): string {
   return `the field exists only in ${noun} ${versions} and must have its default value in this one`;
 }
 
-/** If `describeUnsupportedField` wrote `problem` for a removed field, returns its last version. */
-export function findLastVersionOfField(problem: string): number | undefined {
-  const match = /^the field exists only in versions? (?:\d+-)?(\d+) /.exec(problem);
-  return match ? Number(match[1]) : undefined;
+/** If `describeUnsupportedField` wrote `problem`, returns the versions that have the field. */
+export function findVersionsOfField(problem: string): { min: number; max: number } | undefined {
+  const match = /^the field exists only in versions? (\d+)(?:-(\d+)|(\+))? /.exec(problem);
+  if (!match) return undefined;
+  const [, min, max = min, isOpen] = match;
+  return { min: Number(min), max: isOpen ? Infinity : Number(max) };
 }
 
 /** Returns whether a value is an empty `Uint8Array`, the default of a bytes field. */

@@ -45,7 +45,10 @@ describe("Cluster call results", () => {
 
   for (
     const [supported, detail] of [
-      [null, "node 1 does not support ListGroups"],
+      [
+        null,
+        "node 1 does not support ListGroups. It is too old, or does not offer this API on this listener.",
+      ],
       [{ max: 3 }, "node 1 supports ListGroups versions 0 to 3, but this client supports 4 to 5"],
     ] as const
   ) {

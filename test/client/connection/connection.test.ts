@@ -86,12 +86,12 @@ describe("createSendCommand", () => {
   });
   it("throws with both ranges if they do not overlap", () => {
     expect(() => create(14, 99)).toThrow(
-      "the broker supports versions 14 to 99, but this client supports 0 to 13",
+      "the broker supports Metadata versions 14 to 99, but this client supports 0 to 13",
     );
   });
   it("throws if the broker does not support the API", () => {
     expect(() => create(0, 0, { versions: {} })).toThrow(
-      "the broker does not support this API (key 3)",
+      "the broker does not support Metadata",
     );
   });
   it("includes a timeout only if one is passed", () => {

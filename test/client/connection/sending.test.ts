@@ -123,7 +123,7 @@ describe("Connection send checks", () => {
   });
   it("accept a frame exactly at the size limit and reject a larger one", () => {
     const header = 10; // Header v1 with a null client ID.
-    const conn = readyConnection({ receiveMaxFrameBytes: 200 });
+    const conn = readyConnection({ clientId: null, receiveMaxFrameBytes: 200 });
     const sized = (size: number) => ({ body: new Uint8Array(size - header) });
     expect(conn.send(1, sized(201))).toEqual({ ok: false, reason: "FRAME_TOO_LARGE" });
     expect(conn.send(1, sized(200)).ok).toBe(true);
@@ -142,7 +142,7 @@ describe("Connection request encoding and tracking", () => {
     ]);
   });
   it("uses request header v2 and response header v1 for a flexible version", () => {
-    const conn = readyConnection();
+    const conn = readyConnection({ clientId: null });
     conn.send(1, { apiKey: 3, apiVersion: 12, flexible: true, body: new Uint8Array([7]) });
     conn.pollAll();
     expect([...conn.last("write").bytes]).toEqual([

@@ -1,0 +1,105 @@
+// What a request needs from a broker that its schema does not tell, and what to use instead of the
+// APIs and fields that old brokers lack.
+
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { CoordinatorType, IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
+import type { Path } from "../../protocol/wire/errors.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
+
+type Struct = Readonly<Record<string, unknown>>;
+
+/** A field whose value needs a minimum version. */
+interface Rule {
+  /** The nested lists that lead to the field. */
+  readonly lists: readonly string[];
+  readonly field: string;
+  getMinVersion(value: unknown, struct: Struct): number | undefined;
+}
+
+const OFFSET_SPEC_VERSIONS = /* @__PURE__ */ (() =>
+  new Map<unknown, number>([
+    [OffsetSpec.MAX_TIMESTAMP, 7],
+    [OffsetSpec.EARLIEST_LOCAL, 8],
+    [OffsetSpec.LATEST_TIERED, 9],
+    [OffsetSpec.EARLIEST_PENDING_UPLOAD, 11],
+  ]))();
+
+/** An earlier version encodes these values or drops them, and the broker misunderstands it. */
+const RULES = /* @__PURE__ */ ((): Readonly<Record<number, readonly Rule[]>> => ({
+  [ApiKey.Fetch]: [{
+    lists: [],
+    field: "isolationLevel",
+    getMinVersion: (level) => level === IsolationLevel.READ_COMMITTED ? 4 : 0,
+  }],
+  // An old broker takes the constant for a time, and returns the first offset.
+  [ApiKey.ListOffsets]: [{
+    lists: ["topics", "partitions"],
+    field: "timestamp",
+    getMinVersion: (timestamp) => OFFSET_SPEC_VERSIONS.get(timestamp),
+  }],
+  // Versions 10 and 11 have the field, but brokers do not implement it.
+  [ApiKey.Metadata]: [{
+    lists: ["topics"],
+    field: "topicId",
+    getMinVersion: (id = ZERO_UUID) => id === ZERO_UUID ? 0 : 12,
+  }],
+  [ApiKey.FindCoordinator]: [{
+    lists: [],
+    field: "keyType",
+    getMinVersion: (type) => type === CoordinatorType.SHARE ? 6 : 0,
+  }],
+  // Without assignments, -1 stands for the broker's default (KIP-464).
+  [ApiKey.CreateTopics]: ["numPartitions", "replicationFactor"].map((field) => ({
+    lists: ["topics"],
+    field,
+    getMinVersion: (count = -1, { assignments }) =>
+      count === -1 && !Object(assignments).length ? 4 : 0,
+  })),
+}))();
+
+/** By API, or by API and field. */
+const ALTERNATIVES: Readonly<Record<string, string>> = {
+  "ConsumerGroupDescribe": "DescribeGroups",
+  "ConsumerGroupHeartbeat": "JoinGroup, SyncGroup and Heartbeat",
+  "CreateTopics.numPartitions": "an explicit number",
+  "CreateTopics.replicationFactor": "an explicit number",
+  "DeleteTopics.topics": "topic names",
+  "DescribeCluster": "Metadata",
+  "DescribeTopicPartitions": "Metadata",
+  "FindCoordinator.coordinatorKeys": "key",
+  "LeaveGroup.members": "memberId",
+  "Metadata.topicId": "name",
+  "OffsetFetch.groups": "groupId and topics",
+};
+
+/** Returns a sentence to append to an error about an API or its field, or `""`. */
+export function suggestAlternative(api: string, field?: string | number): string {
+  const alternative = ALTERNATIVES[field === undefined ? api : `${api}.${field}`];
+  return alternative ? ` Use ${alternative} instead.` : "";
+}
+
+/** Finds a value that needs a later version than `version`. It ignores malformed messages. */
+export function findUnsupportedValue(
+  apiKey: number,
+  message: unknown,
+  version: number,
+): { path: Path; minVersion: number } | undefined {
+  const visit = (rule: Rule, value: unknown, depth: number, path: Path): Found => {
+    if (typeof value !== "object" || value === null) return undefined;
+    const struct = value as Struct;
+    const key = rule.lists[depth];
+    if (key === undefined) {
+      const minVersion = rule.getMinVersion(struct[rule.field], struct) ?? 0;
+      return minVersion > version ? { path: [...path, rule.field], minVersion } : undefined;
+    }
+    const list = struct[key];
+    for (let i = 0; Array.isArray(list) && i < list.length; i++) {
+      const found = visit(rule, list[i], depth + 1, [...path, key, i]);
+      if (found) return found;
+    }
+    return undefined;
+  };
+  return RULES[apiKey]?.map((rule) => visit(rule, message, 0, [])).find(Boolean);
+}
+
+type Found = ReturnType<typeof findUnsupportedValue>;
