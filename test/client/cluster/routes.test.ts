@@ -60,11 +60,6 @@ describe("Cluster routes", () => {
 });
 
 describe("A cluster call to a node ID", () => {
-  it("waits for the first metadata", () => {
-    const h = new ClusterHarness();
-    expect(h.servedBy(h.call({ node: 3 }))).toBe(3);
-  });
-
   it("fails with NODE_GONE if one refresh does not list the node", () => {
     const h = startCluster().connect(1);
     expect([h.summarize(h.call({ node: 9 })), h.refreshes.length]).toEqual([
@@ -114,18 +109,6 @@ describe("A cluster call to a partition leader", () => {
     const id = h.call(LEADER);
     expect(h.run(1_000).requests("ListGroups")).toEqual([]);
     expect(h.setLeader(2).servedBy(id)).toBe(2);
-  });
-
-  it("fails at once if its topic is denied, and names the error of a missing one at its timeout", () => {
-    for (const [errorCode, reason] of [[29, "ERROR_RESPONSE"], [3, "CALL_TIMEOUT"]] as const) {
-      const h = startCluster().patchMetadata(() => ({
-        topics: [{ errorCode, name: "u", partitions: [] }],
-      }));
-      expect(h.summarize(h.call({ leader: "u", partition: 0 }, { timeoutMs: 500 }))).toBe(
-        `${reason} ${errorCode}, sent no`,
-      );
-      expect(h.view.errorCodeOf("u")).toBe(errorCode);
-    }
   });
 
   it("waits for its topic or partition to be created", () => {

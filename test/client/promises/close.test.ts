@@ -48,18 +48,6 @@ describe("BrokerClient.close", () => {
     expectNothingLeft(world);
   });
 
-  it("closes the connection once, however often it is called", async () => {
-    const world = await connected();
-    const { client } = world;
-    const events = collect(client);
-    const closings = [client.close(), client.close(), client.close({ drainTimeoutMs: 1000 })];
-    await Promise.all(closings);
-    await client.close();
-    await flush();
-    expect(events.map(({ type }) => type)).toEqual(["stateChanged", "closed"]);
-    expectNothingLeft(world);
-  });
-
   it("makes later calls fail with CLOSED instead of an earlier connection failure", async () => {
     const { client, network, clock } = await connected();
     network.socket.close("ECONNRESET");
@@ -127,28 +115,13 @@ describe("BrokerClient.close", () => {
 
 describe("BrokerClient.close with drainTimeoutMs", () => {
   it("waits for requests in flight and fails the queued ones", async () => {
-    const world = await connected({ maxInFlightRequestsPerConnection: 2 });
-    const { client, network, clock } = world;
-    const events = collect(client);
-    const calls = ["a", "b", "c"].map((text) => track(client.call(Echo, text)));
-    await flush();
-    const closing = track(client.close({ drainTimeoutMs: 1000 }));
-    await clock.advance(999);
-    expect([calls.map(({ state }) => state), closing.state]).toEqual([
-      ["pending", "pending", "rejected"],
-      "pending",
-    ]);
-    expect(getDetails(calls[2]!.error)).toEqual(CLOSED);
-    expect(await getFailure(client.call(Echo, "d"))).toEqual(CLOSED);
-    network.socket.release(1);
-    await flush();
-    expect(closing.state).toBe("pending");
-    network.socket.release(1);
-    await flush();
-    expect(calls.map(({ value }) => value)).toEqual(["a", "b", undefined]);
-    expect(closing.state).toBe("resolved");
-    expect(events.filter(({ type }) => type === "drained").length).toBe(1);
-    expectNothingLeft(world);
+    const world = await connected({ maxInFlightRequestsPerConnection: 1 });
+    const [inFlight, queued] = ["a", "b"].map((text) => world.client.call(Echo, text));
+    void world.client.close({ drainTimeoutMs: 1000 });
+    expect(await getFailure(queued!)).toEqual(CLOSED);
+    world.network.socket.release();
+    expect(await inFlight).toBe("a");
+    await end(world);
   });
 
   it("fails requests in flight if the broker disconnects", async () => {

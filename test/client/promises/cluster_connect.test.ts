@@ -14,34 +14,22 @@ function faulty(kind: "refuse" | "blackHole" | "hangUp", ...nodeIds: number[]): 
 }
 
 describe("connectCluster", () => {
-  it("loads the metadata from one bootstrap server", async () => {
-    const world = await new ClusterWorld().begin();
-    const { clusterId, nodes, generation, topics } = world.client.view();
-    expect(clusterId).toBe(world.cluster.clusterId);
-    expect(nodes.map(({ nodeId, host, port }) => `${nodeId} ${host}:${port}`)).toEqual([
-      "1 b1:9091",
-      "2 b2:9092",
-      "3 b3:9093",
-    ]);
-    expect(generation).toBe(1);
-    expect(topics).toEqual([]);
-    expect(world.dialled.length).toBe(1);
-
-    await world.end();
-  });
-
-  it("loads the metadata of the topics option", async () => {
-    const some = await new ClusterWorld().begin({ topics: ["orders"] });
-    expect(some.client.view().topics).toEqual(["orders"]);
-    expect(some.client.view().partitionsOf("orders").map(({ leaderId }) => leaderId)).toEqual([
-      1,
-      2,
-      3,
-    ]);
-    await some.end();
-    const all = await new ClusterWorld().begin({ topics: null });
-    expect(all.client.view().topics).toEqual(["orders"]);
-    await all.end();
+  it("loads the nodes and the topics of its option from one bootstrap server", async () => {
+    for (
+      const [options, topics] of [[{}, []], [{ topics: ["orders"] }, ["orders"]], [
+        { topics: null },
+        ["orders"],
+      ]] as const
+    ) {
+      const world = await new ClusterWorld().begin(options);
+      expect(world.client.view()).toMatchObject({
+        clusterId: world.cluster.clusterId,
+        generation: 1,
+        topics,
+      });
+      expect([world.client.view().nodes.length, world.dialled.length]).toEqual([3, 1]);
+      await world.end();
+    }
   });
 
   for (

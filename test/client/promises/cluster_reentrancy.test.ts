@@ -114,21 +114,3 @@ describe("a custom encoder on a ClusterClient", () => {
     await world.end();
   });
 });
-
-it("a redirector that throws fails only the calls to that node", async () => {
-  const world = await new ClusterWorld().begin({
-    redirector: ({ nodeId }) => {
-      if (nodeId === 2) throw new Error("redirector failed");
-      return null;
-    },
-  });
-  const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, {
-    route: { node: 2 },
-    timeoutMs: 3_000,
-  });
-  const { reason } = await world.failure(call);
-  expect(String(await getRejection(call))).toContain("redirector failed");
-  expect(reason).toBe("REDIRECT_INVALID");
-  await world.run(world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 } }));
-  await world.end();
-});

@@ -49,10 +49,20 @@ describe("ClientError", () => {
     await client.close();
   });
 
-  it("suggests the remedy for the connection failure that caused a timeout", async () => {
-    expect(await getMessage({ reason: "CALL_TIMEOUT", why: "late.", lastFailure: "AUTH_FAILED" }))
-      .toBe("Cannot connect (CALL_TIMEOUT): late. Check the credentials.");
-    expect(await getMessage({ reason: "ABORTED", why: "aborted", lastFailure: "AUTH_FAILED" }))
-      .toBe("Cannot connect (ABORTED): aborted.");
-  });
+  for (
+    const [failure, advice] of [
+      [{ reason: "CALL_TIMEOUT", lastFailure: "AUTH_FAILED" }, " Check the credentials."],
+      [{ reason: "ABORTED", lastFailure: "AUTH_FAILED" }, ""],
+      [{ reason: "CALL_TIMEOUT", errorCode: 5 }, " Check the state of the cluster."],
+      [{ reason: "ERROR_RESPONSE", errorCode: 29 }, " Check the ACLs"],
+      [{ reason: "ALL_NODES_DOWN", lastFailure: "PEER_CLOSED" }, " Check that the port is a Kafka"],
+      [{ reason: "CALL_TIMEOUT", route: { pod: "p" } }, " Check the name of the pod"],
+    ] as const
+  ) {
+    it(`suggests the remedy for the cause of ${JSON.stringify(failure)}`, async () => {
+      const message = await getMessage({ ...failure, why: "failed." });
+      expect(message).toContain(`Cannot connect (${failure.reason}): failed.${advice}`);
+      expect(message.endsWith("failed.")).toBe(advice === "");
+    });
+  }
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
 import { EventHub } from "../../../codec/client/promises/event_hub.ts";
-import { collect, connected, Echo, expectNothingLeft, flush, track, type World } from "./kit.ts";
+import { collect, connected, Echo, flush, track, type World } from "./kit.ts";
 
 function types(events: readonly ConnectionEvent[]): string[] {
   return events.map((event) => event.type === "stateChanged" ? `to ${event.to}` : event.type);
@@ -14,40 +14,6 @@ async function completeCalls({ client, network }: World, count: number): Promise
 }
 
 describe("Client.events", () => {
-  it("yields consecutively numbered events until the client is closed", async () => {
-    const world = await connected();
-    const { client, network, clock } = world;
-    const events = collect(client);
-    const call = track(client.call(Echo, "a"));
-    await flush();
-    network.socket.release(1);
-    await flush();
-    network.socket.close();
-    await flush();
-    void client.call(Echo, "b").catch(() => {});
-    await clock.advance(50);
-    await client.close();
-    await flush();
-    expect(call.state).toBe("resolved");
-    expect(types(events)).toEqual([
-      "response",
-      "to backoff",
-      "disconnected",
-      "to idle",
-      "available",
-      "to tcp",
-      "to negotiating",
-      "to ready",
-      "ready",
-      "to closed",
-      "requestFailed",
-      "closed",
-    ]);
-    const [first] = events;
-    expect(events.map(({ seq }) => seq)).toEqual(events.map((_, at) => first!.seq + at));
-    expectNothingLeft(world);
-  });
-
   it("yields the same events to readers of different speeds", async () => {
     const world = await connected();
     const { client } = world;

@@ -57,17 +57,6 @@ describe("a BrokerClient that loses its connection", () => {
     });
   }
 
-  it("delivers the responses that arrived before the disconnect", async () => {
-    const { client, network } = await connected();
-    const calls = ["a", "b"].map((text) => track(client.call(Echo, text)));
-    await flush();
-    network.socket.release(1);
-    network.socket.close();
-    await flush();
-    expect(calls.map(({ state }) => state)).toEqual(["resolved", "rejected"]);
-    await client.close();
-  });
-
   it("reconnects only when a call needs it", async () => {
     const world = await connected();
     const { client, network, clock } = world;

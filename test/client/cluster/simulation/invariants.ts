@@ -325,8 +325,8 @@ export class InvariantChecker {
     socket.lastTrafficMs = this.#nowMs;
     if (isRefresh) this.#checkRefresh();
     else if (call) this.#checkAttempt(call);
-    else return;
-    socket.requests.set(correlationId, call ?? "refresh");
+    socket.requests.set(correlationId, isRefresh ? "refresh" : call);
+    if (!isRefresh && !call) return;
     if (this.isCaughtUp) {
       this.#check(
         "a connection that was idle is probed before it is used",
