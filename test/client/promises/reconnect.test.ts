@@ -75,6 +75,23 @@ describe("a BrokerClient that loses its connection", () => {
 });
 
 describe("calls that wait for a BrokerClient to reconnect", () => {
+  it("are sent in order, before a call that is made as the connection becomes ready", async () => {
+    const world = await connected();
+    const { client, network, clock } = world;
+    const call = (text: string) => void track(client.call(Echo, text));
+    network.socket.close();
+    await flush();
+    const encodeRequest = (
+      text: string,
+      version: number,
+    ) => (call("c"), Echo.encodeRequest(text, version));
+    track(client.call({ ...Echo, encodeRequest }, "a"));
+    call("b");
+    await clock.advance(100);
+    expect(network.socket.bodies).toEqual(["a", "b", "c"]);
+    await end(world);
+  });
+
   it("keep waiting after retriable failures, each until its own timeout", async () => {
     const world = await connected();
     const { client, clock, network } = world;

@@ -96,12 +96,13 @@ describe("BrokerClient SASL", () => {
     const fail = () => {
       throw new TypeError("at once");
     };
-    const cases: [() => unknown, reason: string, text: string][] = [
+    const cases: [(challenge: unknown) => unknown, reason: string, text: string][] = [
       [() => Promise.reject(new Error("no ticket")), "TOKEN_UNAVAILABLE", "no ticket"],
       [fail, "TOKEN_UNAVAILABLE", "at once"],
       [() => Promise.reject(Object.create(null)), "TOKEN_UNAVAILABLE", "unknown error"],
       [() => undefined, "TOKEN_UNAVAILABLE", "undefined"],
       [() => Object.defineProperty({}, "token", { get: fail }), "TOKEN_UNAVAILABLE", "at once"],
+      [(challenge) => challenge ? fail() : { token: Uint8Array.of(1) }, "AUTH_FAILED", "at once"],
       [() => ({ token: "text" }), "AUTH_FAILED", "Uint8Array"],
       [() => ({ token: [1], done: true }), "AUTH_FAILED", "Uint8Array"],
     ];
