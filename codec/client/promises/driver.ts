@@ -24,6 +24,8 @@ const LINGER_MS = 1000;
 /** The grace period for a deadline is as long as the deadline was missed by, within these limits. */
 const MIN_GRACE_MS = 5;
 const MAX_GRACE_MS = 1000;
+/** Without a limit, nothing would ever time out in a process that is always busy. */
+const MAX_GRACE_RENEWALS = 3;
 
 const ACTION_TYPES: { readonly [Type in ConnectionAction["type"]]: true } = {
   redirect: true,
@@ -51,6 +53,7 @@ export class Driver<Input, Event extends MachineEvent> {
   #wakeMs = Infinity;
   #deadlineMs = Infinity;
   #graceEndMs = -Infinity;
+  #graceRenewals = 0;
   #isBusy = false;
 
   /**
@@ -118,7 +121,9 @@ export class Driver<Input, Event extends MachineEvent> {
    * process is paused again before that has ended, as a short serverless invocation is.
    */
   #postponeTimeouts(nowMs: number): void {
-    if (this.#deadlineMs <= this.#graceEndMs && nowMs <= this.#graceEndMs + MAX_GRACE_MS) return;
+    if (this.#deadlineMs > this.#graceEndMs) this.#graceRenewals = 0;
+    else if (nowMs <= this.#graceEndMs + MAX_GRACE_MS) return;
+    else if (++this.#graceRenewals > MAX_GRACE_RENEWALS) return;
     const delayMs = Math.min(Math.max(nowMs - this.#deadlineMs, MIN_GRACE_MS), MAX_GRACE_MS);
     this.#graceEndMs = nowMs + delayMs;
     this.#machine.handle({ type: "postponeTimeouts", delayMs } as Input, nowMs);

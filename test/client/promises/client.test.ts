@@ -249,6 +249,20 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       await close();
     });
 
+    it("expire although the process is busy in every turn of its event loop", async () => {
+      const { world, clock, call, delayResponse, close } = await setUp();
+      delayResponse(200_000);
+      const pause = () => {
+        if (clock.nowMs() > 100_000) return;
+        world.network.pause(3_000);
+        clock.schedule(3_000, () => clock.schedule(1, pause));
+      };
+      const pending = call({ timeoutMs: 1_000 });
+      pause();
+      expect((await getFailure(clock.run(pending, 20_000))).reason).toBe("CALL_TIMEOUT");
+      await close();
+    });
+
     it("expire within a second after a pause", async () => {
       const { world, clock, call, delayResponse, close } = await setUp();
       delayResponse(200_000);

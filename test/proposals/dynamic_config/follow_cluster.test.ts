@@ -6,7 +6,7 @@ import {
 } from "../../../codec/proposals/dynamic_config/follow_config.ts";
 import type { DynamicConfigEvent } from "../../../codec/proposals/dynamic_config/mod.ts";
 import { enableClientConfigs } from "../../../codec/testing/mod.ts";
-import { expectNothingLeft, ClusterWorld } from "../../client/promises/kit.ts";
+import { ClusterWorld, expectNothingLeft } from "../../client/promises/kit.ts";
 import { STATIC } from "./harness.ts";
 
 /** Follows the configuration of the producer `shop`. */
