@@ -340,7 +340,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         return node && connection.retarget(node);
       }
       case "hint":
-        if (effect.kind === "requestMetadata") this.#schedule.requestRefresh();
+        this.#schedule.requestRefresh();
     }
   }
 

@@ -25,7 +25,6 @@
 //   SaslSession        authentication and reauthentication
 
 import { ApiKey } from "../../protocol/catalog/constants.ts";
-import { escapeControls } from "../../protocol/wire/escape.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
 import { Engine, OK } from "../machine/engine.ts";
 import type { CommandResult, Machine, RejectionReason } from "../machine/machine.ts";
@@ -465,7 +464,6 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
     if (redirection.type === "invalid") {
       const { code, detail } = redirection;
-      engine.emit({ type: "redirectInvalid", attempt, code, detail: escapeControls(detail) });
       return this.fail({
         reason: "REDIRECT_INVALID",
         code,
@@ -475,7 +473,6 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     if (step !== "reject") return this.emitDecision(redirection, addresses.target);
     this.emitDecision(redirection, undefined);
     const message = redirection.type === "reject" ? redirection.message : ALL_ADDRESSES_REJECTED;
-    engine.emit({ type: "redirectRejected", attempt, message: escapeControls(message) });
     this.fail({ reason: "REDIRECT_REJECTED", message: `rejected by the redirector: ${message}` });
   }
 
@@ -699,7 +696,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   /**
    * Ends the attempt. The effects are, in this order: the socket action, `stateChanged`, the failed
-   * requests, `disconnected` and any hints.
+   * requests, `disconnected` and `hint`.
    */
   private fail(failure: Failure): void {
     const { engine, history, state } = this;
@@ -732,11 +729,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       setupFailures: history.setupFailures,
       backoffUntilMs,
     });
-    const urgent = state === "ready" || state === "draining";
-    if (policy.staleMetadata) engine.emit({ type: "hint", kind: "requestMetadata", urgent });
-    if (reason === "CLUSTER_MISMATCH") {
-      engine.emit({ type: "hint", kind: "misrouted", urgent: true });
-    }
+    if (policy.staleMetadata) engine.emit({ type: "hint" });
     if (next === "closed") engine.emit({ type: "closed" });
   }
 

@@ -164,18 +164,8 @@ export type ConnectionEvent =
       | { readonly type: "drained" }
       /** The connection is closed permanently. This is always the last effect. */
       | { readonly type: "closed" }
-      /** The failure suggests that metadata is stale, or that the address leads to another node. */
-      | {
-        readonly type: "hint";
-        readonly kind: "requestMetadata" | "misrouted";
-        readonly urgent: boolean;
-      }
-      /** A handshake response had extra bytes after its last field. They were ignored. */
-      | {
-        readonly type: "protocolWarning";
-        readonly code: "TRAILING_BYTES";
-        readonly detail: { readonly api: string; readonly bytes: number };
-      }
+      /** The failure suggests that the cluster's metadata is out of date. */
+      | { readonly type: "hint" }
       /** The redirector's decision for this attempt. */
       | {
         readonly type: "redirectDecided";
@@ -192,15 +182,6 @@ export type ConnectionEvent =
         /** The index of `target` among the decision's candidates. */
         readonly candidate: number;
         readonly attempt: number;
-      }
-      /** The redirector rejected the address. */
-      | { readonly type: "redirectRejected"; readonly attempt: number; readonly message: string }
-      /** The redirector threw or returned an invalid decision. */
-      | {
-        readonly type: "redirectInvalid";
-        readonly attempt: number;
-        readonly code: string;
-        readonly detail: string;
       }
     )
   );

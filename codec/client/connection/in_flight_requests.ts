@@ -2,7 +2,7 @@ import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { FrameReader } from "../../protocol/frame/frame_reader.ts";
 import { encodeRequestHeader } from "../../protocol/messages/request-header.ts";
 import { decodeResponseHeader } from "../../protocol/messages/response-header.ts";
-import { type Api, DecodeError, type DecodeOptions, Reader } from "../../protocol/wire/mod.ts";
+import { type Api, DecodeError, Reader } from "../../protocol/wire/mod.ts";
 import { LENIENT_DECODING } from "./calls.ts";
 import type { RequestFailureReason } from "./effects.ts";
 import type { ConnectionEngine } from "./engine.ts";
@@ -268,23 +268,6 @@ export class InFlightRequests {
       );
   }
 
-  /**
-   * Decodes a response to one of the connection's own requests. Trailing bytes are tolerated, as in
-   * the Java client, and reported in a `protocolWarning` event.
-   *
-   * @throws {DecodeError} If the body is malformed.
-   */
-  decodeInternal<Req, Res>(api: Api<Req, Res>, body: Uint8Array, version: number): Res {
-    const { message, length } = decodePrefix((options) =>
-      api.decodeResponse(body, version, options)
-    );
-    if (length < body.length) {
-      const detail = { api: api.name, bytes: body.length - length };
-      this.engine.emit({ type: "protocolWarning", code: "TRAILING_BYTES", detail });
-    }
-    return message;
-  }
-
   /** Rejects new requests for a while and extends the timeouts of those in flight (KIP-219). */
   throttle(throttleMs: number): void {
     const delayMs = Math.min(throttleMs, MAX_THROTTLE_MS);
@@ -358,17 +341,12 @@ export class InFlightRequests {
 function measureFlexibleHeader(frame: Uint8Array): number {
   // Kafka defines no tagged fields for the header, and decoding it costs as much as a small body.
   if (frame[CORRELATION_ID_BYTES] === 0) return CORRELATION_ID_BYTES + 1;
-  return decodePrefix((options) => decodeResponseHeader(frame, 1, options)).length;
-}
-
-/** Decodes a message that other bytes may follow, and returns it with its length in bytes. */
-function decodePrefix<T>(decode: (options: DecodeOptions) => T): { message: T; length: number } {
   let reader: Reader | undefined;
-  const message = decode({
+  decodeResponseHeader(frame, 1, {
     ...LENIENT_DECODING,
     reader: (bytes, options) => reader = new Reader(bytes, options),
   });
-  return { message, length: reader!.position };
+  return reader!.position;
 }
 
 function frameSizeFailure(

@@ -109,7 +109,7 @@ export class SaslSession {
   }
 
   private handleHandshake(body: Uint8Array, version: number): StepResult {
-    const { errorCode, mechanisms } = this.requests.decodeInternal(SaslHandshake, body, version);
+    const { errorCode, mechanisms } = SaslHandshake.decodeResponse(body, version, LENIENT_DECODING);
     if (errorCode === ErrorCode.NONE) return this.evaluateChallenge(null);
     const { mechanism } = this.options!;
     const enabled = `enabled mechanisms: ${mechanisms.join(", ") || "none"}`;
@@ -120,11 +120,12 @@ export class SaslSession {
   }
 
   private handleAuthenticate(body: Uint8Array, version: number): StepResult {
-    const { errorCode, errorMessage, authBytes, sessionLifetimeMs } = this.requests.decodeInternal(
-      SaslAuthenticate,
-      replaceNullToken(body, version),
-      version,
-    );
+    const { errorCode, errorMessage, authBytes, sessionLifetimeMs } = SaslAuthenticate
+      .decodeResponse(
+        replaceNullToken(body, version),
+        version,
+        LENIENT_DECODING,
+      );
     if (errorCode !== ErrorCode.NONE) return this.toFailure(errorCode, errorMessage);
     // As in the Java client, the lifetime may be in any response of the exchange.
     if (sessionLifetimeMs > 0) this.exchange!.lifetimeMs = Number(sessionLifetimeMs);

@@ -1,5 +1,6 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ApiVersions, type ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
+import { LENIENT_DECODING } from "./calls.ts";
 import type { VersionTable } from "./effects.ts";
 import type { Failure } from "./failure.ts";
 import type { InFlightRequests, InternalResponse } from "./in_flight_requests.ts";
@@ -62,7 +63,7 @@ export class VersionNegotiator {
   /** Like the Java client, falls back to version 0, in which some brokers always respond. */
   private decode(body: Uint8Array, version: number): ApiVersionsResponse & { version: number } {
     try {
-      return { version, ...this.requests.decodeInternal(ApiVersions, body, version) };
+      return { version, ...ApiVersions.decodeResponse(body, version, LENIENT_DECODING) };
     } catch (error) {
       try {
         return { version: 0, ...ApiVersions.decodeResponse(body, 0) };

@@ -343,13 +343,7 @@ describe("Connection with a redirector", () => {
   for (const [decision, code] of INVALID_DECISIONS) {
     it(`reports ${code} for the decision ${JSON.stringify(decision).slice(0, 50)}`, () => {
       const conn = redirecting();
-      const effects = conn.report("redirected", { decision: decision as never });
-      expect(withoutSeq(effects)[0]).toEqual({
-        type: "redirectInvalid",
-        attempt: 1,
-        code,
-        detail: expect.any(String),
-      });
+      conn.report("redirected", { decision: decision as never });
       expect(conn.last("disconnected")).toMatchObject({
         reason: "REDIRECT_INVALID",
         phase: "redirect",
@@ -362,7 +356,7 @@ describe("Connection with a redirector", () => {
       throw new Error("no route");
     };
     const conn = dial(new Harness({ redirector }));
-    expect(conn.last("redirectInvalid")).toMatchObject({ code: "THREW", detail: "no route" });
+    expect(conn.last("disconnected").detail.code).toBe("THREW");
     expect(conn.last("disconnected")).toMatchObject({
       reason: "REDIRECT_INVALID",
       detail: { code: "THREW", message: expect.stringContaining("no route") },
@@ -388,10 +382,9 @@ describe("Connection with a redirector", () => {
     const conn = dial(new Harness({ redirector: parseRedirector('* => reject "not here"') }));
     expect(effectTypes(conn.effects))
       .toBe(
-        "idle>redirecting redirectDecided redirectRejected redirecting>backoff disconnected hint",
+        "idle>redirecting redirectDecided redirecting>backoff disconnected hint",
       );
     expect(conn.last("redirectDecided")).toMatchObject({ rule: 0, target: null, verifyName: null });
-    expect(conn.last("redirectRejected").message).toBe("not here");
     expect(conn.last("disconnected").detail.message).toContain("not here");
   });
   it("passes a malformed host name to DNS if there are no rules", () => {
@@ -406,7 +399,7 @@ describe("Connection with a redirector", () => {
       redirector: parseRedirector("b1.internal => a"),
     });
     conn.step({ type: "connect" });
-    expect(conn.last("redirectInvalid").code).toBe("BAD_IPV4");
+    expect(conn.last("disconnected").detail.code).toBe("BAD_IPV4");
   });
 });
 

@@ -161,10 +161,6 @@ describe("Connection failures", () => {
         expect(conn.last("disconnected").detail.message)
           .toMatch(/^advertised b1\.internal:9092(, dialled 10\.0\.0\.1:9092)?: ./);
         expect(conn.state).toBe("backoff");
-        const hints = conn.allOf("hint");
-        for (const hint of hints) {
-          expect(hint).toMatchObject({ kind: "requestMetadata", urgent: phase === "ready" });
-        }
         conn.tickAtDeadline();
         conn.step({ type: "connect" });
         const observed = {
@@ -172,7 +168,7 @@ describe("Connection failures", () => {
           close: conn.allOf("close").length > 0,
           fatal: !isRetriable(reason),
           moves: conn.allOf("open")[1]?.address === ADDRESSES[1],
-          hint: hints.length > 0,
+          hint: conn.allOf("hint").length > 0,
         };
         expect(Object.entries(observed).flatMap(([name, isSet]) => isSet ? name : []).join(" "))
           .toBe(consequences);

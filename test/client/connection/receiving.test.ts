@@ -217,22 +217,16 @@ describe("Connection response matching", () => {
       detail: "of cluster c2, not c1",
       mismatch: true,
     });
-    expect(effectTypes(effects)).toBe("abort ready>backoff requestFailed disconnected hint hint");
+    expect(effectTypes(effects)).toBe("abort ready>backoff requestFailed disconnected hint");
     const { reason, detail } = conn.last("disconnected");
     expect(reason).toBe("CLUSTER_MISMATCH");
     expect(detail.code).toBeUndefined();
     expect(detail.message).toMatch(/: of cluster c2, not c1$/);
   });
-  it("tolerates trailing bytes in the ApiVersions response and emits a warning", () => {
+  it("tolerates trailing bytes in the ApiVersions response", () => {
     const conn = openConnection();
     // An empty ApiVersions v3 response, followed by two extra bytes.
     const effects = conn.respond(0, [0, 0, 1, 0, 0, 0, 0, 0, 42, 42]);
-    expect(effectTypes(effects)).toBe("protocolWarning negotiating>ready ready");
-    expect(conn.last("protocolWarning").code).toBe("TRAILING_BYTES");
-  });
-  it("does not mistake unknown tagged fields for trailing bytes", () => {
-    const conn = openConnection();
-    const effects = conn.respond(0, [0, 0, 1, 0, 0, 0, 0, 1, 99, 2, 42, 42]);
     expect(effectTypes(effects)).toBe("negotiating>ready ready");
   });
   it("lets a request without a response complete before an earlier request", () => {

@@ -253,13 +253,14 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       const { world, clock, call, delayResponse, close } = await setUp();
       delayResponse(200_000);
       const pause = () => {
-        if (clock.nowMs() > 100_000) return;
+        if (clock.nowMs() > 30_000) return;
         world.network.pause(3_000);
         clock.schedule(3_000, () => clock.schedule(1, pause));
       };
       const pending = call({ timeoutMs: 1_000 });
       pause();
       expect((await getFailure(clock.run(pending, 20_000))).reason).toBe("CALL_TIMEOUT");
+      await clock.advance(30_000);
       await close();
     });
 

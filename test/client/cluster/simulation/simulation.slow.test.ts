@@ -8,7 +8,7 @@ const SEEDS = 300;
 /** The events, disconnect reasons, call failures and rebootstrap causes that the seeds must reach. */
 const EXPECTED = `
   allNodesDown drained metadataRefreshed misrouteSuspected nodesChanged podChanged redirectCollapse
-  redirectInvalid redirectRejected throttled NO_RESPONSE postponeTimeouts
+  throttled NO_RESPONSE postponeTimeouts
   CLUSTER_MISMATCH CONNECT_REFUSED CONNECT_TIMEOUT DNS_FAILED IDLE_EXPIRED INVALIDATED PEER_CLOSED
   PEER_IDLE_CLOSE PEER_RESET PROTOCOL_ERROR REQUEST_TIMEOUT SETUP_TIMEOUT
   ABORTED CALL_TIMEOUT CLOSED NODE_GONE OUTCOME_UNKNOWN RETRIES_EXHAUSTED
