@@ -124,7 +124,7 @@ export class Driver<Input, Event extends MachineEvent> {
     if (this.#deadlineMs > this.#graceEndMs) this.#graceRenewals = 0;
     else if (nowMs <= this.#graceEndMs + MAX_GRACE_MS) return;
     else if (++this.#graceRenewals > MAX_GRACE_RENEWALS) return;
-    const delayMs = Math.min(Math.max(nowMs - this.#deadlineMs, MIN_GRACE_MS), MAX_GRACE_MS);
+    const delayMs = getGraceMs(nowMs - this.#deadlineMs);
     this.#graceEndMs = nowMs + delayMs;
     this.#machine.handle({ type: "postponeTimeouts", delayMs } as Input, nowMs);
   }
@@ -234,6 +234,10 @@ export class Driver<Input, Event extends MachineEvent> {
     const closing = transport[method]().then(() => void this.#closingTransports.delete(transport));
     this.#closingTransports.set(transport, closing);
   }
+}
+
+export function getGraceMs(latenessMs: number): number {
+  return Math.min(Math.max(latenessMs, MIN_GRACE_MS), MAX_GRACE_MS);
 }
 
 function getTransportKey({ connection, attempt }: Action): string {

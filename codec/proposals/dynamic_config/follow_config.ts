@@ -1,6 +1,7 @@
 import type { BrokerClient } from "../../client/promises/broker_client.ts";
 import { aClock, type Clock, DeadlineTimer, systemClock } from "../../client/promises/clock.ts";
 import type { ClusterClient, ClusterClientEvent } from "../../client/promises/cluster_client.ts";
+import { getGraceMs } from "../../client/promises/driver.ts";
 import { EventHub } from "../../client/promises/event_hub.ts";
 import { randomSeed } from "../../client/promises/options.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
@@ -110,6 +111,7 @@ class Follower implements ConfigFollower {
   #firstSubscription: AsyncIterableIterator<DynamicConfigEvent> | undefined;
   #values: ConfigFollower["values"];
   #openGate: () => void = () => {};
+  #graceEndMs = -Infinity;
 
   constructor(client: ConfigClient, options: FollowConfigOptions) {
     const { clock = systemClock, role, config, seed = randomSeed(), ...machineOptions } = options;
@@ -120,7 +122,7 @@ class Follower implements ConfigFollower {
     this.#firstSubscription = this.#events.subscribe();
     this.gate = new Promise((resolve) => this.#openGate = resolve);
     this.#machine = new DynamicConfig({ ...machineOptions, seed });
-    this.#timer = new DeadlineTimer(clock, () => this.#handle({ type: "tick" }));
+    this.#timer = new DeadlineTimer(clock, () => this.#handleTimer());
 
     this.#handle({ type: "start", role, config });
     if (role === "producer") this.#openGate();
@@ -161,6 +163,17 @@ class Follower implements ConfigFollower {
 
   async #watchCluster(events: AsyncIterable<ClusterClientEvent>): Promise<void> {
     for await (const { type } of events) if (type === "rebootstrapped") this.rebootstrapped();
+  }
+
+  /** After a pause, timers fire before sockets are read. A missed deadline waits for that once. */
+  #handleTimer(): void {
+    const nowMs = this.#clock.nowMs();
+    const { deadlineMs = Infinity } = this.#machine;
+    if (nowMs <= deadlineMs || deadlineMs <= this.#graceEndMs) {
+      return this.#handle({ type: "tick" });
+    }
+    this.#graceEndMs = nowMs + getGraceMs(nowMs - deadlineMs);
+    this.#timer.set(this.#graceEndMs);
   }
 
   #handle(input: DynamicConfigInput): void {

@@ -4,6 +4,7 @@ import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { socketDialer } from "../../../codec/client/mod.ts";
+import { followConfig } from "../../../codec/proposals/dynamic_config/mod.ts";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
 import { type RunningCluster, startCluster } from "../../../codec/testing/mod.ts";
 import { connectBroker, connectCluster, type Dialer } from "../../../mod.ts";
@@ -86,3 +87,23 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     });
   });
 }
+
+it("a config follower reads the response that arrived during a pause before it opens its gate", async () => {
+  const client = await CLIENTS.connectBroker(await start(), {});
+  await setImmediate();
+  const follower = followConfig(client, {
+    role: "consumer",
+    config: {},
+    clientId: "a",
+    gateMs: 300,
+  });
+  pause(700);
+  await follower.gate;
+  follower.stop();
+  const reasons = [];
+  for await (const event of follower.events()) {
+    if (event.type === "gateOpened") reasons.push(event.reason);
+  }
+  expect(reasons).toEqual(["disabled"]);
+  await client.close();
+});
