@@ -186,12 +186,10 @@ export class SaslSession {
   }
 
   private evaluateChallenge(challenge: Uint8Array | null): StepResult {
-    const { mechanism, plain } = this.options!;
+    const { mechanism, getPlainToken } = this.options!;
     const { round } = this.exchange!;
-    if (plain) {
-      if (round > 0) return this.finish();
-      // RFC 4616, with an empty authorization identity.
-      return this.sendToken(new TextEncoder().encode(`\0${plain.username}\0${plain.password}`));
+    if (getPlainToken) {
+      return round > 0 ? this.finish() : this.sendToken(new TextEncoder().encode(getPlainToken()));
     }
     this.exchange!.waitingFor = "mechanism";
     const { attempt } = this.requests;
@@ -213,12 +211,13 @@ export class SaslSession {
     const { lifetimeMs } = this.exchange!;
     this.clear();
     if (lifetimeMs > 0) {
-      const { nowMs, random } = this.engine;
+      // The session began when the broker got the last token. After a pause, that was long ago.
+      const startMs = this.requests.lastWriteMs;
       const clampedMs = Math.min(Math.max(lifetimeMs, 2 * this.marginMs), MAX_LIFETIME_MS);
       // Like the Java client, renew after 85 to 95 % of the lifetime.
-      const delayMs = Math.trunc(clampedMs * (0.85 + 0.1 * random.draw()));
-      this.renewAtMs = nowMs + Math.min(delayMs, clampedMs - this.marginMs);
-      this.expiresAtMs = nowMs + clampedMs;
+      const delayMs = Math.trunc(clampedMs * (0.85 + 0.1 * this.engine.random.draw()));
+      this.renewAtMs = startMs + Math.min(delayMs, clampedMs - this.marginMs);
+      this.expiresAtMs = startMs + clampedMs;
     }
     return "done";
   }

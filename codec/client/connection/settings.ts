@@ -40,8 +40,8 @@ export type ResolvedOptions =
 /** What a connection keeps of the `sasl` option. */
 export interface ResolvedSasl {
   readonly mechanism: string;
-  /** The credentials, if the connection performs PLAIN itself. */
-  readonly plain?: Pick<PasswordOptions, "username" | "password">;
+  /** Returns the token, if the connection performs PLAIN itself. A function hides it from logs. */
+  readonly getPlainToken: (() => string) | undefined;
 }
 
 /** What a cluster shares with its connections. They read it at the start of every attempt. */
@@ -121,7 +121,11 @@ export const SHARED_OPTIONS: SettingsTable<SharedOptions> = /* @__PURE__ */ (() 
 
 /** All options of a connection. */
 export const CONNECTION_OPTIONS: SettingsTable<ConnectionOptions> = /* @__PURE__ */ (() => ({
-  host: required(aHost),
+  host: required({
+    expected: "a host name or an IP address",
+    test: (value) => aHost.test(value) && !`${value}`.includes("@"),
+    secret: true, // It may be a pasted URL with credentials.
+  }),
   port: required(aPort),
   nodeId: withDefault(nullable(anInteger(-2_147_483_648)), null),
   clusterId: withDefault(nullable(aProtocolString), null),
@@ -146,12 +150,13 @@ export function resolveOptions(options: ConnectionOptions): ResolvedOptions {
   });
 }
 
-/** Returns a copy whose credentials `console.log` and `JSON.stringify` skip. */
+/** Returns a copy in which no property leads to the credentials. */
 function hideCredentials(sasl: NonNullable<ConnectionOptions["sasl"]>): ResolvedSasl {
   const { mechanism, username, password } = sasl as PasswordOptions;
   const isPlain = mechanism === "PLAIN" && password !== undefined && !isAuthenticator(sasl);
-  const plain = isPlain ? { username, password } : undefined;
-  return Object.freeze(Object.defineProperty({ mechanism }, "plain", { value: plain }));
+  // RFC 4616, with an empty authorization identity.
+  const getPlainToken = isPlain ? () => `\0${username}\0${password}` : undefined;
+  return Object.freeze({ mechanism, getPlainToken });
 }
 
 /**

@@ -73,40 +73,52 @@ function listInterpretations(text: string): unknown[] {
   if (text === "null") values.unshift(null);
   if (lowerCase === "true" || lowerCase === "false") values.unshift(lowerCase === "true");
   if (/^-?\d+$/.test(text)) values.unshift(Number(text));
+  // Some durations are a long in Java, and its maximum is a common way to say "never".
+  if (/^[1-9]\d{10,}$/.test(text)) values.push(2_147_483_647);
   return values;
 }
 
-/** The start of a security setting, or of a password inside one. */
+/** The start of a security setting. */
 const SECURITY_SETTING =
-  /(?:sasl|ssl)\.[a-z.]*(?:config|password|secret|key|pem)(?:\s*=|[:\s])|security\.protocol\s*[=:\s]\s*(?:SSL|SASL_)|password\s*=(?!>)/i;
+  /(?:sasl|ssl)\.[a-z.]*(?:config|password|secret|key|pem)(?:\s*=|[:\s])|security\.protocol\s*[=:\s]\s*(?:SSL|SASL_)/i;
+/** The start of any setting, or of a password inside one. `=>` belongs to a redirect rule. */
+const ANY_SETTING = /(?:\w\.[a-z]+|password)\s*=(?!>)/i;
 /** The properties whose values no error quotes. They may contain anything. */
 const SECRET_PROPERTY = /jaas\.config$|password$|secret$|user\.info$/;
 
 /**
- * Throws an `OptionsError` unless `properties` is an object in which each value is one setting. A
- * value that has swallowed the next line would lose that setting, and could expose its password in
- * an error or, as `client.id`, to the broker.
+ * Throws an `OptionsError` unless `properties` is an object in which no value has swallowed a
+ * security setting on the next line. The client would connect without that setting.
  */
 export function validateProperties(properties: Properties): void {
   if (!anObject().test(properties)) {
     throwOnErrors([invalidOption("properties", "an object", properties, true)]);
   }
-  const message =
-    "its value contains another setting. Check that its line ends, and not with a backslash";
-  throwOnErrors(
-    Object.keys(properties)
-      .filter((name) =>
-        !SECRET_PROPERTY.test(name) && SECURITY_SETTING.test(getProperty(properties, name) ?? "")
-      )
-      .map((name) => settingError("SYNTAX", escapeControls(name), message)),
-  );
+  for (const [name, value] of Object.entries(properties)) {
+    if (SECURITY_SETTING.test(String(value))) rejectJoinedLines(name);
+  }
 }
 
-/** Returns the trimmed text of a property. Inherited properties are ignored. */
+function rejectJoinedLines(name: string): void {
+  if (SECRET_PROPERTY.test(name)) return;
+  const message =
+    "its value contains another setting. Check that its line ends, and not with a backslash";
+  throwOnErrors([settingError("SYNTAX", escapeControls(name), message)]);
+}
+
+/**
+ * Returns the trimmed text of a property. Inherited properties are ignored.
+ *
+ * @throws {OptionsError} If the text contains another setting, whose password could then appear in
+ *   an error or, as part of `client.id`, at the broker.
+ */
 export function getProperty(properties: Properties, name: string): string | undefined {
   const value = Object.hasOwn(properties, name) ? properties[name] : undefined;
-  // JavaScript callers may pass numbers and booleans.
-  return value === undefined ? undefined : String(value).trim();
+  if (value === undefined) return undefined;
+  const text = String(value).trim(); // JavaScript callers may pass numbers and booleans.
+  // The comments around PEM blocks contain names, such as subject=CN=example.com.
+  if (ANY_SETTING.test(text) && !text.includes("-----BEGIN")) rejectJoinedLines(name);
+  return text;
 }
 
 /** Returns an error-level issue, for problems that no single check can describe. */

@@ -54,3 +54,15 @@ export async function getError(promise: Promise<unknown>): Promise<ClientError> 
   if (error instanceof ClientError) return error;
   throw error;
 }
+
+/** Lists every string that can be reached through properties and getters, also inherited ones. */
+export function listStrings(value: unknown, seen = new Set<unknown>()): string[] {
+  if (typeof value === "string") return [value];
+  if (typeof value !== "object" || value === null || seen.has(value)) return [];
+  seen.add(value);
+  const names: string[] = [];
+  for (let it = value; it && it !== Object.prototype; it = Object.getPrototypeOf(it)) {
+    names.push(...Object.getOwnPropertyNames(it));
+  }
+  return names.flatMap((name) => listStrings(Object(value)[name], seen));
+}

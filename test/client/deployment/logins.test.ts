@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
 import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { ErrorCode } from "../../../mod.ts";
-import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
+import { BOTH_CLIENTS, Deployment, getError, listStrings } from "./kit.ts";
 
 const PASSWORD = "hunter2-secret";
 const users = { alice: PASSWORD };
@@ -10,18 +10,6 @@ const mechanisms = { OAUTHBEARER: () => () => ({ principal: "alice" }) };
 
 function login(mechanism: "PLAIN" | "SCRAM-SHA-256", password: string = PASSWORD) {
   return { tls: false, sasl: { mechanism, username: "alice", password } };
-}
-
-/** Lists every string that can be reached through properties and getters, also inherited ones. */
-function listStrings(value: unknown, seen = new Set<unknown>()): string[] {
-  if (typeof value === "string") return [value];
-  if (typeof value !== "object" || value === null || seen.has(value)) return [];
-  seen.add(value);
-  const names: string[] = [];
-  for (let it = value; it && it !== Object.prototype; it = Object.getPrototypeOf(it)) {
-    names.push(...Object.getOwnPropertyNames(it));
-  }
-  return names.flatMap((name) => listStrings(Object(value)[name], seen));
 }
 
 for (const connect of BOTH_CLIENTS) {
@@ -64,6 +52,16 @@ for (const connect of BOTH_CLIENTS) {
       site.kafka.injectFault({ kind: "error", api: "SaslAuthenticate", errorCode: 58 });
       const responses = await site.clock.run(Promise.all([first, client.call(ListGroups, {})]));
       expect(responses.map(({ errorCode }) => errorCode)).toEqual([0, 0]);
+    });
+
+    it("counts a session's lifetime from its login, also if the response is read late", async () => {
+      const site = new Deployment({ sasl: { users, sessionLifetimeMs: 5_000 } });
+      const client = await site[connect](login("PLAIN"));
+      await site.clock.run(client.call(ListGroups, {}));
+      site.kafka.injectFault({ kind: "slow", api: "SaslAuthenticate", delayMs: 3_000 });
+      const logins = site.count("SaslAuthenticate");
+      await site.clock.advance(10_000); // The first renewal is at 4 s, so its session ends at 9 s.
+      expect(site.count("SaslAuthenticate") - logins).toBe(2);
     });
 
     it("has no property that leads to the password", async () => {

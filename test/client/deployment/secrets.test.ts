@@ -1,0 +1,38 @@
+import { expect, it } from "vitest";
+import { parseClusterProperties } from "../../../codec/client/mod.ts";
+import { Connection } from "../../../mod.ts";
+import { Deployment, listStrings } from "./kit.ts";
+
+it("a Connection has no property that leads to the password", () => {
+  const sasl = { mechanism: "PLAIN", username: "alice", password: "hunter2" };
+  const connection = new Connection({ host: "b", port: 1, seed: 1, tls: false, sasl });
+  expect(listStrings(connection)).not.toContain("hunter2");
+});
+
+it("connectBroker rejects a host with credentials, and does not quote it", async () => {
+  const error = await new Deployment().connectBroker({ host: "alice:hunter2@b" }).catch((e) => e);
+  expect(error.name).toBe("OptionsError");
+  expect(error.message).not.toContain("hunter2");
+});
+
+for (const name of ["client.id", "request.timeout.ms", "security.protocol", "bootstrap.servers"]) {
+  it(`${name} is rejected and not quoted if it has swallowed any other property`, () => {
+    for (const next of ["basic.auth.user.info=key:hunter2", "bearer.auth.token = hunter2"]) {
+      const parse = () => parseClusterProperties({ [name]: `1${next}` });
+      expect(parse).toThrow(`Invalid ${name}: its value contains another setting`);
+      expect(parse).not.toThrow("hunter2");
+    }
+  });
+}
+
+it("properties that the client does not read may contain a password", () => {
+  expect(parseClusterProperties({
+    "connection.url": "jdbc:postgresql://db/orders?user=alice&password=hunter2",
+    "sasl.oauthbearer.config": "principal=alice password=hunter2",
+  })).toEqual({});
+});
+
+it("a property of Java's type long may exceed 32 bits", () => {
+  expect(parseClusterProperties({ "connections.max.idle.ms": "9223372036854775807" }))
+    .toEqual({ connectionsMaxIdleMs: 2 ** 31 - 1 });
+});
