@@ -41,7 +41,7 @@ import { ClusterEngine, type Timer, TIMERS } from "./engine.ts";
 import { collectErrorCodes, getThrottleMs, isStaleMetadataError } from "./error_codes.ts";
 import type { ClusterInput } from "./inputs.ts";
 import { MetadataCache } from "./metadata_cache.ts";
-import { MetadataUpdater } from "./metadata_updater.ts";
+import { MetadataUpdater, type RefreshFailure } from "./metadata_updater.ts";
 import { isInternalEffect, type NodeConnection } from "./node_connection.ts";
 import { type NodeFailure, NodeHealth } from "./node_health.ts";
 import { NodeSelector } from "./node_selector.ts";
@@ -181,9 +181,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return haveAllRejected ? this.#health.findFailure(nodes[0]!.id) : undefined;
   }
 
-  /** @internal The error code of the last metadata response as a whole, if it had one. */
-  get metadataErrorCode(): number | undefined {
-    return this.#updater.errorCode;
+  /** @internal Why the last metadata refresh failed, if it did. */
+  get refreshFailure(): RefreshFailure | undefined {
+    return this.#updater.failure;
   }
 
   get #nextDeadlineMs(): number {
@@ -390,7 +390,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       for (const other of this.#pool.all()) other.prepareToSend();
     }
     if (ORDERLY_DISCONNECTS.includes(reason)) return;
-    this.#updater.handleDisconnect();
+    this.#updater.handleDisconnect({ reason, detail });
     if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap
       // would only lead there again.

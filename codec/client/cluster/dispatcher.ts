@@ -268,7 +268,11 @@ export class Dispatcher {
     if (missing.some((topic) => this.#failIfUnavailable(call, topic))) return false;
     // If newer metadata still lacks a topic, encoding fails and names it.
     call.topicLookupGeneration ??= this.#cache.generation;
-    if (this.#cache.generation > call.topicLookupGeneration) return true;
+    const isBeingCreated = missing.some((topic) =>
+      this.#cache.findTopicError(topic) === ErrorCode.LEADER_NOT_AVAILABLE
+    );
+    if (isBeingCreated) call.errorCode = ErrorCode.LEADER_NOT_AVAILABLE;
+    else if (this.#cache.generation > call.topicLookupGeneration) return true;
     for (const topic of missing) this.#schedule.touchTopic(topic);
     call.minRefreshCount = this.#schedule.nextEndedCount;
     this.#queue.reroute(call);
@@ -502,7 +506,10 @@ export class Dispatcher {
     detail: string = this.#describeFailure(call),
     thrown?: { readonly error: unknown },
   ): void {
-    const { id, lookup, lastFailure, nodeId } = call;
+    const { id, lookup, nodeId } = call;
+    const failure = nodeId === undefined ? undefined : this.#health.findFailure(nodeId);
+    const wasWaiting = reason === "CALL_TIMEOUT" && !this.#queue.isInFlight(call);
+    const lastFailure = call.lastFailure ?? (wasWaiting ? failure?.reason : undefined);
     const errorCode = reason === "CALL_TIMEOUT" ? this.#findErrorCode(call) : call.errorCode;
     const sent = this.#queue.isInFlight(call) ? "maybe" : call.sent;
     this.#queue.remove(call);
@@ -519,7 +526,6 @@ export class Dispatcher {
       }
       return;
     }
-    const failure = nodeId === undefined ? undefined : this.#health.findFailure(nodeId);
     this.#effects.emit({
       type: "callFailed",
       id,

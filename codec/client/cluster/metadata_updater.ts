@@ -2,11 +2,12 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { findCommonVersion } from "../connection/calls.ts";
 import type { ResponseEvent } from "../connection/effects.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
+import type { FailureReason } from "../machine/failure.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
 import type { ClusterParts } from "./dispatcher.ts";
 import type { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEngine } from "./engine.ts";
-import { getThrottleMs } from "./error_codes.ts";
+import { formatErrorCode, getThrottleMs } from "./error_codes.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import {
   BROKER_METADATA,
@@ -15,7 +16,7 @@ import {
   type MetadataUpdate,
 } from "./metadata_messages.ts";
 import type { NodeConnection } from "./node_connection.ts";
-import type { NodeHealth } from "./node_health.ts";
+import type { NodeFailure, NodeHealth } from "./node_health.ts";
 import type { NodeSelector, Selection } from "./node_selector.ts";
 import type { RedirectMonitor } from "./redirect_monitor.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
@@ -25,6 +26,16 @@ import type { ClusterSettings } from "./settings.ts";
 /** The delay between two rebootstraps, which doubles while they do not lead to metadata. */
 const REBOOTSTRAP_BACKOFF_MS = 1_000;
 const REBOOTSTRAP_BACKOFF_MAX_MS = 30_000;
+/** After this many refreshes without news, a second broker is asked too. */
+const MAX_UNCHANGED_RESPONSES = 3;
+
+/** Why a refresh failed: a connection failure, or the response. */
+export interface RefreshFailure {
+  readonly message: string;
+  readonly lastFailure?: FailureReason;
+  readonly code?: string | undefined;
+  readonly errorCode?: number;
+}
 
 /** Sends metadata requests, applies their responses, and rebootstraps when they keep failing. */
 export class MetadataUpdater {
@@ -42,7 +53,7 @@ export class MetadataUpdater {
   #rebootstrapCount = 0;
   #nextRebootstrapMs = -Infinity;
   #triggerHeldUntilMs = -Infinity;
-  #errorCode: number | undefined;
+  #failure: RefreshFailure | undefined;
 
   constructor(parts: ClusterParts, redirects: RedirectMonitor) {
     this.#settings = parts.settings;
@@ -58,9 +69,9 @@ export class MetadataUpdater {
     this.#api = parts.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
   }
 
-  /** The error code of the last response as a whole, if it had one. */
-  get errorCode(): number | undefined {
-    return this.#errorCode;
+  /** Why the last refresh failed, if it did. */
+  get failure(): RefreshFailure | undefined {
+    return this.#failure;
   }
 
   /** Sends a refresh if one is due, or starts the connection that it needs. */
@@ -147,8 +158,13 @@ export class MetadataUpdater {
   }
 
   /** Counts a connection failure as a failed refresh if a refresh is waiting for a connection. */
-  handleDisconnect(): void {
-    if (this.#schedule.isDue && this.#schedule.dueSinceMs !== undefined) this.#failRefresh();
+  handleDisconnect({ reason, detail: { message, code } }: NodeFailure): void {
+    if (this.#schedule.dueSinceMs === undefined) return;
+    this.#failure = { message: `failed: ${message}`, lastFailure: reason, code };
+    if (!this.#schedule.isDue) return;
+    // Otherwise unreachable nodes could keep the only working one from being asked again.
+    this.#health.forgetBadMetadata();
+    this.#failRefresh();
   }
 
   handleRequestFailure(requestId: number): void {
@@ -175,8 +191,10 @@ export class MetadataUpdater {
       const detail = `${this.#api.name} failed with CLUSTER_AUTHORIZATION_FAILED`;
       connection.handle({ type: "fail", id, detail, errorCode });
     }
-    this.#errorCode = errorCode === ErrorCode.NONE ? undefined : errorCode;
     if (errorCode !== ErrorCode.NONE || nodes.length === 0) {
+      this.#failure = errorCode === ErrorCode.NONE
+        ? { message: "returned no usable broker" }
+        : { message: `returned ${formatErrorCode(errorCode)}`, errorCode };
       this.#handleUnusableResponse(connection);
     } else if (this.#isOtherCluster(clusterId)) {
       this.#rejectOtherCluster(connection, id, clusterId!);
@@ -220,6 +238,7 @@ export class MetadataUpdater {
     const cache = this.#cache;
     const { isFull, commandId } = this.#schedule.inFlight!;
     const { isBootstrapping: wasBootstrapping, generation } = cache;
+    this.#failure = undefined;
     this.#rebootstrapCount = 0;
     this.#nextRebootstrapMs = Math.min(
       this.#nextRebootstrapMs,
@@ -236,8 +255,13 @@ export class MetadataUpdater {
 
     const { hasChanged, isStale } = cache.updateTopics(update, isFull);
     if (isStale) this.#health.recordBadMetadata(sourceId);
-    else this.#health.recordGoodMetadata();
+    else this.#health.forgetBadMetadata();
     this.#schedule.recordSuccess(hasChanged || generation === 0, (topic) => cache.hasTopic(topic));
+    if (this.#schedule.unchangedResponses >= MAX_UNCHANGED_RESPONSES) {
+      // A broker that is cut off from the controller repeats old metadata for ever. This connects to
+      // another one without waiting for it, and later refreshes choose between them at random.
+      this.#selector.select(cache.nodes.filter(({ id }) => id !== sourceId));
+    }
     if (update.isIncomplete) this.#schedule.requestRefresh();
     this.#queue.rerouteAwaitingMetadata();
     this.#queue.rerouteAfterUpdate();

@@ -72,7 +72,7 @@ export class NodeHealth {
     else this.#rejecting.delete(nodeId);
   }
 
-  recordGoodMetadata(): void {
+  forgetBadMetadata(): void {
     this.#withBadMetadata.clear();
   }
 

@@ -68,6 +68,11 @@ export class RefreshSchedule {
     return this.#dueSinceMs;
   }
 
+  /** How many requested refreshes in a row have returned nothing new. */
+  get unchangedResponses(): number {
+    return this.#unchangedResponses;
+  }
+
   /** When the next refresh is due. */
   get dueMs(): number {
     const expiryMs = this.#lastFullSuccessMs + this.#settings.metadataMaxAgeMs;

@@ -117,6 +117,12 @@ const REPORT_STATES: Record<ConnectionReport["type"], readonly ConnectionState[]
   peerClosed: SOCKET_STATES,
 };
 
+/** The `code` of a setup timeout in the states that wait for something other than the broker. */
+const AWAITED_SERVICES: Partial<Record<ConnectionState, string>> = {
+  redirecting: "REDIRECTOR",
+  resolving: "DNS",
+};
+
 /** The timers that `postponeTimeouts` affects: those that give up on I/O. */
 const TIMEOUTS: readonly Timer[] = [
   "connectTimeout",
@@ -386,10 +392,12 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
         let message = this.state === "ready"
           ? `reauthentication timed out after ${this.setupTimeoutMs} ms`
           : `connection setup timed out after ${elapsedMs} ms in state "${this.state}"`;
+        let code = AWAITED_SERVICES[this.state];
         if (this.session.isWaitingForMechanism) {
+          code = "MECHANISM";
           message += ", while waiting for the token provider or SASL mechanism";
         }
-        return this.fail({ reason: "SETUP_TIMEOUT", message });
+        return this.fail({ reason: "SETUP_TIMEOUT", code, message });
       }
       case "requestTimeout": {
         if (!this.isProbing) return this.fail(this.requests.timeoutFailure());
@@ -683,7 +691,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
   /** Handles the broker closing the socket, which is routine if the connection is idle. */
   private handleRemoteClose(action: "close" | "none", code: string | undefined): void {
     const rejection = tlsAlertFailure(code);
-    if (rejection) {
+    if (rejection && this.state !== "ready" && this.state !== "draining") {
       // In TLS 1.3 the broker checks the client's certificate after the client's handshake is over.
       this.fail({ ...rejection, action });
     } else if (this.state === "ready" && (!this.isBusy || this.isProbing)) {
@@ -707,8 +715,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
     if (policy.nextAddress === "always" || policy.nextAddress === "during-setup" && duringSetup) {
       if (state !== "redirecting") this.addresses.advance(); // Otherwise no address was tried.
-    } else if (!duringSetup) {
-      this.addresses.forgetAddresses();
+    } else if (!duringSetup || !policy.retriable) {
+      this.addresses.forgetAddresses(); // The address may belong to another server by now.
     }
     history.recordFailure(reason, duringSetup);
 
@@ -729,7 +737,10 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
       setupFailures: history.setupFailures,
       backoffUntilMs,
     });
-    if (policy.staleMetadata) engine.emit({ type: "hint" });
+    // A broker that is no longer the leader can reject Produce with acks=0 only by disconnecting.
+    if (policy.staleMetadata || reason === "PEER_IDLE_CLOSE" && this.requests.hasSentOneWay) {
+      engine.emit({ type: "hint" });
+    }
     if (next === "closed") engine.emit({ type: "closed" });
   }
 

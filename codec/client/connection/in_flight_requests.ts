@@ -93,6 +93,11 @@ export class InFlightRequests {
     return this.engine.timers.at("requestTimeout") < nowMs;
   }
 
+  /** Whether this socket has carried a request that expects no response. */
+  get hasSentOneWay(): boolean {
+    return this.lastOneWayId !== undefined;
+  }
+
   has(id: number): boolean {
     return this.queue.some((request) => request.id === id);
   }

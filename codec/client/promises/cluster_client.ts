@@ -8,7 +8,6 @@ import {
 import { EncodeError } from "../../protocol/wire/mod.ts";
 import { Cluster } from "../cluster/cluster.ts";
 import type { CallFailedEvent, ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
-import { formatErrorCode } from "../cluster/error_codes.ts";
 import type { ClusterInput } from "../cluster/inputs.ts";
 import type { ClusterOptions } from "../cluster/options.ts";
 import type { ClusterView } from "../cluster/view.ts";
@@ -226,16 +225,25 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
   }
 
   protected override fail(operation: Operation, failure: Failure): void {
+    if (failure.reason === "CALL_TIMEOUT") failure = this.#addRefreshFailure(failure);
     if (!(operation instanceof Call)) {
-      const errorCode = this.#machine.metadataErrorCode;
-      if (failure.reason === "CALL_TIMEOUT" && errorCode !== undefined) {
-        const why = `the last attempt to fetch metadata returned ${formatErrorCode(errorCode)}`;
-        failure = { ...failure, why, errorCode };
-      }
       return rejectOperation(operation, this.#bootstrapFailures?.addTo(failure) ?? failure);
     }
     const sent = this.#calls.has(operation.id) ? this.#abortCall(operation) : "no";
     rejectOperation(operation, { sent, route: operation.options.route ?? "any", ...failure });
+  }
+
+  /** Explains a timeout that has no cause of its own with the failure to fetch metadata, if any. */
+  #addRefreshFailure(failure: Failure): Failure {
+    const { refreshFailure } = this.#machine;
+    const hasCause = failure.sent === "maybe" || failure.lastFailure || failure.errorCode;
+    // While the client connects, its errors list the connection failures anyway.
+    if (!refreshFailure || hasCause || refreshFailure.lastFailure && this.#bootstrapFailures) {
+      return failure;
+    }
+    const { message, ...details } = refreshFailure;
+    const why = `${failure.why}; the last attempt to fetch metadata ${message}`;
+    return { ...failure, ...details, why };
   }
 
   /** Removes a call from the machine, and returns whether its request may have been sent. */

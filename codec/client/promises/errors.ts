@@ -10,6 +10,8 @@ export type Failure = ConstructorParameters<typeof ClientError>[1] & {
   readonly why: string;
 };
 
+export const NOT_SENT = "The request was not sent.";
+
 const CHECK_ADDRESS = "Check the address and the network, or add a redirect rule.";
 const CHECK_LISTENER =
   "Check that the port is a Kafka listener that matches the tls and sasl options.";
@@ -63,9 +65,7 @@ export function rejectOperation(operation: Operation, { why, ...details }: Failu
   const { reason, sent } = details;
   const sentences = [`Cannot ${operation.action} (${reason}): ${why.replace(/\.$/, "")}.`];
   if (operation instanceof Call) {
-    sentences.push(
-      sent === "maybe" ? "The broker may have received the request." : "The request was not sent.",
-    );
+    sentences.push(sent === "maybe" ? "The broker may have received the request." : NOT_SENT);
   }
   const advice = findAdvice(details);
   if (advice) sentences.push(advice);
@@ -84,6 +84,11 @@ function findAdvice(failure: Omit<Failure, "why">): string | undefined {
   // A code such as TypeError is the name of an exception, and not a condition of the network.
   if (/^(Type|Reference|Range|Syntax)Error$/.test(code)) {
     return "The dialer threw this error. Check its code.";
+  }
+  if (root === "SETUP_TIMEOUT") {
+    if (code === "DNS") return ADVICE.DNS_FAILED;
+    if (code === "REDIRECTOR") return ADVICE.REDIRECT_FAILED;
+    if (code === "MECHANISM") return ADVICE.TOKEN_UNAVAILABLE;
   }
   // A listener that requires SASL disconnects when the first request arrives without a login.
   if (reason === "ALL_NODES_DOWN" && (root === "PEER_CLOSED" || root === "PEER_RESET")) {

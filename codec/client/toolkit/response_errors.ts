@@ -8,6 +8,7 @@ import { ClientError } from "../client_error.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import type { Client } from "../promises/client.ts";
 import { aClock, type Clock, systemClock } from "../promises/clock.ts";
+import { NOT_SENT } from "../promises/errors.ts";
 import { CALL_OPTIONS, type CallOptions, DEFAULT_API_TIMEOUT_MS } from "../promises/options.ts";
 
 const MAX_LISTED_ERRORS = 3;
@@ -84,6 +85,7 @@ export async function callWithRetries<Req, Res extends object>(
   validateOptions(options, { ...checks, clock: aClock });
   const { clock = systemClock, timeoutMs = DEFAULT_API_TIMEOUT_MS, ...callOptions } = options;
   const deadlineMs = clock.nowMs() + timeoutMs;
+  let errors: ResponseError[] = [];
   for (let attempts = 0, remainingMs = timeoutMs;; attempts++) {
     // `timeoutMs` also extends the request timeout, and so delays the detection of a frozen broker.
     // It is therefore passed on only if the caller set it.
@@ -92,8 +94,14 @@ export async function callWithRetries<Req, Res extends object>(
       ...callOptions,
       ...limit,
       idempotent: true,
+    }).catch((error) => {
+      if (!(error instanceof ClientError) || errors.length === 0) throw error;
+      // An earlier attempt has reached the broker, and may have been applied despite its errors.
+      const { message, errorCode } = createError("An earlier attempt failed with", errors);
+      const details = { errorCode, ...error, cause: error.cause, sent: "maybe" } as const;
+      throw new ClientError(`${error.message.replace(` ${NOT_SENT}`, "")} ${message}`, details);
     });
-    const errors = findFailures(response);
+    errors = findFailures(response);
     if (errors.length === 0) return response;
     if (errors.some(({ retriable }) => !retriable)) {
       throw createError(`${api.name} failed with`, errors);
@@ -101,14 +109,15 @@ export async function callWithRetries<Req, Res extends object>(
     const random = { draw: Math.random };
     const delayMs = exponentialBackoff(attempts, RETRY_BACKOFF_MS, RETRY_BACKOFF_MAX_MS, random);
     // If too little time is left for another attempt, report these errors rather than a timeout.
-    if (clock.nowMs() + delayMs + RETRY_BACKOFF_MS > deadlineMs) {
+    const hasTime = clock.nowMs() + delayMs + RETRY_BACKOFF_MS <= deadlineMs;
+    if (hasTime) await sleep(clock, delayMs, options.signal);
+    remainingMs = Math.round(deadlineMs - clock.nowMs()); // A pause can make the sleep last longer.
+    if (!hasTime || remainingMs < 1) {
       throw createError(
         `${api.name} did not succeed within ${timeoutMs} ms. It failed with`,
         errors,
       );
     }
-    await sleep(clock, delayMs, options.signal);
-    remainingMs = Math.max(Math.round(deadlineMs - clock.nowMs()), 1);
   }
 }
 

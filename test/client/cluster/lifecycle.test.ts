@@ -138,7 +138,7 @@ describe("Cluster timers", () => {
     });
     for (const node of [1, 2]) Object.assign(h.listener(node), { mode: "down", latencyMs: 0 });
     const ids = ROUTES.slice(2, 6).map((route) => h.call(route, { timeoutMs: 50 }));
-    for (const id of ids) expect(h.summarize(id)).toBe("CALL_TIMEOUT, sent no");
+    for (const id of ids) expect(h.summarize(id)).toMatch(/^CALL_TIMEOUT.*, sent no$/);
   });
 });
 

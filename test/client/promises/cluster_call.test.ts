@@ -41,6 +41,7 @@ describe("A failed ClusterClient.call", () => {
       [{ kind: "blackHole", times: Infinity }, { route, timeoutMs: 7_000 }, 0, {
         reason: "CALL_TIMEOUT",
         sent: "no",
+        lastFailure: "CONNECT_TIMEOUT",
         ...NODE_2,
       }],
     ] as const

@@ -123,7 +123,8 @@ describe("BrokerClient SASL", () => {
       new Promise((resolve) => finish = () => resolve({ token: new Uint8Array(1) }))
     );
     await attempt.clock.advance(10_000);
-    expect(getDetails(attempt.connecting.error)).toEqual({ ...COMMON, reason: "SETUP_TIMEOUT" });
+    expect(getDetails(attempt.connecting.error))
+      .toEqual({ ...COMMON, reason: "SETUP_TIMEOUT", code: "MECHANISM" });
     finish();
     await flush();
     expectNothingLeft(attempt);

@@ -1,0 +1,240 @@
+import { describe, expect, it } from "vitest";
+import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
+import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
+import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
+import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
+import { Produce } from "../../../codec/protocol/messages/produce.ts";
+import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import { memoryDial } from "../../../codec/testing/mod.ts";
+import {
+  callWithRetries,
+  type Dialer,
+  type Duplex,
+  ErrorCode,
+  type MetadataResponseInit,
+  MetadataServer,
+  throwOnError,
+} from "../../../mod.ts";
+import { BOTH_CLIENTS, Deployment, getError, LIST_OFFSETS, TO_LEADER } from "./kit.ts";
+
+const topics = [{ name: "t", assignments: [[1, 2]] }];
+
+function createProduce(acks: number) {
+  const records = encodePlainBatch({ records: [{ timestamp: 0n, value: new Uint8Array(1) }] });
+  return {
+    acks,
+    timeoutMs: 1_000,
+    topicData: [{ name: "t", partitionData: [{ index: 0, records }] }],
+  };
+}
+
+/** Returns a client that is connected to broker 1 only. */
+async function connectToFirst(site: Deployment) {
+  const { host, port } = site.kafka.broker(1);
+  const client = await site.connectCluster({ bootstrapServers: `${host}:${port}`, topics: ["t"] });
+  await site.clock.run(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER));
+  return client;
+}
+
+describe("a cluster client", () => {
+  it("finds the new leader when the old one disconnects after Produce with acks=0", async () => {
+    const site = new Deployment({ brokers: 2, topics });
+    const client = await connectToFirst(site);
+    await site.clock.advance(1_000);
+    site.kafka.setLeader("t", 0, 2);
+    // As on a real network, the write has finished before the broker disconnects.
+    site.kafka.broker(1).injectFault({ kind: "slow", api: "Produce", delayMs: 5, times: Infinity });
+    for (let i = 0; i < 10; i++) {
+      await site.clock.run(client.send(Produce, createProduce(0), { route: TO_LEADER.route }));
+      await site.clock.advance(1_000);
+    }
+    expect(await site.kafka.readRecords("t")).toHaveLength(9);
+  });
+
+  it("asks another broker if the metadata of its only one never changes", async () => {
+    const site = new Deployment({ brokers: 2, topics });
+    let frozen: MetadataResponseInit | null;
+    site.kafka.broker(1).on(MetadataServer, (request, context) => frozen ??= context.next(request));
+    const client = await connectToFirst(site);
+    site.kafka.setLeader("t", 0, 2);
+    const call = client.call(ListOffsets, LIST_OFFSETS, TO_LEADER);
+    expect(throwOnError(await site.clock.run(call, 15_000)).topics).toHaveLength(1);
+  });
+
+  it("returns to a broker whose metadata was unusable once, if no other is reachable", async () => {
+    const site = new Deployment({ brokers: 4, topics });
+    const client = await connectToFirst(site);
+    for (const broker of site.kafka.brokers.slice(1)) {
+      broker.injectFault({ kind: "blackHole", times: Infinity });
+    }
+    let count = 0;
+    site.kafka.broker(1).on(
+      MetadataServer,
+      (request, context) => ({ ...context.next(request)!, ...(count++ === 0 && { brokers: [] }) }),
+    );
+    expect((await site.clock.run(client.refreshMetadata(), 10_000)).nodes).toHaveLength(4);
+  });
+
+  it("waits for the ID of a topic that is being created", async () => {
+    const site = new Deployment();
+    const client = await site.connectCluster();
+    const errorCode = ErrorCode.LEADER_NOT_AVAILABLE;
+    site.kafka.injectFault({ kind: "error", api: "Metadata", errorCode, times: 3 });
+    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1 }];
+    const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] };
+    const response = await site.clock.run(client.call(Fetch, request, { version: 17 }));
+    expect(throwOnError(response).responses).toHaveLength(1);
+  });
+});
+
+describe("a timeout of a cluster client", () => {
+  const toCoordinator = { route: { coordinator: "group", key: "g" } } as const;
+
+  it("names the connection failure that keeps metadata from arriving", async () => {
+    const site = new Deployment();
+    const client = await site.connectCluster();
+    site.kafka.injectFault({ kind: "refuse", times: Infinity });
+    const errors = await site.clock.run(Promise.all([
+      getError(client.refreshMetadata()),
+      getError(client.call(ListGroups, {})),
+      getError(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER)),
+      getError(client.call(OffsetFetch, { groupId: "g", topics: null }, toCoordinator)),
+    ]));
+    for (const { lastFailure, message } of errors) {
+      expect(lastFailure).toBe("CONNECT_REFUSED");
+      expect(message).toMatch(/ECONNREFUSED.* Check that the broker is running/);
+    }
+  });
+
+  it("gives the advice for the failure of its node's connection", async () => {
+    const site = new Deployment({ brokers: 2, topics });
+    const client = await connectToFirst(site);
+    site.kafka.broker(2).injectFault({ kind: "refuse", times: Infinity });
+    const error = await getError(
+      site.clock.run(client.call(ListGroups, {}, { route: { node: 2 } })),
+    );
+    expect(error.lastFailure).toBe("CONNECT_REFUSED");
+    expect(error.message).not.toContain("increase the timeout");
+  });
+
+  for (
+    const [change, text] of [
+      [{ errorCode: -1 }, "metadata returned UNKNOWN_SERVER_ERROR"],
+      [{ brokers: [] }, "metadata returned no usable broker"],
+    ] as const
+  ) {
+    it(`says that ${text}`, async () => {
+      const site = new Deployment();
+      const client = await site.connectCluster();
+      site.kafka.broker(1).on(
+        MetadataServer,
+        (request, context) => ({ ...context.next(request)!, ...change }),
+      );
+      const call = client.call(ListOffsets, LIST_OFFSETS, TO_LEADER);
+      expect((await getError(site.clock.run(call))).message).toContain(text);
+      expect((await getError(site.connectCluster())).message).toContain(text);
+    });
+  }
+});
+
+it("callWithRetries does not deny that an earlier attempt was sent", async () => {
+  const site = new Deployment();
+  const { clock } = site;
+  const client = await site.connectBroker();
+  const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
+  site.kafka.injectFault({ kind: "error", api: "Produce", errorCode });
+  const failure = getError(callWithRetries(client, Produce, createProduce(-1), { clock }));
+  await clock.advance(10);
+  await clock.run(client.close());
+  const error = await clock.run(failure);
+  expect(error).toMatchObject({ reason: "CLOSED", sent: "maybe", errorCode });
+  expect(error.message).not.toContain("not sent");
+});
+
+it("callWithRetries makes no attempt after a pause has used up its time", async () => {
+  const site = new Deployment();
+  const client = await site.connectBroker();
+  let pausedMs = 0;
+  const clock = {
+    nowMs: () => site.clock.nowMs() + pausedMs,
+    schedule(delayMs: number, callback: () => void) {
+      pausedMs = 100_000;
+      return site.clock.schedule(delayMs, callback);
+    },
+  };
+  const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS;
+  site.kafka.injectFault({ kind: "error", api: "Produce", errorCode });
+  const call = callWithRetries(client, Produce, createProduce(-1), { clock });
+  expect((await getError(site.clock.run(call))).errorCode).toBe(errorCode);
+  expect(site.count("Produce")).toBe(1);
+});
+
+it("a broker client resolves the host again after its address had a wrong certificate", async () => {
+  const site = new Deployment();
+  const dial = memoryDial(site.kafka.brokers, { clock: site.clock });
+  let address = "10.0.0.1";
+  const dialer: Dialer = {
+    resolve: () => Promise.resolve([address]),
+    open: (target, signal) =>
+      target.address === "10.0.0.2"
+        ? dial(target, signal).then((duplex) => ({ ...duplex, isImpostor: true }))
+        : dial(target, signal),
+    secure: (duplex) =>
+      "isImpostor" in duplex
+        ? Promise.reject({ reason: "TLS_IDENTITY", code: "ERR_TLS_CERT_ALTNAME_INVALID" })
+        : Promise.resolve(duplex),
+  };
+  const client = await site.connectBroker({ dialer, tls: true, connectionsMaxIdleMs: 100 });
+  await site.clock.advance(200);
+  address = "10.0.0.2";
+  expect((await getError(site.clock.run(client.call(ListGroups, {})))).reason).toBe("TLS_IDENTITY");
+  address = "10.0.0.3";
+  expect((await site.clock.run(client.call(ListGroups, {}))).errorCode).toBe(0);
+});
+
+for (const connect of BOTH_CLIENTS) {
+  describe(connect, () => {
+    it("does not blame the credentials for a TLS alert on a working connection", async () => {
+      const site = new Deployment();
+      const dial = memoryDial(site.kafka.brokers, { clock: site.clock });
+      let isBroken = false;
+      const dialer: Dialer["open"] = async (target, signal): Promise<Duplex> => {
+        const duplex = await dial(target, signal);
+        const readable = duplex.readable.pipeThrough(
+          new TransformStream({
+            transform(bytes, controller) {
+              if (isBroken) controller.error({ code: "ERR_SSL_TLSV1_ALERT_RECORD_OVERFLOW" });
+              else controller.enqueue(bytes);
+              isBroken = false;
+            },
+          }),
+        );
+        return { ...duplex, readable };
+      };
+      const client = await site[connect]({ dialer, maxInFlightRequestsPerConnection: 1 });
+      await site.clock.run(client.call(ListGroups, {}));
+      isBroken = true;
+      const [error, queued] = await site.clock.run(
+        Promise.all([getError(client.call(ListGroups, {})), client.call(ListGroups, {})]),
+      );
+      expect(error.message).not.toContain("credentials");
+      expect(queued.errorCode).toBe(0);
+    });
+
+    const never = () => new Promise<never>(() => {});
+    for (
+      const [advice, options] of [
+        ["Check the host name", { dialer: { open: never, resolve: never } }],
+        ["Check what the redirector", { redirector: never }],
+        ["Check the service", { tls: false, sasl: { mechanism: "OAUTHBEARER", token: never } }],
+      ] as const
+    ) {
+      it(`advises "${advice}" if that is what the setup has waited for`, async () => {
+        const mechanisms = { OAUTHBEARER: () => () => ({ principal: "alice" }) };
+        const error = await getError(new Deployment({ sasl: { mechanisms } })[connect](options));
+        expect(error.lastFailure ?? error.reason).toBe("SETUP_TIMEOUT");
+        expect(error.message).toContain(advice);
+      });
+    }
+  });
+}
