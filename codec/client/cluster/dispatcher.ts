@@ -224,6 +224,9 @@ export class Dispatcher {
 
   #send(call: Call, connection: NodeConnection): void {
     const { api, lookup } = call;
+    if (lookup && this.#queue.listAwaitingCoordinator(lookup).length === 0) {
+      return this.fail(call, "ABORTED"); // The calls that needed it have ended.
+    }
     call.nodeId = connection.nodeId;
     // Its timeout was postponed after a pause. Sending it now would only make the outcome unknown.
     if (call.deadlineMs < this.#engine.nowMs) return this.fail(call, "CALL_TIMEOUT");

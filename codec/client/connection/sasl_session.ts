@@ -47,6 +47,8 @@ export class SaslSession {
    * and at least this long after it began, as Kafka requires. The explorer sets it to 0.
    */
   private marginMs = 1_000;
+  /** Whether the last login was due for renewal by the time it had finished. */
+  private wasLate = false;
   private renewAtMs = Infinity;
   private expiresAtMs = Infinity;
   private readonly options: ResolvedSasl | undefined;
@@ -211,12 +213,17 @@ export class SaslSession {
     const { lifetimeMs } = this.exchange!;
     this.clear();
     if (lifetimeMs > 0) {
-      // The session began when the broker got the last token. After a pause, that was long ago.
-      const startMs = this.requests.lastWriteMs;
+      const { nowMs, random } = this.engine;
       const clampedMs = Math.min(Math.max(lifetimeMs, 2 * this.marginMs), MAX_LIFETIME_MS);
       // Like the Java client, renew after 85 to 95 % of the lifetime.
-      const delayMs = Math.trunc(clampedMs * (0.85 + 0.1 * this.engine.random.draw()));
-      this.renewAtMs = startMs + Math.min(delayMs, clampedMs - this.marginMs);
+      const delayMs = Math.trunc(clampedMs * (0.85 + 0.1 * random.draw()));
+      const renewAfterMs = Math.min(delayMs, clampedMs - this.marginMs);
+      // The session began when the broker got the last token. After a pause, that was long ago. But
+      // if every login is that slow, requests must get their turn between two of them.
+      const isLate = this.requests.lastWriteMs + renewAfterMs <= nowMs;
+      const startMs = isLate && this.wasLate ? nowMs : this.requests.lastWriteMs;
+      this.wasLate = isLate;
+      this.renewAtMs = startMs + renewAfterMs;
       this.expiresAtMs = startMs + clampedMs;
     }
     return "done";

@@ -78,12 +78,13 @@ function listInterpretations(text: string): unknown[] {
   return values;
 }
 
-/** The start of a security setting. */
-const SECURITY_SETTING =
-  /(?:sasl|ssl)\.[a-z.]*(?:config|password|secret|key|pem)(?:\s*=|[:\s])|security\.protocol\s*[=:\s]\s*(?:SSL|SASL_)/i;
+/** The start of a setting with credentials. */
+const CREDENTIALS_SETTING =
+  /(?:sasl|ssl)\.[a-z.]*(?:config|password|secret|key|pem)(?:\s*=|[:\s])/i;
+const PROTOCOL_SETTING = /security\.protocol\s*[=:\s]\s*(?:SSL|SASL_)/i;
 /** The start of any setting, or of a password inside one. `=>` belongs to a redirect rule. */
 const ANY_SETTING = /(?:\w\.[a-z]+|password)\s*=(?!>)/i;
-/** The properties whose values no error quotes. They may contain anything. */
+/** The properties whose values no error quotes. */
 const SECRET_PROPERTY = /jaas\.config$|password$|secret$|user\.info$/;
 
 /**
@@ -95,12 +96,12 @@ export function validateProperties(properties: Properties): void {
     throwOnErrors([invalidOption("properties", "an object", properties, true)]);
   }
   for (const [name, value] of Object.entries(properties)) {
-    if (SECURITY_SETTING.test(String(value))) rejectJoinedLines(name);
+    const hasCredentials = !SECRET_PROPERTY.test(name) && CREDENTIALS_SETTING.test(String(value));
+    if (hasCredentials || PROTOCOL_SETTING.test(String(value))) rejectJoinedLines(name);
   }
 }
 
 function rejectJoinedLines(name: string): void {
-  if (SECRET_PROPERTY.test(name)) return;
   const message =
     "its value contains another setting. Check that its line ends, and not with a backslash";
   throwOnErrors([settingError("SYNTAX", escapeControls(name), message)]);
@@ -117,7 +118,8 @@ export function getProperty(properties: Properties, name: string): string | unde
   if (value === undefined) return undefined;
   const text = String(value).trim(); // JavaScript callers may pass numbers and booleans.
   // The comments around PEM blocks contain names, such as subject=CN=example.com.
-  if (ANY_SETTING.test(text) && !text.includes("-----BEGIN")) rejectJoinedLines(name);
+  const isFreeText = SECRET_PROPERTY.test(name) || text.includes("-----BEGIN");
+  if (!isFreeText && ANY_SETTING.test(text)) rejectJoinedLines(name);
   return text;
 }
 

@@ -64,6 +64,15 @@ for (const connect of BOTH_CLIENTS) {
       expect(site.count("SaslAuthenticate") - logins).toBe(2);
     });
 
+    it("sends requests between logins that take longer than their session", async () => {
+      const site = new Deployment({ sasl: { users, sessionLifetimeMs: 1_000 } });
+      const api = "SaslAuthenticate";
+      site.kafka.injectFault({ kind: "slow", api, delayMs: 1_200, times: Infinity });
+      const client = await site[connect](login("PLAIN"));
+      await site.clock.advance(5_000);
+      expect((await site.clock.run(client.call(ListGroups, {}))).errorCode).toBe(0);
+    });
+
     it("has no property that leads to the password", async () => {
       const client = await new Deployment({ sasl: { users } })[connect](login("PLAIN"));
       expect(listStrings(client)).not.toContain(PASSWORD);

@@ -75,6 +75,25 @@ describe("a cluster client", () => {
     expect((await site.clock.run(client.refreshMetadata(), 10_000)).nodes).toHaveLength(4);
   });
 
+  it("stops looking for a coordinator when no call needs it", async () => {
+    const site = new Deployment();
+    const client = await site.connectCluster();
+    const errorCode = ErrorCode.COORDINATOR_NOT_AVAILABLE;
+    site.kafka.injectFault({ kind: "error", api: "FindCoordinator", errorCode, times: Infinity });
+    const controller = new AbortController();
+    const options = {
+      route: { coordinator: "group", key: "g" },
+      signal: controller.signal,
+    } as const;
+    const failure = getError(client.call(OffsetFetch, { groupId: "g", topics: null }, options));
+    await site.clock.advance(1_000);
+    controller.abort();
+    await failure;
+    const lookups = site.count("FindCoordinator");
+    await site.clock.advance(60_000);
+    expect(site.count("FindCoordinator")).toBe(lookups);
+  });
+
   it("waits for the ID of a topic that is being created", async () => {
     const site = new Deployment();
     const client = await site.connectCluster();

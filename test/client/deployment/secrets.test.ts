@@ -25,6 +25,11 @@ for (const name of ["client.id", "request.timeout.ms", "security.protocol", "boo
   });
 }
 
+it("a password that has swallowed security.protocol does not turn off TLS", () => {
+  expect(() => parseClusterProperties({ "ssl.truststore.password": "xsecurity.protocol=SSL" }))
+    .toThrow("its value contains another setting");
+});
+
 it("properties that the client does not read may contain a password", () => {
   expect(parseClusterProperties({
     "connection.url": "jdbc:postgresql://db/orders?user=alice&password=hunter2",
