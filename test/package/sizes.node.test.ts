@@ -23,7 +23,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["toKafkaUuid, randomUuid", "kafka-wire", 950],
   ["partitionForKey, groupByLeader, assignRange", "kafka-wire/client", 1_300],
   ["throwOnError", "kafka-wire", 4_400],
-  ["webSocketDialer, workersDialer", "kafka-wire", 2_100],
+  ["webSocketDialer, workersDialer", "kafka-wire", 2_200],
   ["DynamicConfig", "kafka-wire/dynamic-config", 8_300],
   ["createPartitioner", "kafka-wire/pods", 2_100],
 ];

@@ -388,7 +388,7 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
         return this.fail({ reason: "CONNECT_TIMEOUT", message });
       }
       case "setupTimeout": {
-        const elapsedMs = this.engine.nowMs - this.attemptStartMs;
+        const elapsedMs = Math.round(this.engine.nowMs - this.attemptStartMs);
         let message = this.state === "ready"
           ? `reauthentication timed out after ${this.setupTimeoutMs} ms`
           : `connection setup timed out after ${elapsedMs} ms in state "${this.state}"`;
@@ -396,6 +396,8 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
         if (this.session.isWaitingForMechanism) {
           code = "MECHANISM";
           message += ", while waiting for the token provider or SASL mechanism";
+        } else if (this.state === "redirecting") {
+          message += ", while waiting for the redirector function";
         }
         return this.fail({ reason: "SETUP_TIMEOUT", code, message });
       }

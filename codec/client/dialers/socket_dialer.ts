@@ -46,7 +46,7 @@ const NO_SOCKETS = "this runtime has no sockets that the library can find. " +
  * const client = await connectCluster({ bootstrapServers: "broker-1:9093", dialer, tls: true });
  * ```
  */
-export function socketDialer(tls: TlsOptions = {}): Dialer {
+export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Dialer, "secure">> {
   if (!hasSockets()) throwOnErrors([settingError("REQUIRED", "dialer", NO_SOCKETS)]);
   throwOnErrors(findOptionIssues(tls, TLS_CHECKS, "tls"));
   const { ca, verifyHostname = true, minVersion = "TLSv1.2", maxVersion = "TLSv1.3" } = tls;

@@ -13,7 +13,7 @@ export interface WorkersSocket extends Duplex {
   /** Closes the socket. */
   close(): Promise<unknown>;
   /** Starts TLS and returns the socket to use from then on. */
-  startTls(options: { expectedServerHostname: string }): WorkersSocket;
+  startTls(options?: { expectedServerHostname: string }): WorkersSocket;
 }
 
 /**
@@ -41,11 +41,13 @@ export function workersDialer(
   if (typeof connect !== "function") {
     throw new TypeError('Cannot create a Workers dialer: pass connect from "cloudflare:sockets".');
   }
+  const hosts = new WeakMap<Duplex, string>();
   return {
     async open({ host, address, port }, signal) {
       const options = { secureTransport: "starttls", allowHalfOpen: true } as const;
       // The runtime joins the host and the port with a colon, so IPv6 needs brackets.
       const socket = connect({ hostname: bracketIPv6(address ?? host), port }, options);
+      hosts.set(socket, (address ?? host).toLowerCase());
       return await waitUntilOpen(socket, signal, (cause) => {
         const details = { reason: "UNREACHABLE", code: "CONNECT_FAILED", cause } as const;
         return new ClientError(`Cannot connect to ${formatAddress({ host, port })}.`, details);
@@ -59,7 +61,11 @@ export function workersDialer(
           { reason: "DIALER_UNSUPPORTED", code: "TLS_NAMES_DIFFER" },
         );
       }
-      const options = { expectedServerHostname: verifyName };
+      // The runtime verifies the socket's host by default. It logs an error for this option, and
+      // Cloudflare may reject it.
+      const options = hosts.get(duplex) === verifyName.toLowerCase()
+        ? undefined
+        : { expectedServerHostname: verifyName };
       return await waitUntilOpen((duplex as WorkersSocket).startTls(options), signal, (cause) => {
         const code = "TLS_FAILED";
         return /certificate/i.test(Object(cause).message)

@@ -183,7 +183,7 @@ export function configure<MachineOptions, Machine>(
     tls: anObject().test(tls) || tls,
     defaultApiTimeoutMs,
     seed: options.seed ?? randomSeed(),
-    transport: dialer && {
+    transport: !dialer ? undefined : {
       ...dialer.capabilities,
       ...(!dialer.resolve && { resolve: false }),
       ...(!dialer.secure && { tls: "with-open" }),

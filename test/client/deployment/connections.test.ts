@@ -100,6 +100,18 @@ for (const connect of BOTH_CLIENTS) {
       );
     });
 
+    it("reports only the dialer if it is null", async () => {
+      await expect(new Deployment()[connect]({ dialer: null as never })).rejects.toMatchObject({
+        issues: [{ setting: "dialer" }],
+      });
+    });
+
+    it("blames a redirector that does not return in time", async () => {
+      const redirector = () => new Promise<null>(() => {});
+      const { message } = await getError(new Deployment()[connect]({ redirector }));
+      expect(message).toMatch(/after \d+ ms .*waiting for the redirector function/);
+    });
+
     it("retries an asynchronous redirector whose lookup fails", async () => {
       const failures = [new Error("HTTP 503")];
       const redirector = () =>

@@ -126,13 +126,19 @@ describe("workersDialer.secure", () => {
     return { platform, dialer, duplex: await opening };
   }
 
-  it("verifies the expected host name", async () => {
-    for (const serverName of ["b1.internal", null]) {
+  it("passes the name to verify only if it is not the host of the socket", async () => {
+    for (
+      const [serverName, verifyName, options] of [
+        ["b1.internal", "b1.internal", undefined],
+        [null, "B1.internal", undefined],
+        ["b2.internal", "b2.internal", { expectedServerHostname: "b2.internal" }],
+      ] as const
+    ) {
       const { platform, dialer, duplex } = await opened();
-      const securing = dialer.secure!(duplex, { ...names, serverName }, signal);
+      const securing = dialer.secure!(duplex, { serverName, verifyName }, signal);
       platform.socket.open();
       expect(await roundTrip(await securing, "secret")).toBe("secret");
-      expect(platform.calls[1]).toEqual([{ expectedServerHostname: "b1.internal" }]);
+      expect(platform.calls[1]).toEqual([options]);
     }
   });
 
