@@ -141,7 +141,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     options: { ...TLS, socketConnectionSetupTimeoutMs: 4, socketConnectionSetupTimeoutMaxMs: 4 },
     traits: VERSION_FAULTS,
   },
-  { name: "PLAIN", states: 315, options: PLAIN, traits: VERSION_FAULTS },
+  { name: "PLAIN", states: 571, options: PLAIN, traits: VERSION_FAULTS },
   { name: "PLAIN with raw tokens", states: 189, options: PLAIN, traits: { handshakeMax: 0 } },
   {
     name: "an external mechanism over TLS",
@@ -185,7 +185,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
   },
   {
     name: "postponed timeouts and reauthentication",
-    states: 315,
+    states: 571,
     options: { ...DIRECT, ...PLAIN, ...RENEWAL, connectTimeoutMs: 3 },
     traits: { sessionMs: 4, graceMs: 1, acksZero: true },
     timing: { ...PAUSES, tickDelaysMs: [] },
@@ -219,19 +219,19 @@ export const CONFIGURATIONS: readonly Configuration[] = [
   },
   {
     name: "reauthentication",
-    states: 1092,
+    states: 1200,
     options: { ...PLAIN, ...RENEWAL, ...DIRECT, maxInFlightRequestsPerConnection: 2 },
     traits: { ...SHORT_SESSION, acksZero: true },
   },
   {
     name: "reauthentication with OAUTHBEARER and an asynchronous redirector",
-    states: 662,
+    states: 770,
     options: { ...OAUTH, ...RENEWAL, ...DIRECT, redirector: decideLater },
     traits: SHORT_SESSION,
   },
   {
     name: "a rejected reconnect after a session expires",
-    states: 486,
+    states: 594,
     options: { ...PLAIN, ...RENEWAL, redirector: rejectReconnect },
     traits: SHORT_SESSION,
   },
