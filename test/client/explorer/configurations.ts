@@ -141,7 +141,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     options: { ...TLS, socketConnectionSetupTimeoutMs: 4, socketConnectionSetupTimeoutMaxMs: 4 },
     traits: VERSION_FAULTS,
   },
-  { name: "PLAIN", states: 571, options: PLAIN, traits: VERSION_FAULTS },
+  { name: "PLAIN", states: 315, options: PLAIN, traits: VERSION_FAULTS },
   { name: "PLAIN with raw tokens", states: 189, options: PLAIN, traits: { handshakeMax: 0 } },
   {
     name: "an external mechanism over TLS",
