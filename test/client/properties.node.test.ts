@@ -211,3 +211,7 @@ describe("a line that is joined to the next one by mistake", () => {
     });
   }
 });
+
+it("a value that only resembles a joined line is accepted", () => {
+  expect(read("client.id=billing.region=eu").clientId).toBe("billing.region=eu");
+});

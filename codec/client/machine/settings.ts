@@ -82,8 +82,8 @@ function listInterpretations(text: string): unknown[] {
 const CREDENTIALS_SETTING =
   /(?:sasl|ssl)\.[a-z.]*(?:config|password|secret|key|pem)(?:\s*=|[:\s])/i;
 const PROTOCOL_SETTING = /security\.protocol\s*[=:\s]\s*(?:SSL|SASL_)/i;
-/** The start of any setting, or of a password inside one. `=>` belongs to a redirect rule. */
-const ANY_SETTING = /(?:\w\.[a-z]+|password)\s*=(?!>)/i;
+/** The start of any other secret, such as a schema registry's. `=>` belongs to a redirect rule. */
+const OTHER_SECRET = /(?:password|secret|token|user\.info)\s*=(?!>)/i;
 /** The properties whose values no error quotes. */
 const SECRET_PROPERTY = /jaas\.config$|password$|secret$|user\.info$/;
 
@@ -117,9 +117,7 @@ export function getProperty(properties: Properties, name: string): string | unde
   const value = Object.hasOwn(properties, name) ? properties[name] : undefined;
   if (value === undefined) return undefined;
   const text = String(value).trim(); // JavaScript callers may pass numbers and booleans.
-  // The comments around PEM blocks contain names, such as subject=CN=example.com.
-  const isFreeText = SECRET_PROPERTY.test(name) || text.includes("-----BEGIN");
-  if (!isFreeText && ANY_SETTING.test(text)) rejectJoinedLines(name);
+  if (!SECRET_PROPERTY.test(name) && OTHER_SECRET.test(text)) rejectJoinedLines(name);
   return text;
 }
 
