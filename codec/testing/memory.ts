@@ -27,7 +27,8 @@ export function memoryDial(
       test: (value) => typeof Object(value).accept === "function",
     }),
   });
-  return async ({ host, port }, signal) => {
+  // The clients reject a dialer that does not read `tls`.
+  return async ({ host, port, tls: _ }, signal) => {
     signal.throwIfAborted();
     const session = candidates.find((it) => it.host === host && it.port === port)?.accept();
     if (!session || session.opening === "refuse") {

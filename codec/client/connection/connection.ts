@@ -46,6 +46,7 @@ import type {
 import { type ConnectionEngine, type Timer, TIMERS } from "./engine.ts";
 import {
   closeFailure,
+  dnsFailure,
   driverFailure,
   type Failure,
   FAILURE_POLICIES,
@@ -350,14 +351,12 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
         const failure = addresses.useResolved(report.addresses);
         return failure ? this.fail(failure) : this.openSocket("resolved");
       }
-      case "resolveFailed": {
-        const message = `cannot resolve ${addresses.target.host}: ${report.code}`;
-        return this.fail({ reason: "DNS_FAILED", code: report.code || undefined, message });
-      }
+      case "resolveFailed":
+        return this.fail(dnsFailure(report.code, addresses.target.host));
       case "opened":
         return this.handleOpened(report);
       case "openFailed":
-        return this.fail(openFailure(report.code));
+        return this.fail(openFailure(report.code, addresses.target.host));
       case "secured":
         return this.startHandshake("secured");
       case "secureFailed":

@@ -106,7 +106,19 @@ const REFUSED_CODES = ["ECONNREFUSED", "ConnectionRefused"];
 const RESET_CODES = ["ECONNRESET", "ConnectionReset"];
 const NOT_TLS_CODES = ["ERR_SSL_WRONG_VERSION_NUMBER", "InvalidContentType"];
 
-export function openFailure(code: string): Failure {
+/** A transport that connects by host name reports these when it opens the socket. */
+const DNS_CODES = ["ENOTFOUND", "EAI_AGAIN"];
+
+export function dnsFailure(code: string, host: string): Failure {
+  return {
+    reason: "DNS_FAILED",
+    code: code || undefined,
+    message: `cannot resolve ${host}: ${code}`,
+  };
+}
+
+export function openFailure(code: string, host: string): Failure {
+  if (DNS_CODES.includes(code)) return { ...dnsFailure(code, host), action: "none" };
   let reason: FailureReason = "UNREACHABLE";
   if (REFUSED_CODES.includes(code)) reason = "CONNECT_REFUSED";
   else if (RESET_CODES.includes(code)) reason = "PEER_RESET";

@@ -9,7 +9,10 @@ export interface DialTarget {
   readonly address: string | null;
   /** The port, after redirect rules have been applied. */
   readonly port: number;
-  /** Present if the dialer must use TLS as it connects, because it has no `secure` method. */
+  /**
+   * Present if the dialer must use TLS as it connects, because it has no `secure` method. If the
+   * dialer never reads it, the connection fails with `DIALER_UNSUPPORTED`.
+   */
   readonly tls?: TlsNames;
 }
 

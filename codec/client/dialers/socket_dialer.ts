@@ -32,7 +32,7 @@ const NO_SOCKETS = "this runtime has no sockets that the library can find. " +
  *
  * It resolves host names with the system resolver and keeps the resolver's order. On Deno it connects
  * by host name instead, so that `--allow-net` can list host names. There, `addressFamily` has no
- * effect, and an unknown host fails as `UNREACHABLE`.
+ * effect.
  *
  * @throws {OptionsError} If the runtime has no sockets, a TLS option is unknown or invalid, or the
  *   key cannot be used.

@@ -18,6 +18,10 @@ export type ActionOf<Type> = Extract<ConnectionAction, { readonly type: Type }>;
  */
 const PEER_CLOSED_CODES = ["ECONNRESET", "EPIPE", "ConnectionReset", "UnexpectedEof", "CLOSED"];
 
+const TLS_IGNORED =
+  "the tls option is set, but the dialer has ignored the tls property of its target. " +
+  "Start TLS with those names, or give the dialer the secure method of socketDialer()";
+
 /**
  * The socket of one connection attempt. It reports nothing after `close` or `abort`, and tolerates a
  * dialer that throws or returns anything.
@@ -61,12 +65,26 @@ export class Transport {
 
   async open({ host, address, port, tls }: ActionOf<"open">): Promise<void> {
     const remote = `${address ?? host}:${port}`;
+    // A dialer that never looks at `tls` would send credentials unencrypted, and nobody would notice.
+    let hasIgnoredTls = tls !== undefined;
+    const target = !tls ? { host, address, port } : {
+      host,
+      address,
+      port,
+      get tls() {
+        hasIgnoredTls = false;
+        return tls;
+      },
+    };
     const report = await this.#callDialer(
-      (signal) => this.#dialer.open({ host, address, port, ...(tls && { tls }) }, signal),
-      (duplex) =>
-        this.#adopt(duplex)
-          ? { type: "opened", remote, ...(tls && { secured: true }) }
-          : notADuplex("open"),
+      (signal) => this.#dialer.open(target, signal),
+      (duplex) => {
+        if (!this.#adopt(duplex)) return notADuplex("open");
+        if (hasIgnoredTls) {
+          return { type: "unsupported", code: "NOT_ENCRYPTED", message: TLS_IGNORED };
+        }
+        return { type: "opened", remote, ...(tls && { secured: true }) };
+      },
       ({ code }) => ({ type: "openFailed", code }),
     );
     this.#report(report);

@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
 import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { Metadata, webSocketDialer } from "../../../mod.ts";
+import { memoryDial } from "../../../codec/testing/mod.ts";
+import { type Dial, Metadata, webSocketDialer } from "../../../mod.ts";
 import { BOTH_CLIENTS, Deployment, getError } from "./kit.ts";
 
 function createProduce(acks: number, bytes: number) {
@@ -110,6 +111,16 @@ for (const connect of BOTH_CLIENTS) {
       const redirector = () => new Promise<null>(() => {});
       const { message } = await getError(new Deployment()[connect]({ redirector }));
       expect(message).toMatch(/after \d+ ms .*waiting for the redirector function/);
+    });
+
+    it("sends nothing through a dialer that has never looked at the tls option", async () => {
+      const site = new Deployment();
+      const dial = memoryDial(site.kafka.brokers);
+      const dialer: Dial = ({ host, address, port }, signal) =>
+        dial({ host, address, port }, signal);
+      const error = await getError(site[connect]({ dialer, tls: true }));
+      expect(error).toMatchObject({ reason: "DIALER_UNSUPPORTED", code: "NOT_ENCRYPTED" });
+      expect(site.kafka.broker(1)).toMatchObject({ requests: [], openConnections: 0 });
     });
 
     it("retries an asynchronous redirector whose lookup fails", async () => {

@@ -73,7 +73,7 @@ describe("socketDialer", () => {
   it("lets connectBroker distinguish DNS, TCP, certificate and handshake failures", () => {
     expect(results.connectFailures).toEqual([
       ["CONNECT_REFUSED", "ECONNREFUSED"],
-      ["UNREACHABLE", UNKNOWN_HOST],
+      ["DNS_FAILED", UNKNOWN_HOST],
       ["TLS_IDENTITY", "UNABLE_TO_VERIFY_LEAF_SIGNATURE"],
       ["TLS_IDENTITY", "ERR_TLS_CERT_ALTNAME_INVALID"],
       "TLS_HANDSHAKE",
