@@ -179,7 +179,7 @@ describe.concurrent("Against the fake cluster,", () => {
       const rows = table.map((line) => line.split(/ +/)).filter((row) => row[1] === TOPIC)
         .map((row) => [...row.slice(0, 6), ...row.slice(7)].join(" ").trim());
       expect(rows.sort()).toEqual([
-        ...indexes.map((i) => `modern orders ${i} 2 2 0 /127.0.0.1`),
+        ...indexes.map((i) => `modern orders ${i} 2 2 0 /127.0.0.1 kafka-wire`),
         ...indexes.map((i) => `orders orders ${i} 2 2 0 /127.0.0.1 kafkajs`),
         ...indexes.map((i) => `stopped orders ${i} 1 2 1 - -`),
       ]);
