@@ -254,7 +254,10 @@ export class InvariantChecker {
     const connection = this.#getConnection(effect.connection);
     switch (effect.type) {
       case "stateChanged":
-        if (!connection.isConnecting) connection.attemptStartMs = this.#nowMs;
+        if (!connection.isConnecting) {
+          // If the effect was polled late, the attempt may have started long ago.
+          connection.attemptStartMs = this.isCaughtUp ? this.#nowMs : -Infinity;
+        }
         connection.isConnecting = CONNECTING_STATES.includes(effect.to);
         return;
       case "ready":
