@@ -365,9 +365,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#cache.invalidateCoordinator(call.route);
     }
     if (!this.#queue.isPending(call)) return;
-    if (errorCodes.length > 0) {
-      const isNotLeader = errorCodes.includes(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-      this.#redirects.recordResponse(connection, call.route, isNotLeader);
+    if (
+      errorCodes.length > 0 && this.#redirects.recordResponse(connection, call.route, errorCodes)
+    ) {
+      this.#pool.retire(connection);
+      this.#queue.rerouteBacklog(connection);
     }
     if (
       call.api.key === ApiKey.Metadata && response?.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED

@@ -186,12 +186,12 @@ export class ConnectionPool {
   applyNodeChanges({ moved, removed }: NodeChanges): NodeConnection[] {
     const obsolete = removed.flatMap((id) => [this.find(id), this.find(id, "coordinator")])
       .filter((connection) => connection !== undefined);
-    for (const connection of obsolete) this.#retire(connection);
+    for (const connection of obsolete) this.retire(connection);
     for (const connection of this.#connections.values()) {
       const node = this.#cache.findNode(connection.nodeId);
       if (!node) continue;
       if (moved.includes(node.id) && connection.isMisdirected(node)) {
-        this.#retire(connection);
+        this.retire(connection);
         obsolete.push(connection);
       } else connection.retarget(node);
     }
@@ -201,7 +201,7 @@ export class ConnectionPool {
   retireBootstrapConnections(): void {
     for (const { id } of this.#cache.bootstrapNodes) {
       const connection = this.find(id);
-      if (connection) this.#retire(connection);
+      if (connection) this.retire(connection);
     }
   }
 
@@ -212,7 +212,7 @@ export class ConnectionPool {
     for (const connection of this.#connections.values()) {
       const node = this.#cache.findNode(connection.nodeId);
       if (node && connection.isMisdirected(node)) {
-        this.#retire(connection);
+        this.retire(connection);
         obsolete.push(connection);
       }
       if (!connection.isActive) connection.dialled = null;
@@ -220,7 +220,8 @@ export class ConnectionPool {
     return obsolete;
   }
 
-  #retire(connection: NodeConnection): void {
+  /** Takes a connection out of use. It finishes its requests in flight and closes. */
+  retire(connection: NodeConnection): void {
     connection.isRetired = true;
     connection.handle({ type: "drain" });
   }

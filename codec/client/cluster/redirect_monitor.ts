@@ -1,3 +1,4 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { Endpoint, RedirectInput } from "../redirect/decision.ts";
 import { describeHost } from "../redirect/host.ts";
 import type { ConnectionPool } from "./connection_pool.ts";
@@ -6,10 +7,18 @@ import type { Route } from "./inputs.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
 import type { NodeConnection } from "./node_connection.ts";
+import { isRoleRoute } from "./routes.ts";
 import type { ClusterSettings } from "./settings.ts";
 
 /** The number of NOT_LEADER_OR_FOLLOWER errors, each after a refresh, that suggests a misroute. */
 const MISROUTE_THRESHOLD = 3;
+/** The number of errors, each after a refresh, at which a connection is given up as misrouted. */
+const RECONNECT_THRESHOLD = 8;
+const WRONG_NODE_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
+  ErrorCode.NOT_LEADER_OR_FOLLOWER,
+  ErrorCode.NOT_COORDINATOR,
+  ErrorCode.NOT_CONTROLLER,
+])();
 
 /** Detects signs of wrong redirect rules, and emits `redirectCollapse` and `misrouteSuspected`. */
 export class RedirectMonitor {
@@ -19,8 +28,8 @@ export class RedirectMonitor {
   readonly #pool: ConnectionPool;
   /** The collapses that have been reported and still exist, as "address nodeIds". */
   #reported: ReadonlySet<string> = new Set();
-  /** Consecutive NOT_LEADER_OR_FOLLOWER errors, and the metadata generation of the last one. */
-  readonly #leaderErrors = new WeakMap<NodeConnection, { count: number; generation: number }>();
+  /** Consecutive `WRONG_NODE_ERRORS`, and the metadata generation of the last one. */
+  readonly #routingErrors = new WeakMap<NodeConnection, { count: number; generation: number }>();
 
   constructor(
     settings: ClusterSettings,
@@ -82,22 +91,26 @@ export class RedirectMonitor {
   }
 
   /**
-   * Suspects a misroute if a broker keeps returning NOT_LEADER_OR_FOLLOWER although fresh metadata
-   * lists it as the leader.
+   * Suspects a misroute if a broker keeps denying a role that fresh metadata gives it. Returns
+   * whether to replace the connection: an old DNS record may have led it to another broker, and the
+   * retries would keep it open for ever.
    */
-  recordResponse(connection: NodeConnection, route: Route, isNotLeader: boolean): void {
-    if (typeof route !== "object" || !("leader" in route)) return;
-    const errors = this.#leaderErrors.get(connection);
-    if (!isNotLeader) {
+  recordResponse(connection: NodeConnection, route: Route, errorCodes: readonly number[]): boolean {
+    if (!isRoleRoute(route)) return false;
+    const errors = this.#routingErrors.get(connection);
+    if (!errorCodes.some((code) => WRONG_NODE_ERRORS.includes(code))) {
       if (errors) errors.count = 0;
-      return;
+      return false;
     }
     const { generation } = this.#cache;
-    const leaderId = this.#cache.findPartition(route.leader, route.partition)?.leaderId;
-    if (leaderId !== connection.nodeId || errors?.generation === generation) return;
+    const isToLeader = typeof route === "object" && "leader" in route;
+    const hasMoved = isToLeader &&
+      this.#cache.findPartition(route.leader, route.partition)?.leaderId !== connection.nodeId;
+    if (hasMoved || errors?.generation === generation) return false;
     const count = (errors?.count ?? 0) + 1;
-    this.#leaderErrors.set(connection, { count, generation });
-    if (count === MISROUTE_THRESHOLD) this.reportMisroute(connection);
+    this.#routingErrors.set(connection, { count, generation });
+    if (isToLeader && count === MISROUTE_THRESHOLD) this.reportMisroute(connection);
+    return count >= RECONNECT_THRESHOLD && !connection.isRetired;
   }
 
   /** Returns whether a connection last went to an address other than the advertised one. */

@@ -195,7 +195,8 @@ describe("The misrouteSuspected event", () => {
     const h = start(RULES).connect(1).respondWith(1, 6);
     h.call(LEADER);
     expect(h.runUntilNext("misrouteSuspected").requests("ListGroups")).toHaveLength(1 + 3);
-    expect(h.run(2_000).events("misrouteSuspected")).toEqual([EVENT]);
+    // A later connection, which replaces this one after more errors, may be reported again.
+    expect(h.run(300).events("misrouteSuspected")).toEqual([EVENT]);
   });
 
   it("is not emitted if a success interrupts those errors", () => {

@@ -74,6 +74,25 @@ describe("cached metadata", () => {
   });
 });
 
+it("a connection that has reached the wrong broker is replaced", async () => {
+  const topics = [{ name: "t", assignments: [[2]] }];
+  const site = new Deployment({ brokers: 2, topics, versions: { ApiVersions: { max: 4 } } });
+  const dial = memoryDial(site.kafka.brokers, { clock: site.clock });
+  const [first, second] = [site.kafka.broker(1), site.kafka.broker(2)];
+  // As if DNS still had an old address of broker 2, which broker 1 has taken over.
+  const staleAddresses = [{ host: first.host, port: first.port }];
+  const client = await site.connectCluster({
+    bootstrapServers: `${first.host}:${first.port}`,
+    dialer(target, signal) {
+      const isSecond = target.host === second.host && target.port === second.port;
+      return dial({ ...target, ...(isSecond && staleAddresses.pop()) }, signal);
+    },
+  });
+  const response = await site.clock.run(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER), 15_000);
+  expect(throwOnError(response).topics).toHaveLength(1);
+  expect(staleAddresses).toEqual([]);
+});
+
 describe("an error code of a lookup", () => {
   for (const name of ["TOPIC_AUTHORIZATION_FAILED", "INVALID_TOPIC_EXCEPTION"] as const) {
     it(`fails a call at once if it is ${name}, and only while it lasts`, async () => {
