@@ -165,13 +165,16 @@ export class Network {
     failed: (code: string) => void,
   ): () => void {
     const hosts = this.dns.get(host);
-    const lane = new Lane(this.clock, () => this.readableAtMs);
-    lane.push(this.occurs("slowDns") ? this.random.below(60_000) : this.pickJitterMs(), () => {
-      if (hosts === null) failed("ENOTFOUND");
-      else if (this.occurs("dnsFailure")) failed("EAI_AGAIN");
-      else resolved((hosts ?? [host]).map((host) => this.#getAddress(host)));
-    });
-    return () => lane.clear();
+    const deliveries = new DeliveryQueue(this.clock, () => this.readableAtMs);
+    deliveries.push(
+      this.occurs("slowDns") ? this.random.below(60_000) : this.pickJitterMs(),
+      () => {
+        if (hosts === null) failed("ENOTFOUND");
+        else if (this.occurs("dnsFailure")) failed("EAI_AGAIN");
+        else resolved((hosts ?? [host]).map((host) => this.#getAddress(host)));
+      },
+    );
+    return () => deliveries.clear();
   }
 
   /** Starts to open a socket. Without latency, `events` is called before this returns. */
@@ -271,8 +274,8 @@ export class Socket {
   ends = 0;
   readonly #network: Network;
   readonly #events: SocketEvents;
-  readonly #toBroker: Lane;
-  readonly #toClient: Lane;
+  readonly #toBroker: DeliveryQueue;
+  readonly #toClient: DeliveryQueue;
   /** The chunks that are on their way to the client. */
   readonly #chunks: Uint8Array[] = [];
   readonly #heldResponses: Uint8Array[] = [];
@@ -293,8 +296,8 @@ export class Socket {
     this.listener = listener;
     this.#events = events;
     this.#lastUsedMs = clock.nowMs();
-    this.#toBroker = new Lane(clock, () => listener.isPartitioned ? Infinity : -Infinity);
-    this.#toClient = new Lane(
+    this.#toBroker = new DeliveryQueue(clock, () => listener.isPartitioned ? Infinity : -Infinity);
+    this.#toClient = new DeliveryQueue(
       clock,
       () => listener.isPartitioned ? Infinity : network.readableAtMs,
     );
@@ -496,7 +499,7 @@ export class Socket {
 }
 
 /** Delivers packets in order, each after its delay and not before `getEarliestMs()`. */
-class Lane {
+class DeliveryQueue {
   readonly #clock: VirtualClock;
   readonly #getEarliestMs: () => number;
   readonly #packets: { readonly atMs: number; readonly arrive: () => void }[] = [];

@@ -20,7 +20,7 @@ const WRONG_NODE_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
   ErrorCode.NOT_CONTROLLER,
 ])();
 
-/** Detects signs of wrong redirect rules, and emits `redirectCollapse` and `misrouteSuspected`. */
+/** Detects connections that reach the wrong broker, and emits `redirectCollapse` and `misrouteSuspected`. */
 export class RedirectMonitor {
   readonly #settings: ClusterSettings;
   readonly #effects: EffectQueue;

@@ -191,7 +191,7 @@ describe("The misrouteSuspected event", () => {
   const RULES = "purpose:broker => tunnel.test:9092";
   const EVENT = { nodeId: 2, dialled: { host: "tunnel.test", port: 9092 }, sharedWith: [1] };
 
-  it("is emitted once after three NOT_LEADER_OR_FOLLOWER errors that fresh metadata contradicts", () => {
+  it("is emitted once per connection, after three NOT_LEADER_OR_FOLLOWER errors that fresh metadata contradicts", () => {
     const h = start(RULES).connect(1).respondWith(1, 6);
     h.call(LEADER);
     expect(h.runUntilNext("misrouteSuspected").requests("ListGroups")).toHaveLength(1 + 3);

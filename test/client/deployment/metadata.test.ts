@@ -16,7 +16,7 @@ import { BOTH_CLIENTS, Deployment, getError, LIST_OFFSETS, TO_LEADER } from "./k
 
 describe("cached metadata", () => {
   for (const max of [7, 8, 9, 13]) {
-    it(`gives way when a topic is recreated with another leader, with Metadata v${max}`, async () => {
+    it(`is replaced when a topic is recreated with another leader, with Metadata v${max}`, async () => {
       const site = new Deployment({ brokers: 2, topics: [], versions: { Metadata: { max } } });
       const { kafka, clock } = site;
       const topic = { name: "t", assignments: [[2, 1]] };
@@ -49,7 +49,7 @@ describe("cached metadata", () => {
 
   const topics = [{ name: "t", assignments: [[1, 2]] }];
 
-  it("gives way after one response with a far too high leader epoch", async () => {
+  it("is replaced after one response with a far too high leader epoch", async () => {
     const site = new Deployment({ brokers: 2, topics });
     site.kafka.setLeader("t", 0, 2);
     const epochs = [1_000];
@@ -59,7 +59,7 @@ describe("cached metadata", () => {
     throwOnError(await site.clock.run(client.call(ListOffsets, LIST_OFFSETS, TO_LEADER)));
   });
 
-  it("never gives way to one broker that lags behind", async () => {
+  it("is never replaced by that of one broker that lags behind", async () => {
     const site = new Deployment({ brokers: 2, topics, versions: { Metadata: { max: 9 } } });
     site.kafka.setLeader("t", 0, 2);
     let epoch: number | undefined = undefined;
