@@ -1,4 +1,4 @@
-import { ClientConfigStore } from "../proposals/dynamic_config/client_config_store.ts";
+import { ClientConfigStore } from "../client/dynamic_config/client_config_store.ts";
 import { DescribeConfigsServer } from "../protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigsServer } from "../protocol/messages/incremental-alter-configs.ts";
 import { anInteger, anObject, validateOptions } from "../protocol/options/validate.ts";

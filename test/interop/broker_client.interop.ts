@@ -16,7 +16,7 @@ import {
   connectCluster,
   parseRedirector,
 } from "../../mod.ts";
-import { followConfig } from "../../codec/proposals/dynamic_config/mod.ts";
+import { followConfig } from "../../codec/client/dynamic_config/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";

@@ -4,7 +4,7 @@ import process from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { socketDialer } from "../../../codec/client/mod.ts";
-import { followConfig } from "../../../codec/proposals/dynamic_config/mod.ts";
+import { followConfig } from "../../../codec/client/dynamic_config/mod.ts";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
 import { type RunningCluster, startCluster } from "../../../codec/testing/mod.ts";
 import { connectBroker, connectCluster, type Dialer } from "../../../mod.ts";

@@ -4,7 +4,7 @@ import {
   ClientConfigStore,
   createDescribeRequest,
   toDescribedReport,
-} from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/client/dynamic_config/mod.ts";
 import {
   decodeDescribeConfigsRequest,
   decodeDescribeConfigsResponse,

@@ -3,8 +3,8 @@ import {
   DynamicConfig,
   type DynamicConfigOptions,
   parseDynamicConfigProperties,
-} from "../../../codec/proposals/dynamic_config/mod.ts";
-import { resolveOptions } from "../../../codec/proposals/dynamic_config/options.ts";
+} from "../../../codec/client/dynamic_config/mod.ts";
+import { resolveOptions } from "../../../codec/client/dynamic_config/options.ts";
 import { type OptionIssue, OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import { OPTIONS } from "./harness.ts";
 

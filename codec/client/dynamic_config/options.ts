@@ -6,7 +6,7 @@ import {
   setting,
   type SettingsTable,
   withDefault,
-} from "../../client/machine/settings.ts";
+} from "../machine/settings.ts";
 import { ConfigResourceType } from "../../protocol/enums.ts";
 import {
   aBoolean,

@@ -4,11 +4,11 @@ import {
   type ConfigFollower,
   followConfig,
   type FollowConfigOptions,
-} from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/client/dynamic_config/mod.ts";
 import type {
   ClientConfigStore,
   DynamicConfigEvent,
-} from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/client/dynamic_config/mod.ts";
 import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
 import {
   enableClientConfigs,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { stateKey } from "../../support/machine_state.ts";
-import type { StaticConfig } from "../../../codec/proposals/dynamic_config/mod.ts";
+import type { StaticConfig } from "../../../codec/client/dynamic_config/mod.ts";
 import {
   ACKS_0,
   applied,

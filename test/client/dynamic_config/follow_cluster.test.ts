@@ -3,8 +3,8 @@ import type { ClusterClient } from "../../../codec/client/promises/cluster_clien
 import {
   type ConfigFollower,
   followConfig,
-} from "../../../codec/proposals/dynamic_config/follow_config.ts";
-import type { DynamicConfigEvent } from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/client/dynamic_config/follow_config.ts";
+import type { DynamicConfigEvent } from "../../../codec/client/dynamic_config/mod.ts";
 import { enableClientConfigs } from "../../../codec/testing/mod.ts";
 import { ClusterWorld, expectNothingLeft } from "../../client/promises/kit.ts";
 import { STATIC } from "./harness.ts";

@@ -4,7 +4,7 @@ import { stateKey } from "../../support/machine_state.ts";
 import {
   type DynamicConfigInput,
   toDescribedReport,
-} from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/client/dynamic_config/mod.ts";
 import {
   decodeDescribeConfigsResponse,
   encodeDescribeConfigsResponse,

@@ -13,9 +13,9 @@
 // `DynamicConfig` decides when to poll and when a consumer may join (the "gate").
 // `EffectiveConfig` decides which values apply.
 
-import { exponentialBackoff } from "../../client/machine/backoff.ts";
-import { Engine, OK } from "../../client/machine/engine.ts";
-import type { CommandResult, Machine } from "../../client/machine/machine.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
+import { Engine, OK } from "../machine/engine.ts";
+import type { CommandResult, Machine } from "../machine/machine.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { EffectiveConfig, validateStaticConfig } from "./effective_config.ts";
 import type { DynamicConfigEffect, EventOf } from "./effects.ts";

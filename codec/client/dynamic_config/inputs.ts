@@ -1,4 +1,4 @@
-import type { Tick } from "../../client/machine/machine.ts";
+import type { Tick } from "../machine/machine.ts";
 import {
   aBoolean,
   anArrayOf,

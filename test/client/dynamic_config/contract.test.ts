@@ -5,7 +5,7 @@ import {
   DynamicConfig,
   type DynamicConfigEffect,
   type DynamicConfigInput,
-} from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/client/dynamic_config/mod.ts";
 import { cloneMachine, stateKey } from "../../support/machine_state.ts";
 import {
   Harness,

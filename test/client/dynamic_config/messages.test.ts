@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   createDescribeRequest,
   toDescribedReport,
-} from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/client/dynamic_config/mod.ts";
 import {
   decodeDescribeConfigsRequest,
   decodeDescribeConfigsResponse,

@@ -1,4 +1,4 @@
-import type { Engine } from "../../client/machine/engine.ts";
+import type { Engine } from "../machine/engine.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
 import type { DynamicConfigEffect, EventOf } from "./effects.ts";
 import type { ConfigEntry, StartCommand } from "./inputs.ts";

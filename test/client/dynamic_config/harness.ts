@@ -8,7 +8,7 @@ import {
   type DynamicConfigInput,
   type DynamicConfigOptions,
   type StaticConfig,
-} from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/client/dynamic_config/mod.ts";
 
 export type Role = "producer" | "consumer";
 export type Entry = DescribedReport["entries"][number];

@@ -1,9 +1,9 @@
-import type { BrokerClient } from "../../client/promises/broker_client.ts";
-import { aClock, type Clock, DeadlineTimer, systemClock } from "../../client/promises/clock.ts";
-import type { ClusterClient, ClusterClientEvent } from "../../client/promises/cluster_client.ts";
-import { getGraceMs } from "../../client/promises/driver.ts";
-import { EventHub } from "../../client/promises/event_hub.ts";
-import { randomSeed } from "../../client/promises/options.ts";
+import type { BrokerClient } from "../promises/broker_client.ts";
+import { aClock, type Clock, DeadlineTimer, systemClock } from "../promises/clock.ts";
+import type { ClusterClient, ClusterClientEvent } from "../promises/cluster_client.ts";
+import { getGraceMs } from "../promises/driver.ts";
+import { EventHub } from "../promises/event_hub.ts";
+import { randomSeed } from "../promises/options.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
 import { validateOptions } from "../../protocol/options/validate.ts";

@@ -8,7 +8,7 @@ import {
   type DynamicConfigInput,
   type DynamicConfigOptions,
   type StaticConfig,
-} from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/client/dynamic_config/mod.ts";
 import { Space, type Step, type Subject } from "../../client/explorer/explorer.ts";
 import { EXTREMES, FixedRandom } from "../../client/explorer/fixed_random.ts";
 import { cloneMachine, listTimers, stateKey } from "../../support/machine_state.ts";
