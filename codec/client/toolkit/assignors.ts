@@ -10,6 +10,17 @@ export interface GroupMember {
   readonly groupInstanceId?: string | null;
   /** The topics that the member subscribes to. */
   readonly topics: readonly string[];
+  /** The partitions that the member still owns during a cooperative rebalance (KIP-429). */
+  readonly ownedPartitions?: readonly {
+    /** The name of the topic. */
+    readonly topic: string;
+    /** The partition indexes. */
+    readonly partitions: readonly number[];
+  }[];
+  /** The generation in which the member received `ownedPartitions`, or -1 if unknown (KIP-792). */
+  readonly generationId?: number;
+  /** The data that the member's assignor added to the subscription. */
+  readonly userData?: Uint8Array | null;
 }
 
 /** The partitions of one member. Pass it to `encodeAssignment`. */
@@ -23,6 +34,28 @@ export interface MemberAssignment {
     /** The partition indexes. */
     readonly partitions: readonly number[];
   }[];
+}
+
+/** An assignment strategy of a classic consumer group, like Kafka's `ConsumerPartitionAssignor`. */
+export interface Assignor {
+  /**
+   * Returns one assignment for each member. Only the group's leader calls it.
+   *
+   * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
+   */
+  (
+    members: readonly GroupMember[],
+    countPartitions: (topic: string) => number,
+  ): readonly MemberAssignment[];
+  /** The protocol name in JoinGroup. */
+  readonly name: string;
+  /**
+   * Whether members keep their partitions during a rebalance (KIP-429). The assignor still returns
+   * the final assignment, and the consumer withholds a partition until its owner has revoked it.
+   */
+  readonly isCooperative?: boolean;
+  /** The data to add to this member's subscription. */
+  readonly userData?: Uint8Array;
 }
 
 /**

@@ -9,10 +9,11 @@ export {
   type Subscription,
 } from "../../protocol/consumer/consumer_protocol.ts";
 export {
+  type Assignor,
   assignRange,
   assignRoundRobin,
   type GroupMember,
   type MemberAssignment,
 } from "./assignors.ts";
 export { groupByLeader, type LeaderGroup, type TopicPartition } from "./group_by_leader.ts";
-export { partitionForKey } from "./partitioner.ts";
+export { type Partitioner, partitionForKey } from "./partitioner.ts";

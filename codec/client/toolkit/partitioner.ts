@@ -1,6 +1,21 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
 
 /**
+ * Chooses the partition of a record from its serialized key and value. It returns a partition, or a
+ * list if any of several will do. The producer then applies sticky partitioning among those.
+ *
+ * `partitionCount` includes the topic's partitions that have no leader.
+ */
+export type Partitioner = (
+  record: {
+    readonly topic: string;
+    readonly key: Uint8Array | null;
+    readonly value: Uint8Array | null;
+  },
+  partitionCount: number,
+) => number | readonly number[];
+
+/**
  * Returns the partition that the Java producer chooses for a record with this key, as Kafka's
  * `BuiltInPartitioner.partitionForKey` does. A record without a key may go to any partition.
  *
