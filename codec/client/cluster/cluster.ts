@@ -48,7 +48,7 @@ import { NodeSelector } from "./node_selector.ts";
 import type { ClusterOptions } from "./options.ts";
 import { RedirectMonitor } from "./redirect_monitor.ts";
 import { RefreshSchedule } from "./refresh_schedule.ts";
-import { type Call, RequestQueue } from "./request_queue.ts";
+import { hasRequest, type RequestCall, RequestQueue } from "./request_queue.ts";
 import { type ClusterSettings, resolveClusterOptions } from "./settings.ts";
 import { validateInput } from "./validate_input.ts";
 import type { ClusterView } from "./view.ts";
@@ -200,6 +200,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     }
     switch (input.type) {
       case "call":
+      case "awaitRoute":
         if (this.#state === "draining") return { ok: false, reason: "DRAINING" };
         if (this.#queue.get(input.id)) return { ok: false, reason: "DUPLICATE_ID" };
         this.#health.forgetRejections();
@@ -228,6 +229,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case "drain": {
         if (this.#state === "draining") break;
         this.#state = "draining";
+        for (const call of this.#queue.all()) {
+          if (!hasRequest(call)) this.#dispatcher.failAsClosed(call);
+        }
         const timeoutMs = input.timeoutMs ?? this.#settings.requestTimeoutMs;
         this.#engine.timers.set("drainTimeout", this.#engine.nowMs + timeoutMs);
         break;
@@ -345,7 +349,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   /** The throttle time and error codes of a response count even if its call has timed out. */
-  #handleResponse(connection: NodeConnection, call: Call, event: ResponseEvent): void {
+  #handleResponse(connection: NodeConnection, call: RequestCall, event: ResponseEvent): void {
     if (connection.invalidatedBy) {
       const failure = { sent: "maybe", reason: connection.invalidatedBy } as const;
       return this.#dispatcher.handleRequestFailure(call, failure, this.#state === "closed");

@@ -28,7 +28,13 @@ import type { NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
 import type { NodeSelector } from "./node_selector.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
-import type { Backlog, Call, RequestQueue } from "./request_queue.ts";
+import {
+  type Backlog,
+  type Call,
+  hasRequest,
+  type RequestCall,
+  type RequestQueue,
+} from "./request_queue.ts";
 import { describeRoute, isRoleRoute, listGroupNodes, resolveRoute } from "./routes.ts";
 import type { ClusterSettings } from "./settings.ts";
 import { aTopicName } from "./validate_input.ts";
@@ -79,7 +85,10 @@ export class Dispatcher {
 
   // Routing
 
-  start(command: Omit<CallCommand, "type">, lookup?: CoordinatorRoute): void {
+  start(
+    command: Partial<Omit<CallCommand, "type">> & Pick<Call, "id" | "route">,
+    lookup?: CoordinatorRoute,
+  ): void {
     const { id, api, message, route, idempotent = false, retries = Infinity, timeoutMs } = command;
     const { defaultApiTimeoutMs, requestTimeoutMs } = this.#settings;
     const { nowMs } = this.#engine;
@@ -223,13 +232,24 @@ export class Dispatcher {
   }
 
   #send(call: Call, connection: NodeConnection): void {
-    const { api, lookup } = call;
+    const { lookup } = call;
     if (lookup && this.#queue.listAwaitingCoordinator(lookup).length === 0) {
       return this.fail(call, "ABORTED"); // The calls that needed it have ended.
     }
     call.nodeId = connection.nodeId;
     // Its timeout was postponed after a pause. Sending it now would only make the outcome unknown.
     if (call.deadlineMs < this.#engine.nowMs) return this.fail(call, "CALL_TIMEOUT");
+    if (!hasRequest(call)) {
+      this.#queue.remove(call);
+      const { nodeId, versions } = connection;
+      return this.#effects.emit({
+        type: "routeReady",
+        id: call.id,
+        nodeId: Math.max(nodeId, -1),
+        versions,
+      });
+    }
+    const { api } = call;
     const version = findCommonVersion(api, connection.versions);
     if (version === undefined) {
       const node = this.#cache.describeNode(connection.nodeId);
@@ -258,7 +278,7 @@ export class Dispatcher {
   }
 
   /** Sets `sentMessage`. Returns `false` if the call has failed, or must wait for its topic IDs. */
-  #addTopicIds(call: Call, { versions }: NodeConnection): boolean {
+  #addTopicIds(call: RequestCall, { versions }: NodeConnection): boolean {
     const { api, message } = call;
     // Without a response, a stale ID would go unnoticed, so such a request prefers names.
     const usesIds = hasResponse(api, message) ||
@@ -370,7 +390,7 @@ export class Dispatcher {
 
   /** Completes or retries a pending call. */
   handleResponse(
-    call: Call,
+    call: RequestCall,
     event: ResponseEvent,
     response: unknown,
     errorCodes: readonly number[],
@@ -388,11 +408,11 @@ export class Dispatcher {
   }
 
   /** Completes a call whose request has no response. */
-  handleFlushed(call: Call): void {
+  handleFlushed(call: RequestCall): void {
     if (this.#queue.isPending(call)) this.#complete(call, undefined, new Uint8Array(0));
   }
 
-  #complete(call: Call, response: unknown, body: Uint8Array): void {
+  #complete(call: RequestCall, response: unknown, body: Uint8Array): void {
     this.#queue.remove(call);
     this.#effects.emit({
       type: "callCompleted",

@@ -3,6 +3,7 @@ import type {
   ConnectionEvent,
   FailureDetail,
   RequestFailureReason,
+  VersionTable,
 } from "../connection/mod.ts";
 import type { FatalReason } from "../machine/failure.ts";
 import type { Endpoint } from "../redirect/mod.ts";
@@ -102,6 +103,19 @@ export type ClusterEvent =
   & (
     | CallCompletedEvent
     | CallFailedEvent
+    /** The `awaitRoute` command with this `id` has completed. A bootstrap address has `nodeId` -1. */
+    | {
+      readonly type: "routeReady";
+      readonly id: number;
+      readonly nodeId: number;
+      readonly versions: VersionTable;
+    }
+    /**
+     * These topics have appeared, disappeared or been recreated, or have a new partition count, error
+     * code, leader or leader epoch. The view already shows the change. After a rebootstrap, the first
+     * metadata counts as a change of every topic.
+     */
+    | { readonly type: "topicsChanged"; readonly topics: readonly string[] }
     /** The list of nodes was loaded or has changed. `moved` nodes have a new address. */
     | {
       readonly type: "nodesChanged";

@@ -52,6 +52,11 @@ export interface CallCommand {
 /** What `Cluster.handle` accepts: a command, a report about a socket, or a timer tick. */
 export type ClusterInput =
   | CallCommand
+  /**
+   * Starts a call without a request. It waits like any other call, and ends with `routeReady` at the
+   * point where its request would be written, or with `callFailed`.
+   */
+  | ({ readonly type: "awaitRoute" } & Pick<CallCommand, "id" | "route" | "timeoutMs">)
   /** Fails a call with reason `ABORTED`. A response that still arrives is dropped. */
   | { readonly type: "abortCall"; readonly id: number }
   /** Sets the topics to fetch metadata for, in addition to those in routes. `null` means all. */

@@ -45,6 +45,8 @@ export class MetadataCache {
   readonly #staleCounts = new WeakMap<TopicMetadata, number>();
   /** The names in `#topics` by topic ID, computed on first use. */
   #topicNames: ReadonlyMap<string, string> | undefined;
+  /** The topics that a rebootstrap has discarded, for the next `topicsChanged` event. */
+  readonly #discardedTopics = new Set<string>();
   /** Node IDs by coordinator key, oldest first. */
   readonly #coordinators = new Map<string, number>();
 
@@ -63,6 +65,7 @@ export class MetadataCache {
       .map(({ host, port }, index) => new Node(-1 - index, host, port));
     this.#nodes = [];
     this.#nodesById = new Map();
+    for (const name of this.#listTopicNames()) this.#discardedTopics.add(name);
     this.#topics.clear();
     this.#topicNames = undefined;
     this.#failedTopics.clear();
@@ -198,8 +201,9 @@ export class MetadataCache {
   }
 
   /**
-   * Merges the topics of a response. `hasChanged` is whether a topic appeared, disappeared or was
-   * recreated, or a leader epoch increased. `isStale` is whether an older leader was ignored.
+   * Merges the topics of a response, and emits `topicsChanged`. `hasChanged` is whether a topic
+   * appeared, disappeared or was recreated, or a leader epoch increased. `isStale` is whether an
+   * older leader was ignored.
    *
    * @param isFull Whether the request listed every topic in use, so that others can be dropped.
    */
@@ -207,6 +211,17 @@ export class MetadataCache {
     { topics, failedTopics }: MetadataUpdate,
     isFull: boolean,
   ): { hasChanged: boolean; isStale: boolean } {
+    const listed = new Set(topics.map(({ name }) => name));
+    const affected = new Set([
+      ...listed,
+      ...failedTopics.keys(),
+      ...isFull ? this.#listTopicNames() : [],
+    ]);
+    const before = [...affected].map((name) => ({
+      name,
+      topic: this.#topics.get(name),
+      errorCode: this.findTopicError(name),
+    }));
     let hasChanged = false;
     let isStale = false;
     this.#topicNames = undefined;
@@ -244,11 +259,24 @@ export class MetadataCache {
       // Without a topic ID, a recreated topic could not be distinguished from the old one.
       if (known && known.topicId !== ZERO_UUID) this.#failedTopics.set(name, known);
     }
-    const listed = new Set(topics.map(({ name }) => name));
     for (const name of (isFull ? this.#topics : failedTopics).keys()) {
       if (!listed.has(name) && this.#topics.delete(name)) hasChanged = true;
     }
+    const changed = before.filter(({ name, topic, errorCode }) =>
+      errorCode !== this.findTopicError(name) || !hasSameLeaders(topic, this.#topics.get(name))
+    );
+    this.#emitTopicsChanged([...this.#discardedTopics, ...changed.map(({ name }) => name)]);
+    this.#discardedTopics.clear();
     return { hasChanged, isStale };
+  }
+
+  #listTopicNames(): string[] {
+    return [...this.#topics.keys(), ...this.#topicErrors.keys()];
+  }
+
+  #emitTopicsChanged(names: readonly string[]): void {
+    if (names.length === 0) return;
+    this.#effects.emit({ type: "topicsChanged", topics: [...new Set(names)].sort() });
   }
 
   /** Drops the leader epochs kept for failed topics that are no longer in use. */
@@ -329,6 +357,20 @@ function indexTopicNames(topics: ReadonlyMap<string, TopicMetadata>): Map<string
   const names = new Map([...topics.values()].map(({ topicId, name }) => [topicId, name]));
   names.delete(ZERO_UUID); // Brokers before Kafka 2.8 have no topic IDs.
   return names;
+}
+
+/** Returns whether two states of a topic have the same ID, partitions, leaders and leader epochs. */
+function hasSameLeaders(
+  first: TopicMetadata | undefined,
+  second: TopicMetadata | undefined,
+): boolean {
+  if (!first || !second) return first === second;
+  return first.topicId === second.topicId && first.partitions.length === second.partitions.length &&
+    first.partitions.every(({ partition, leaderId, leaderEpoch }, index) => {
+      const other = second.partitions[index]!;
+      return partition === other.partition && leaderId === other.leaderId &&
+        leaderEpoch === other.leaderEpoch;
+    });
 }
 
 /** Uses binary search, because a response need not list every partition index. */

@@ -4,8 +4,9 @@ import { type CoordinatorRoute, toCoordinatorKey } from "./metadata_cache.ts";
 import type { NodeConnection } from "./node_connection.ts";
 
 /** A call of the application, or a FindCoordinator request that the cluster makes for such calls. */
-export interface Call
-  extends Required<Pick<CallCommand, "api" | "message" | "route" | "idempotent">> {
+export interface Call extends Required<Pick<CallCommand, "message" | "route" | "idempotent">> {
+  /** `undefined` for an `awaitRoute` command, which has no request. */
+  readonly api: CallCommand["api"] | undefined;
   /** Negative for the cluster's own calls. */
   readonly id: number;
   /** For the cluster's own calls, the coordinator to find. */
@@ -36,6 +37,13 @@ export interface Call
   location: Set<Call> | undefined;
 }
 
+/** A call that has a request. */
+export type RequestCall = Call & Pick<CallCommand, "api">;
+
+export function hasRequest(call: Call): call is RequestCall {
+  return call.api !== undefined;
+}
+
 /** The routes that several nodes can serve. */
 export type GroupRoute = "any" | "bootstrap" | Extract<Route, { readonly pod: string }>;
 
@@ -61,7 +69,7 @@ export class RequestQueue {
   readonly #groups = new Map<string, { readonly route: GroupRoute; readonly calls: Set<Call> }>();
   #backlogs = new WeakMap<NodeConnection, Backlog & { readonly calls: Set<Call> }>();
   /** Calls by request ID. An entry outlives a call that times out or is aborted in flight. */
-  readonly #requests = new Map<number, Call>();
+  readonly #requests = new Map<number, RequestCall>();
 
   get isEmpty(): boolean {
     return this.#calls.size === 0;
@@ -168,13 +176,13 @@ export class RequestQueue {
     }
   }
 
-  markInFlight(call: Call, requestId: number): void {
+  markInFlight(call: RequestCall, requestId: number): void {
     this.#move(call, this.#inFlight);
     this.#requests.set(requestId, call);
   }
 
   /** Returns the call of a request that has ended. The call may no longer be pending. */
-  takeRequest(requestId: number): Call | undefined {
+  takeRequest(requestId: number): RequestCall | undefined {
     const call = this.#requests.get(requestId);
     this.#requests.delete(requestId);
     return call;

@@ -77,6 +77,7 @@ const COMMANDS: { readonly [type: string]: Fields } = /* @__PURE__ */ (() => ({
     retries: aCount,
     timeoutMs: aTimeout,
   },
+  awaitRoute: { id: required(aCount), route: required(aRoute), timeoutMs: aTimeout },
   abortCall: { id: required(aCount) },
   useTopics: { topics: required(nullable(anArrayOf(aTopicName))) },
   refreshMetadata: { id: aCount },

@@ -2,6 +2,7 @@ import { trackRequest } from "../../platform/workers.ts";
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
+import type { Route } from "../cluster/inputs.ts";
 import type { ConnectionAction } from "../connection/effects.ts";
 import type { Machine, Tick } from "../machine/machine.ts";
 import { Driver, type MachineEvent } from "./driver.ts";
@@ -202,8 +203,9 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
     action: string,
     signal: AbortSignal | undefined,
     start: (operation: Operation) => void,
+    route?: Route,
   ): Promise<unknown> {
-    const operation = new Operation(this.#nextId++, action);
+    const operation = new Operation(this.#nextId++, action, route);
     return this.#start(operation, signal, () => start(operation));
   }
 

@@ -8,11 +8,12 @@ import {
 import { EncodeError } from "../../protocol/wire/mod.ts";
 import { Cluster } from "../cluster/cluster.ts";
 import type { CallFailedEvent, ClusterConnectionEvent, ClusterEvent } from "../cluster/effects.ts";
-import type { ClusterInput } from "../cluster/inputs.ts";
+import type { ClusterInput, Route } from "../cluster/inputs.ts";
 import type { ClusterOptions } from "../cluster/options.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
-import { aTopicName } from "../cluster/validate_input.ts";
+import { aRoute, aTopicName } from "../cluster/validate_input.ts";
+import type { VersionTable } from "../connection/effects.ts";
 import { aRedirector } from "../connection/settings.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { BaseClient, type Client, CLOSED } from "./client.ts";
@@ -20,6 +21,8 @@ import { type Failure, rejectOperation, withLastFailure } from "./errors.ts";
 import { Call, type Operation } from "./operation.ts";
 import {
   aSignal,
+  CALL_OPTIONS,
+  type CallOptions,
   type ClientConfig,
   type ClientOptions,
   configure,
@@ -47,6 +50,19 @@ export type ClusterClientEvent = ClusterEvent | ClusterConnectionEvent;
 export interface ClusterClient extends Client<ClusterClientEvent> {
   /** Returns a snapshot of the cached metadata. */
   view(): ClusterView;
+  /**
+   * Waits until a call with this route would be written at once: the node is connected, is not
+   * throttling the client, has room for another request in flight, and has no earlier call queued.
+   * It opens the connection if needed, but reserves nothing.
+   *
+   * @returns The selected node, or -1 for a bootstrap address, and the API versions it supports.
+   * @throws {ClientError} For the same reasons as `call`, with `sent: "no"`.
+   * @throws {OptionsError} If the route or an option is invalid.
+   */
+  ready(
+    route: Route,
+    options?: Pick<CallOptions, "signal" | "timeoutMs">,
+  ): Promise<{ readonly nodeId: number; readonly versions: VersionTable }>;
   /**
    * Fetches metadata and returns the updated view. Concurrent refreshes share a request.
    *
@@ -102,8 +118,8 @@ const aTopicList: Check = /* @__PURE__ */ (() => nullable(anArrayOf(aTopicName))
 class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
   readonly #machine: Cluster;
   readonly #initialTopics: ClusterClientOptions["topics"];
-  /** The calls that the machine is working on, by ID. */
-  readonly #calls = new Map<number, Call>();
+  /** The calls that the machine is working on, including those of `ready`, by ID. */
+  readonly #calls = new Map<number, Operation>();
   /** The operations that wait for metadata. */
   readonly #refreshes = new Set<Operation>();
   #bootstrapFailures: BootstrapFailures | undefined;
@@ -118,6 +134,23 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
 
   view(): ClusterView {
     return this.#machine.view();
+  }
+
+  async ready(
+    route: Route,
+    options: Pick<CallOptions, "signal" | "timeoutMs"> = {},
+  ): ReturnType<ClusterClient["ready"]> {
+    validateOptions({ route }, { route: required(aRoute) });
+    validateOptions(options, { signal: aSignal, timeoutMs: CALL_OPTIONS.timeoutMs });
+    const { signal, timeoutMs } = options;
+    const start = (operation: Operation) =>
+      this.#submit(
+        operation,
+        { type: "awaitRoute", id: operation.id, route, timeoutMs } as ClusterInput,
+      );
+    return await (this.run("wait for a node", signal, start, route) as ReturnType<
+      ClusterClient["ready"]
+    >);
   }
 
   async refreshMetadata(options: { readonly signal?: AbortSignal } = {}): Promise<ClusterView> {
@@ -153,15 +186,19 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
 
   /** The machine enforces the call's timeout, because it knows what the call was waiting for. */
   protected override startCall(call: Call): void {
-    const { id, api, options: { route = "any", idempotent, retries, timeoutMs } } = call;
+    const { id, api, route, options: { idempotent, retries, timeoutMs } } = call;
     // The machine accepts only objects. `call.api` encodes the original, whatever its type.
     const message = Object(call.message);
     const command = { type: "call", id, api, message, route, idempotent, retries, timeoutMs };
-    this.#calls.set(id, call);
+    this.#submit(call, command as ClusterInput);
+  }
+
+  #submit(call: Operation, command: ClusterInput): void {
+    this.#calls.set(call.id, call);
     try {
-      this.driver.handle(command as ClusterInput);
+      this.driver.handle(command);
     } catch (error) {
-      this.#calls.delete(id);
+      this.#calls.delete(call.id);
       throw error;
     }
   }
@@ -190,23 +227,26 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
       case "callCompleted":
         this.#takeCall(event.id).resolve(event.response);
         break;
+      case "routeReady":
+        this.#takeCall(event.id).resolve({ nodeId: event.nodeId, versions: event.versions });
+        break;
       case "callFailed":
         this.#handleCallFailed(this.#takeCall(event.id), event);
     }
   }
 
-  #takeCall(id: number): Call {
+  #takeCall(id: number): Operation {
     const call = this.#calls.get(id)!;
     this.#calls.delete(id);
     return call;
   }
 
-  #handleCallFailed(call: Call, event: CallFailedEvent): void {
+  #handleCallFailed(call: Operation, event: CallFailedEvent): void {
     const { reason, sent, detail, nodeId, errorCode, lastFailure, connectionFailure } = event;
     if (reason === "ABORTED") this.#abortedCallSent = sent;
     else if (reason === "ENCODE" || reason === "DECODE") call.reject(event.error);
     else if (reason === "UNSUPPORTED_VERSION") {
-      call.reject(new EncodeError(`${call.api.name}Request`, [], detail));
+      call.reject(new EncodeError(`${(call as Call).api.name}Request`, [], detail));
     } else {
       const { code, advertised, dialled, message } = connectionFailure ?? {};
       const why = withLastFailure(detail, message);
@@ -226,11 +266,11 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
 
   protected override fail(operation: Operation, failure: Failure): void {
     if (failure.reason === "CALL_TIMEOUT") failure = this.#addRefreshFailure(failure);
-    if (!(operation instanceof Call)) {
+    if (operation.route === undefined) {
       return rejectOperation(operation, this.#bootstrapFailures?.addTo(failure) ?? failure);
     }
     const sent = this.#calls.has(operation.id) ? this.#abortCall(operation) : "no";
-    rejectOperation(operation, { sent, route: operation.options.route ?? "any", ...failure });
+    rejectOperation(operation, { sent, route: operation.route, ...failure });
   }
 
   /** Explains a timeout that has no cause of its own with the failure to fetch metadata, if any. */
@@ -247,7 +287,7 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
   }
 
   /** Removes a call from the machine, and returns whether its request may have been sent. */
-  #abortCall(call: Call): "no" | "maybe" {
+  #abortCall(call: Operation): "no" | "maybe" {
     const abort = () => this.driver.handle({ type: "abortCall", id: call.id });
     if (this.driver.isBusy) {
       // An encoder, decoder or redirector aborted the signal, and the machine is not reentrant.
@@ -256,6 +296,6 @@ class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
       abort();
       if (!this.#calls.has(call.id)) return this.#abortedCallSent;
     }
-    return call.wasEncoded ? "maybe" : "no";
+    return call instanceof Call && call.wasEncoded ? "maybe" : "no";
   }
 }

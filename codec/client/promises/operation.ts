@@ -1,6 +1,7 @@
 // The promises that a client has returned, with their timeouts and abort signals.
 
 import { type Api, isBytes } from "../../protocol/wire/mod.ts";
+import type { Route } from "../cluster/inputs.ts";
 import { hasResponse, LENIENT_DECODING } from "../connection/calls.ts";
 import type { CallOptions } from "./options.ts";
 
@@ -10,14 +11,17 @@ export class Operation {
   readonly id: number;
   /** Describes the operation in error messages, after "Cannot": `refresh metadata`. */
   readonly action: string;
+  /** The route of a call, or of a wait for a route. Other operations have none. */
+  readonly route: Route | undefined;
   readonly promise: Promise<unknown>;
   readonly #cleanups: (() => void)[] = [];
   #resolve!: (value: unknown) => void;
   #reject!: (error: unknown) => void;
   #isSettled = false;
 
-  constructor(id: number, action: string) {
+  constructor(id: number, action: string, route?: Route) {
     this.id = id;
+    this.route = route;
     this.action = action;
     this.promise = new Promise((resolve, reject) => {
       this.#resolve = resolve;
@@ -66,7 +70,7 @@ export class Call extends Operation {
     expectResponse: boolean,
   ) {
     checkRequest(api, message, expectResponse);
-    super(id, `call ${api.name}`);
+    super(id, `call ${api.name}`, options.route ?? "any");
     this.message = message;
     this.options = options;
     this.api = {

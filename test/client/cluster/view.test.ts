@@ -98,6 +98,41 @@ describe("The nodesChanged event", () => {
   });
 });
 
+describe("The topicsChanged event", () => {
+  const getTopic = (h: ClusterHarness) => h.fake.topic("t")!;
+  const patchTopic = (h: ClusterHarness, fields: object) =>
+    h.patchMetadata(({ topics }) => ({ topics: topics!.map((it) => ({ ...it, ...fields })) }));
+  const CHANGES: Record<string, (h: ClusterHarness) => unknown> = {
+    "a new leader": (h) => h.setLeader(2, 0),
+    "a new leader epoch": (h) => h.setLeader(1, 1),
+    "a new partition count": (h) => patchTopic(h, { partitions: [] }),
+    "a new topic ID": (h) => patchTopic(h, { topicId: "AAAAAAAAAAAAAAAAAAAABw" }),
+    "an error code": (h) => patchTopic(h, { errorCode: 29 }),
+    "a topic that is no longer in use": (h) => h.useTopics([]),
+  };
+  for (const [name, change] of Object.entries(CHANGES)) {
+    it(`is emitted once for ${name}`, () => {
+      const h = startCluster();
+      change(h);
+      expect(h.refresh().refresh().events("topicsChanged").slice(1)).toEqual([{ topics: ["t"] }]);
+    });
+  }
+
+  it("lists only the topics that have changed, and ignores the in-sync replicas", () => {
+    const h = startCluster();
+    Object.assign(getTopic(h).partitions[0]!, { isr: [1] });
+    h.useTopics(["t", "missing"]).run(1_000);
+    expect(h.events("topicsChanged")).toEqual([{ topics: ["t"] }, { topics: ["missing"] }]);
+  });
+
+  it("lists the unchanged and the vanished topics after a rebootstrap", () => {
+    const h = startCluster().useTopics(["t", "missing"]).run(10).useTopics(["t"]);
+    h.kill(1).kill(2).requestRefresh().runUntilNext("rebootstrapped").runUntilNext("topicsChanged");
+    expect(h.events("topicsChanged").at(-1)).toEqual({ topics: ["missing", "t"] });
+    expect(h.view.topics).toEqual(["t"]);
+  });
+});
+
 describe("Leader epochs in cluster metadata (KIP-320)", () => {
   const getLeader = (h: ClusterHarness) => h.view.partitionsOf("t")[0]?.leaderId;
 
