@@ -46,6 +46,7 @@ import { isInternalEffect, type NodeConnection } from "./node_connection.ts";
 import { type NodeFailure, NodeHealth } from "./node_health.ts";
 import { NodeSelector } from "./node_selector.ts";
 import type { ClusterOptions } from "./options.ts";
+import { listPartitionResults } from "./partition_results.ts";
 import { RedirectMonitor } from "./redirect_monitor.ts";
 import { RefreshSchedule } from "./refresh_schedule.ts";
 import { hasRequest, type RequestCall, RequestQueue } from "./request_queue.ts";
@@ -322,6 +323,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #handleEffect(connection: NodeConnection, effect: ConnectionEffect): void {
     switch (effect.type) {
       case "response": {
+        this.#health.recordResponse(connection.nodeId);
         const call = this.#queue.takeRequest(effect.id);
         if (call) return this.#handleResponse(connection, call, effect);
         return this.#updater.handleResponse(connection, effect);
@@ -364,13 +366,24 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const throttleMs = getThrottleMs(call.api, event.apiVersion, response);
     if (throttleMs > 0) connection.handle({ type: "throttle", throttleMs });
     const errorCodes = collectErrorCodes(response);
-    if (errorCodes.some(isStaleMetadataError)) this.#schedule.requestRefresh();
+    const isStale = errorCodes.some(isStaleMetadataError);
+    // Most responses have no errors, and nothing needs their partitions.
+    const results = isStale || this.#redirects.hasDoubts(connection)
+      ? listPartitionResults(call.sentMessage, response)
+      : [];
+    if (isStale) {
+      this.#schedule.requestRefresh();
+      if (call.api.key === ApiKey.Produce || call.api.key === ApiKey.Fetch) {
+        this.#updater.applyLeaderHints(results, response);
+      }
+    }
     if (errorCodes.includes(ErrorCode.NOT_COORDINATOR)) {
       this.#cache.invalidateCoordinator(call.route);
     }
     if (!this.#queue.isPending(call)) return;
     if (
-      errorCodes.length > 0 && this.#redirects.recordResponse(connection, call.route, errorCodes)
+      errorCodes.length > 0 &&
+      this.#redirects.recordResponse(connection, call.route, errorCodes, results)
     ) {
       this.#pool.retire(connection);
       this.#queue.rerouteBacklog(connection);
@@ -380,13 +393,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     ) {
       this.#updater.rebootstrap("error-129");
     }
-    this.#dispatcher.handleResponse(call, event, response, errorCodes);
+    this.#dispatcher.handleResponse(call, event, response, errorCodes, results);
   }
 
   #handleReady(connection: NodeConnection): void {
     this.#hasReportedOutage = false;
     this.#pool.handleReady(connection);
     if (!connection.isRetired) this.#health.recordReady(connection.nodeId);
+    this.#redirects.handleReady(connection);
     this.#updater.handleReady(connection);
   }
 
@@ -400,8 +414,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (detail.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
       // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap
       // would only lead there again.
-      if (this.#redirects.isRedirected(connection)) this.#redirects.reportMisroute(connection);
-      else this.#updater.rebootstrap("error-129");
+      if (this.#redirects.isRedirected(connection)) {
+        this.#redirects.reportMisroute(connection, "identity");
+      } else this.#updater.rebootstrap("error-129");
     } else if (isRetriable(reason)) this.#dispatcher.handleRetriableFailure(connection);
     else this.#dispatcher.handleFatalFailure(connection, reason, detail);
     this.#checkForOutage();

@@ -182,20 +182,17 @@ export class ConnectionPool {
     return connection.handle(command).ok ? command : undefined;
   }
 
-  /** Updates the connections after a metadata update, and returns those that it retired. */
-  applyNodeChanges({ moved, removed }: NodeChanges): NodeConnection[] {
+  /** Updates the connections after a metadata update. The caller must reroute the waiting calls. */
+  applyNodeChanges({ moved, removed }: NodeChanges): void {
     const obsolete = removed.flatMap((id) => [this.find(id), this.find(id, "coordinator")])
       .filter((connection) => connection !== undefined);
     for (const connection of obsolete) this.retire(connection);
     for (const connection of this.#connections.values()) {
       const node = this.#cache.findNode(connection.nodeId);
       if (!node) continue;
-      if (moved.includes(node.id) && connection.isMisdirected(node)) {
-        this.retire(connection);
-        obsolete.push(connection);
-      } else connection.retarget(node);
+      if (moved.includes(node.id) && connection.isMisdirected(node)) this.retire(connection);
+      else connection.retarget(node);
     }
-    return obsolete;
   }
 
   retireBootstrapConnections(): void {

@@ -27,6 +27,7 @@ import type { CoordinatorRoute, MetadataCache } from "./metadata_cache.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { NodeHealth } from "./node_health.ts";
 import type { NodeSelector } from "./node_selector.ts";
+import type { PartitionResult } from "./partition_results.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
 import {
   type Backlog,
@@ -52,7 +53,7 @@ export interface ClusterParts {
   readonly queue: RequestQueue;
 }
 
-/** How often metadata is refreshed while calls wait for a connection to a leader or coordinator. */
+/** How often metadata is refreshed while calls wait for a connection. */
 const BACKLOG_CHECK_INTERVAL_MS = 1_000;
 const MAX_REQUEST_TIMEOUT_MS = 2_147_483_647;
 /** The first version of FindCoordinator that takes a list of keys (KIP-699). */
@@ -92,6 +93,7 @@ export class Dispatcher {
     const { id, api, message, route, idempotent = false, retries = Infinity, timeoutMs } = command;
     const { defaultApiTimeoutMs, requestTimeoutMs } = this.#settings;
     const { nowMs } = this.#engine;
+    const nodeId = typeof route === "object" && "node" in route ? route.node : undefined;
     const call: Call = {
       id,
       api,
@@ -99,6 +101,7 @@ export class Dispatcher {
       route,
       idempotent,
       lookup,
+      orderedNodeId: retries === 0 || !api ? nodeId : undefined,
       startMs: nowMs,
       deadlineMs: nowMs + (timeoutMs ?? defaultApiTimeoutMs),
       extendsRequestTimeout: !lookup && timeoutMs !== undefined && timeoutMs > requestTimeoutMs,
@@ -111,10 +114,11 @@ export class Dispatcher {
       sentVersion: -1,
       topicLookupGeneration: undefined,
       sent: "no",
-      nodeId: typeof route === "object" && "node" in route ? route.node : undefined,
+      nodeId,
       lastFailure: undefined,
       errorCode: undefined,
       location: undefined,
+      connection: undefined,
     };
     this.#queue.add(call);
     this.#engine.wakeBy("callDeadline", call.deadlineMs);
@@ -215,9 +219,13 @@ export class Dispatcher {
   }
 
   #sendBacklog(connection: NodeConnection, backlog: Backlog): void {
-    for (const call of backlog.calls) {
-      if (!connection.prepareToSend()) break;
-      this.#send(call, connection);
+    // A call that was rerouted is behind later ones, which can follow it in another pass.
+    for (let size = Infinity; backlog.calls.size < size;) {
+      size = backlog.calls.size;
+      for (const call of backlog.calls) {
+        if (!connection.prepareToSend()) break;
+        if (!this.#queue.wouldOvertake(call)) this.#send(call, connection);
+      }
     }
     if (connection.state === "ready" || backlog.calls.size === 0) {
       backlog.wait = undefined;
@@ -274,7 +282,7 @@ export class Dispatcher {
       return this.fail(call, "FRAME_TOO_LARGE", "the request is larger than receiveMaxFrameBytes");
     }
     call.sentVersion = command.apiVersion;
-    this.#queue.markInFlight(call, command.id);
+    this.#queue.markInFlight(call, connection, command.id);
   }
 
   /** Sets `sentMessage`. Returns `false` if the call has failed, or must wait for its topic IDs. */
@@ -336,7 +344,8 @@ export class Dispatcher {
       if (connection.state === "ready") {
         backlog.wait = undefined;
       } else if (nowMs < backlog.wait.sinceMs + this.#settings.requestTimeoutMs) {
-        if ([...backlog.calls].some(({ route }) => isRoleRoute(route))) {
+        if (backlog.calls.size > 0) {
+          this.#health.recordUnresponsive(connection.nodeId);
           this.#schedule.requestRefresh();
         }
         backlog.wait.nextCheckMs = this.#computeNextCheckMs(backlog.wait.sinceMs);
@@ -394,10 +403,11 @@ export class Dispatcher {
     event: ResponseEvent,
     response: unknown,
     errorCodes: readonly number[],
+    results: readonly PartitionResult[],
   ): void {
     const { apiVersion, body } = event;
     if (isRetriableResponse(call, errorCodes, this.#settings.usesControllers)) {
-      return this.#retryAfterError(call, errorCodes[0]!);
+      return this.#retryAfterError(call, errorCodes[0]!, this.#isRedirected(call, results));
     }
     if (call.lookup) {
       const found = response as FindCoordinatorResponse;
@@ -405,6 +415,16 @@ export class Dispatcher {
       return this.#handleLookupResult(call, call.lookup, coordinator);
     }
     this.#complete(call, response, body);
+  }
+
+  /** Returns whether a response names another leader for the call's route, and the cache agrees. */
+  #isRedirected({ route, nodeId }: Call, results: readonly PartitionResult[]): boolean {
+    if (typeof route !== "object" || !("leader" in route)) return false;
+    const leaderId = this.#cache.findPartition(route.leader, route.partition)?.leaderId ?? -1;
+    return leaderId >= 0 && leaderId !== nodeId &&
+      results.some((it) =>
+        it.topic === route.leader && it.partition === route.partition && it.leaderId === leaderId
+      );
   }
 
   /** Completes a call whose request has no response. */
@@ -470,7 +490,7 @@ export class Dispatcher {
     else this.fail(call, "OUTCOME_UNKNOWN");
   }
 
-  #retryAfterError(call: Call, errorCode: number): void {
+  #retryAfterError(call: Call, errorCode: number, isRedirected = false): void {
     this.#queue.reroute(call);
     call.sent = "maybe";
     call.lastFailure = undefined;
@@ -482,7 +502,8 @@ export class Dispatcher {
       this.#cache.invalidateCoordinator(call.route);
     }
     if (errorCode === ErrorCode.NOT_CONTROLLER) this.#cache.invalidateController();
-    this.#retry(call);
+    if (isRedirected && call.retryCount < call.maxRetries) call.retryCount++;
+    else this.#retry(call);
   }
 
   /** Delays a call that was just rerouted, or fails it if it has no retries left. */
@@ -513,8 +534,20 @@ export class Dispatcher {
   /** Fails the calls whose deadline has passed. */
   expireCalls(): void {
     for (const call of this.#queue.all()) {
-      if (call.deadlineMs <= this.#engine.nowMs) this.fail(call, "CALL_TIMEOUT");
+      if (call.deadlineMs <= this.#engine.nowMs) this.#expire(call);
       else this.#engine.wakeBy("callDeadline", call.deadlineMs);
+    }
+  }
+
+  #expire(call: Call): void {
+    const { connection, route } = call;
+    this.fail(call, "CALL_TIMEOUT");
+    if (!connection) return;
+    // The node may be frozen, and its connection would take much longer to time out.
+    this.#health.recordUnresponsive(connection.nodeId);
+    const isToCoordinator = typeof route === "object" && "coordinator" in route;
+    if (isToCoordinator && this.#cache.findCoordinator(route) === connection.nodeId) {
+      this.#cache.invalidateCoordinator(route);
     }
   }
 

@@ -139,7 +139,10 @@ export type ClusterEvent =
       readonly target: Endpoint;
       readonly nodeIds: readonly number[];
     }
-    /** The broker at `dialled` seems not to be `nodeId`. `sharedWith` use the same address. */
+    /**
+     * The broker at `dialled` seems not to be `nodeId`. `sharedWith` use the same address. A node is
+     * not reported again until it has worked.
+     */
     | {
       readonly type: "misrouteSuspected";
       readonly nodeId: number;

@@ -6,6 +6,7 @@ import type { ClusterEngine } from "./engine.ts";
 import type { Route } from "./inputs.ts";
 import type { MetadataUpdate, TopicMetadata } from "./metadata_messages.ts";
 import { Node } from "./node.ts";
+import type { PartitionResult } from "./partition_results.ts";
 import type { ClusterSettings } from "./settings.ts";
 import type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";
 
@@ -149,7 +150,14 @@ export class MetadataCache {
   updateNodes({ clusterId, controllerId, nodes }: MetadataUpdate): NodeChanges {
     this.#clusterId = clusterId ?? this.#clusterId;
     this.#controllerId = controllerId;
-    const generation = ++this.#generation;
+    this.#generation++;
+    const changes = this.#replaceNodes(nodes);
+    this.#updatePods(nodes);
+    return changes;
+  }
+
+  #replaceNodes(nodes: readonly ClusterNode[]): NodeChanges {
+    const generation = this.#generation;
     const previous = this.#nodesById;
     const added: number[] = [];
     const moved: number[] = [];
@@ -165,7 +173,6 @@ export class MetadataCache {
     if (added.length + moved.length + removed.length > 0) {
       this.#effects.emit({ type: "nodesChanged", generation, added, moved, removed });
     }
-    this.#updatePods(nodes);
     return { moved, removed };
   }
 
@@ -268,6 +275,41 @@ export class MetadataCache {
     this.#emitTopicsChanged([...this.#discardedTopics, ...changed.map(({ name }) => name)]);
     this.#discardedTopics.clear();
     return { hasChanged, isStale };
+  }
+
+  /**
+   * Applies the leaders that a response names (KIP-951) if they are newer than the cached ones, and
+   * their addresses. Returns `undefined` if nothing has changed.
+   */
+  updateLeaders(
+    results: readonly PartitionResult[],
+    endpoints: readonly ClusterNode[],
+  ): NodeChanges | undefined {
+    const changed = new Map<string, Map<number, ClusterPartition>>();
+    const leaders = new Set<ClusterNode>();
+    for (const { topic, topicId, partition, leaderId, leaderEpoch } of results) {
+      const old = this.findPartition(topic, partition);
+      if (!old || leaderEpoch <= old.leaderEpoch || topicId !== this.findTopicId(topic)) continue;
+      const endpoint = endpoints.find(({ nodeId }) => nodeId === leaderId);
+      if (endpoint) leaders.add(endpoint);
+      else if (!this.#nodesById.has(leaderId)) continue;
+      const partitions = changed.get(topic) ?? new Map();
+      changed.set(topic, partitions.set(partition, { ...old, leaderId, leaderEpoch }));
+    }
+    if (changed.size === 0) return undefined;
+    // Views share the cached topics, so they are replaced instead of modified.
+    for (const [name, updated] of changed) {
+      const topic = this.#topics.get(name)!;
+      this.#topics.set(name, {
+        ...topic,
+        partitions: topic.partitions.map((old) => updated.get(old.partition) ?? old),
+        errorCodes: new Map([...topic.errorCodes].filter(([index]) => !updated.has(index))),
+      });
+    }
+    const nodes = [...this.#nodes.map((node) => node.toClusterNode()), ...leaders];
+    const changes = this.#replaceNodes([...new Map(nodes.map((it) => [it.nodeId, it])).values()]);
+    this.#emitTopicsChanged([...changed.keys()]);
+    return changes;
   }
 
   #listTopicNames(): string[] {

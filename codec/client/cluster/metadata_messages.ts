@@ -113,7 +113,7 @@ function toPartitions(
 }
 
 /** Drops nodes with a negative or repeated ID, an empty host or an invalid port. */
-function filterUsable(nodes: readonly ClusterNode[]): ClusterNode[] {
+export function filterUsable(nodes: readonly ClusterNode[]): ClusterNode[] {
   const seen = new Set<number>();
   return nodes.filter(({ nodeId, host, port }) => {
     const isUsable = nodeId >= 0 && host !== "" && port > 0 && port < 65_536 && !seen.has(nodeId);

@@ -12,12 +12,14 @@ import type { MetadataCache } from "./metadata_cache.ts";
 import {
   BROKER_METADATA,
   CONTROLLER_METADATA,
+  filterUsable,
   type MetadataApi,
   type MetadataUpdate,
 } from "./metadata_messages.ts";
 import type { NodeConnection } from "./node_connection.ts";
 import type { NodeFailure, NodeHealth } from "./node_health.ts";
 import type { NodeSelector, Selection } from "./node_selector.ts";
+import { listStructs, type PartitionResult } from "./partition_results.ts";
 import type { RedirectMonitor } from "./redirect_monitor.ts";
 import type { RefreshSchedule } from "./refresh_schedule.ts";
 import type { RequestQueue } from "./request_queue.ts";
@@ -247,9 +249,7 @@ export class MetadataUpdater {
 
     const changes = cache.updateNodes(update);
     this.#health.forget(changes.removed);
-    for (const connection of this.#pool.applyNodeChanges(changes)) {
-      this.#queue.rerouteBacklog(connection);
-    }
+    this.#pool.applyNodeChanges(changes);
     if (wasBootstrapping) this.#pool.retireBootstrapConnections();
     this.#redirects.checkForCollapses();
 
@@ -266,6 +266,16 @@ export class MetadataUpdater {
     this.#queue.rerouteAwaitingMetadata();
     this.#queue.rerouteAfterUpdate();
     if (commandId !== undefined) this.#effects.emit({ type: "metadataRefreshed", id: commandId });
+  }
+
+  /** Applies the new leaders in a Produce or Fetch response (KIP-951). */
+  applyLeaderHints(results: readonly PartitionResult[], response: unknown): void {
+    const endpoints = filterUsable(listStructs(response, "nodeEndpoints"));
+    const changes = this.#cache.updateLeaders(results, endpoints);
+    if (!changes) return;
+    this.#pool.applyNodeChanges(changes);
+    this.#redirects.checkForCollapses();
+    this.#queue.rerouteAfterUpdate();
   }
 
   /**

@@ -14,6 +14,7 @@ export class NodeHealth {
   readonly #down = new Set<number>();
   readonly #rejecting = new Set<number>();
   readonly #withBadMetadata = new Set<number>();
+  readonly #unresponsive = new Set<number>();
 
   /** Returns when the last connection attempt started. */
   getLastAttemptMs(nodeId: number): number {
@@ -51,11 +52,25 @@ export class NodeHealth {
     return this.#withBadMetadata.has(nodeId);
   }
 
+  /** Returns whether a call has waited in vain for the node, and nothing has arrived from it since. */
+  isUnresponsive(nodeId: number): boolean {
+    return this.#unresponsive.has(nodeId);
+  }
+
+  recordUnresponsive(nodeId: number): void {
+    this.#unresponsive.add(nodeId);
+  }
+
+  recordResponse(nodeId: number): void {
+    this.#unresponsive.delete(nodeId);
+  }
+
   recordAttempt(nodeId: number, nowMs: number): void {
     this.#lastAttemptsMs.set(nodeId, nowMs);
   }
 
   recordReady(nodeId: number): void {
+    this.recordResponse(nodeId);
     this.#failures.delete(nodeId);
     this.#rejecting.delete(nodeId);
     for (const id of this.#down) {
@@ -93,6 +108,7 @@ export class NodeHealth {
       this.#down,
       this.#rejecting,
       this.#withBadMetadata,
+      this.#unresponsive,
     ];
     for (const id of nodeIds) for (const table of tables) table.delete(id);
   }

@@ -12,7 +12,7 @@ export type Selection = NodeConnection | "wait" | "none";
  * Chooses among several nodes like the Java client's `NetworkClient.leastLoadedNode`. It prefers
  * the ready node with the fewest requests in flight, then a node that is connecting, then the node
  * whose last connection attempt is oldest. A ready node that must be probed first comes second.
- * Ties are broken by starting at a random node.
+ * Ties are broken by starting at a random node. Unlike Java's, it avoids nodes that seem frozen.
  */
 export class NodeSelector {
   readonly #settings: ClusterSettings;
@@ -39,6 +39,9 @@ export class NodeSelector {
     if (nodes.length === 0) return "none";
     const { nowMs, random } = this.#engine;
     const health = this.#health;
+    const hasHealthyNode = nodes.some(({ id }) =>
+      !health.isUnresponsive(id) && !health.findFailure(id)
+    );
     const start = Math.floor((this.#offset ??= random.draw()) * nodes.length);
     let ready: NodeConnection | undefined;
     let minInFlight = Infinity;
@@ -57,6 +60,7 @@ export class NodeSelector {
         else if (!idle || attemptMs < health.getNextAttemptMs(idle.id)) idle = node;
       } else if (connection.state !== "backoff") {
         hasBusyNode = true;
+        if (hasHealthyNode && health.isUnresponsive(node.id)) continue;
         const { state, isOpen, inFlight, probe } = connection.load;
         if (probe !== "none") {
           if (!unconfirmed || probe === "running") unconfirmed = connection;

@@ -7,6 +7,7 @@ import type { Route } from "./inputs.ts";
 import type { MetadataCache } from "./metadata_cache.ts";
 import type { Node } from "./node.ts";
 import type { NodeConnection } from "./node_connection.ts";
+import type { PartitionResult } from "./partition_results.ts";
 import { isRoleRoute } from "./routes.ts";
 import type { ClusterSettings } from "./settings.ts";
 
@@ -30,6 +31,8 @@ export class RedirectMonitor {
   #reported: ReadonlySet<string> = new Set();
   /** Consecutive `WRONG_NODE_ERRORS`, and the metadata generation of the last one. */
   readonly #routingErrors = new WeakMap<NodeConnection, { count: number; generation: number }>();
+  /** The nodes that were reported as misrouted and have not worked since, with what they denied. */
+  readonly #misrouted = new Map<number, "identity" | "leadership">();
 
   constructor(
     settings: ClusterSettings,
@@ -90,26 +93,51 @@ export class RedirectMonitor {
     if (typeof this.#pool.redirector !== "object") this.checkForCollapses();
   }
 
+  /** Returns whether a successful response on this connection would end a suspicion. */
+  hasDoubts(connection: NodeConnection): boolean {
+    return this.#routingErrors.has(connection) || this.#misrouted.has(connection.nodeId);
+  }
+
+  handleReady({ nodeId }: NodeConnection): void {
+    if (this.#misrouted.get(nodeId) === "identity") this.#misrouted.delete(nodeId);
+  }
+
   /**
    * Suspects a misroute if a broker keeps denying a role that fresh metadata gives it. Returns
    * whether to replace the connection: an old DNS record may have led it to another broker, and the
    * retries would keep it open for ever.
    */
-  recordResponse(connection: NodeConnection, route: Route, errorCodes: readonly number[]): boolean {
-    if (!isRoleRoute(route)) return false;
-    const errors = this.#routingErrors.get(connection);
-    if (!errorCodes.some((code) => WRONG_NODE_ERRORS.includes(code))) {
-      if (errors) errors.count = 0;
+  recordResponse(
+    connection: NodeConnection,
+    route: Route,
+    errorCodes: readonly number[],
+    results: readonly PartitionResult[],
+  ): boolean {
+    let partitions: readonly Pick<PartitionResult, "topic" | "partition">[] = [];
+    let isDenied = errorCodes.some((code) => WRONG_NODE_ERRORS.includes(code));
+    if (typeof route === "object" && "node" in route) {
+      partitions = results;
+      isDenied = results.every(({ errorCode }) => errorCode === ErrorCode.NOT_LEADER_OR_FOLLOWER);
+      // Any broker can serve a request without partitions, so its response proves nothing.
+      if (results.length === 0 || !isDenied && !errorCodes.includes(ErrorCode.NONE)) return false;
+    } else if (typeof route === "object" && "leader" in route) {
+      partitions = [{ topic: route.leader, partition: route.partition }];
+    } else if (!isRoleRoute(route)) return false;
+    const isToLeader = partitions.length > 0;
+    if (!isDenied) {
+      this.#routingErrors.delete(connection);
+      if (isToLeader) this.#misrouted.delete(connection.nodeId);
       return false;
     }
+    const errors = this.#routingErrors.get(connection);
     const { generation } = this.#cache;
-    const isToLeader = typeof route === "object" && "leader" in route;
-    const hasMoved = isToLeader &&
-      this.#cache.findPartition(route.leader, route.partition)?.leaderId !== connection.nodeId;
+    const hasMoved = partitions.some(({ topic, partition }) =>
+      this.#cache.findPartition(topic, partition)?.leaderId !== connection.nodeId
+    );
     if (hasMoved || errors?.generation === generation) return false;
     const count = (errors?.count ?? 0) + 1;
     this.#routingErrors.set(connection, { count, generation });
-    if (isToLeader && count === MISROUTE_THRESHOLD) this.reportMisroute(connection);
+    if (isToLeader && count >= MISROUTE_THRESHOLD) this.reportMisroute(connection, "leadership");
     return count >= RECONNECT_THRESHOLD && !connection.isRetired;
   }
 
@@ -119,8 +147,11 @@ export class RedirectMonitor {
     return dialled !== null && node !== undefined && !isSameAddress(dialled, node);
   }
 
-  reportMisroute(connection: NodeConnection): void {
+  /** Emits `misrouteSuspected`, unless the node has not worked since it was last reported. */
+  reportMisroute(connection: NodeConnection, denied: "identity" | "leadership"): void {
     const { nodeId } = connection;
+    if (this.#misrouted.has(nodeId)) return;
+    this.#misrouted.set(nodeId, denied);
     const dialled = connection.dialled ?? connection.advertised;
     const others = new Set<number>();
     for (const other of this.#pool.all()) {

@@ -11,6 +11,8 @@ export interface Call extends Required<Pick<CallCommand, "message" | "route" | "
   readonly id: number;
   /** For the cluster's own calls, the coordinator to find. */
   readonly lookup: CoordinatorRoute | undefined;
+  /** If the call must not overtake other such calls to its node, the ID of that node. */
+  readonly orderedNodeId: number | undefined;
   readonly startMs: number;
   readonly deadlineMs: number;
   /** Whether the call's own timeout is longer than `requestTimeoutMs`, and so replaces it. */
@@ -35,6 +37,8 @@ export interface Call extends Required<Pick<CallCommand, "message" | "route" | "
   errorCode: number | undefined;
   /** The set that holds the call. Only `RequestQueue` changes it. */
   location: Set<Call> | undefined;
+  /** The connection that the call waits for or is in flight on. Only `RequestQueue` changes it. */
+  connection: NodeConnection | undefined;
 }
 
 /** A call that has a request. */
@@ -68,6 +72,8 @@ export class RequestQueue {
   readonly #awaitingCoordinator = new Map<string, Set<Call>>();
   readonly #groups = new Map<string, { readonly route: GroupRoute; readonly calls: Set<Call> }>();
   #backlogs = new WeakMap<NodeConnection, Backlog & { readonly calls: Set<Call> }>();
+  /** The calls that have an `orderedNodeId`, by that ID and oldest first. */
+  readonly #ordered = new Map<number, Set<Call>>();
   /** Calls by request ID. An entry outlives a call that times out or is aborted in flight. */
   readonly #requests = new Map<number, RequestCall>();
 
@@ -108,13 +114,31 @@ export class RequestQueue {
     return call.location === this.#backingOff;
   }
 
+  /**
+   * Returns whether sending an ordered call could overtake an earlier one: one that is unsent, or
+   * that is in flight on a retired connection, where the broker may not have read it yet.
+   */
+  wouldOvertake(call: Call): boolean {
+    if (call.orderedNodeId === undefined) return false;
+    for (const earlier of this.#ordered.get(call.orderedNodeId)!) {
+      if (earlier === call) break;
+      if (!this.isInFlight(earlier) || earlier.connection !== call.connection) return true;
+    }
+    return false;
+  }
+
   add(call: Call): void {
     this.#calls.set(call.id, call);
+    const nodeId = call.orderedNodeId;
+    if (nodeId !== undefined) {
+      this.#ordered.set(nodeId, (this.#ordered.get(nodeId) ?? new Set<Call>()).add(call));
+    }
     this.reroute(call);
   }
 
   remove(call: Call): void {
     this.#calls.delete(call.id);
+    if (call.orderedNodeId !== undefined) this.#ordered.get(call.orderedNodeId)!.delete(call);
     this.#move(call, undefined);
   }
 
@@ -153,7 +177,7 @@ export class RequestQueue {
   awaitConnection(call: Call, connection: NodeConnection): Backlog {
     const backlog = this.#backlogs.get(connection) ?? { calls: new Set(), wait: undefined };
     this.#backlogs.set(connection, backlog);
-    this.#move(call, backlog.calls);
+    this.#move(call, backlog.calls, connection);
     return backlog;
   }
 
@@ -176,8 +200,8 @@ export class RequestQueue {
     }
   }
 
-  markInFlight(call: RequestCall, requestId: number): void {
-    this.#move(call, this.#inFlight);
+  markInFlight(call: RequestCall, connection: NodeConnection, requestId: number): void {
+    this.#move(call, this.#inFlight, connection);
     this.#requests.set(requestId, call);
   }
 
@@ -215,7 +239,8 @@ export class RequestQueue {
     this.rerouteAfterUpdate();
   }
 
-  #move(call: Call, location: Set<Call> | undefined): void {
+  #move(call: Call, location: Set<Call> | undefined, connection?: NodeConnection): void {
+    call.connection = connection;
     if (call.location === location) return;
     call.location?.delete(call);
     call.location = location?.add(call);

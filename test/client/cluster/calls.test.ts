@@ -227,7 +227,7 @@ describe("The detail of a failed cluster call", () => {
     const h = startCluster({}, [0, 1, 2]).setMode("blackHole", 0).setMode("silent", 1);
     expect(explain(h, LEADER)).toBe("the leader of t-0 (node 0) at b0.test:9092 is connecting");
     expect(explain(h, { node: 1 })).toBe("node 1 at b1.test:9092 is negotiating API versions");
-    expect(explain(h, "any")).toBe("no node is ready");
+    expect(explain(startCluster().setMode("silent"), "any")).toBe("no node is ready");
     expect(explain(h.hold("ListGroups", 2), { node: 2 })).toBe("node 2 has not responded");
   });
 

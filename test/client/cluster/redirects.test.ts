@@ -191,12 +191,11 @@ describe("The misrouteSuspected event", () => {
   const RULES = "purpose:broker => tunnel.test:9092";
   const EVENT = { nodeId: 2, dialled: { host: "tunnel.test", port: 9092 }, sharedWith: [1] };
 
-  it("is emitted once per connection, after three NOT_LEADER_OR_FOLLOWER errors that fresh metadata contradicts", () => {
+  it("is emitted once, after three NOT_LEADER_OR_FOLLOWER errors that fresh metadata contradicts", () => {
     const h = start(RULES).connect(1).respondWith(1, 6);
     h.call(LEADER);
     expect(h.runUntilNext("misrouteSuspected").requests("ListGroups")).toHaveLength(1 + 3);
-    // A later connection, which replaces this one after more errors, may be reported again.
-    expect(h.run(300).events("misrouteSuspected")).toEqual([EVENT]);
+    expect(h.run(2_000).events("misrouteSuspected")).toEqual([EVENT]);
   });
 
   it("is not emitted if a success interrupts those errors", () => {
