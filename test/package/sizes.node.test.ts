@@ -25,7 +25,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["throwOnError", "kafka-wire", 4_400],
   ["webSocketDialer, workersDialer", "kafka-wire", 2_200],
   ["DynamicConfig", "kafka-wire/dynamic-config", 8_300],
-  ["createPartitioner", "kafka-wire/pods", 2_100],
+  ["canaryPartitioner", "kafka-wire/pods", 2_100],
 ];
 
 describe("a bundle", () => {

@@ -20,7 +20,7 @@ export interface GroupMember {
   /** The generation in which the member received `ownedPartitions`, or -1 if unknown (KIP-792). */
   readonly generationId?: number;
   /** The data that the member's assignor added to the subscription. */
-  readonly userData?: Uint8Array | null;
+  readonly userData?: Uint8Array | null | undefined;
 }
 
 /** The partitions of one member. Pass it to `encodeAssignment`. */
@@ -83,11 +83,16 @@ export function assignRange(
   members: readonly GroupMember[],
   countPartitions: (topic: string) => number,
 ): MemberAssignment[] {
-  return assignTopics(members, countPartitions, (partitionCount, subscribers) => {
-    const share = Math.floor(partitionCount / subscribers.length);
-    const extra = partitionCount % subscribers.length;
-    return subscribers.flatMap((rank, i) => Array(i < extra ? share + 1 : share).fill(rank));
-  });
+  return assignTopics(
+    members,
+    countPartitions,
+    (topics) =>
+      topics.map(({ partitionCount, subscribers }) => {
+        const share = Math.floor(partitionCount / subscribers.length);
+        const extra = partitionCount % subscribers.length;
+        return subscribers.flatMap((rank, i) => Array(i < extra ? share + 1 : share).fill(rank));
+      }),
+  );
 }
 
 /**
@@ -104,46 +109,59 @@ export function assignRoundRobin(
   countPartitions: (topic: string) => number,
 ): MemberAssignment[] {
   let previousOwner = -1;
-  return assignTopics(members, countPartitions, (partitionCount, subscribers) => {
-    // The rotation continues where the previous topic ended.
-    const start = Math.max(subscribers.findIndex((rank) => rank > previousOwner), 0);
-    const owners = Array.from(
-      { length: partitionCount },
-      (_, partition) => subscribers[(start + partition) % subscribers.length]!,
-    );
-    previousOwner = owners.at(-1) ?? previousOwner;
-    return owners;
-  });
+  return assignTopics(
+    members,
+    countPartitions,
+    (topics) =>
+      topics.map(({ partitionCount, subscribers }) => {
+        // The rotation continues where the previous topic ended.
+        const start = Math.max(subscribers.findIndex((rank) => rank > previousOwner), 0);
+        const owners = Array.from(
+          { length: partitionCount },
+          (_, partition) => subscribers[(start + partition) % subscribers.length]!,
+        );
+        previousOwner = owners.at(-1) ?? previousOwner;
+        return owners;
+      }),
+  );
 }
 
 /**
- * Assigns the subscribed topics in the order of their names. `chooseOwners` returns the owner of
- * each partition of a topic. Members are identified by rank, which is their position after sorting.
+ * Assigns the subscribed topics. `chooseOwners` receives them in the order of their names, and
+ * returns the owner of each partition of each. Members are identified by rank, which is their
+ * position in `ranked`.
  */
-function assignTopics(
+export function assignTopics(
   members: readonly GroupMember[],
   countPartitions: (topic: string) => number,
-  chooseOwners: (partitionCount: number, subscribers: readonly number[]) => readonly number[],
+  chooseOwners: (
+    topics: readonly { name: string; partitionCount: number; subscribers: readonly number[] }[],
+    ranked: readonly GroupMember[],
+  ) => readonly (readonly number[])[],
 ): MemberAssignment[] {
   const entries = members.map((member) => ({
     member,
     assignedPartitions: [] as { topic: string; partitions: number[] }[],
   }));
   const ranked = [...entries].sort((a, b) => compareMembers(a.member, b.member));
-  const subscriptions = groupBy(
-    ranked.flatMap(({ member }, rank) =>
-      Array.from(new Set(member.topics), (topic) => ({ topic, rank }))
-    ),
-    ({ topic }) => topic,
-  );
-  for (const topic of [...subscriptions.keys()].sort()) {
-    const count = countPartitions(topic);
+  const subscriptions = new Map<string, number[]>();
+  for (const [rank, { member }] of ranked.entries()) {
+    for (const topic of member.topics) {
+      const subscribers = subscriptions.get(topic);
+      if (subscribers === undefined) subscriptions.set(topic, [rank]);
+      else if (subscribers.at(-1) !== rank) subscribers.push(rank);
+    }
+  }
+  const topics = [...subscriptions.keys()].sort().map((name) => {
+    const count = countPartitions(name);
     if (!Number.isInteger(count) || count < 0) {
       throw new RangeError(`countPartitions must return a non-negative integer, not ${count}`);
     }
-    const owners = chooseOwners(count, subscriptions.get(topic)!.map(({ rank }) => rank));
+    return { name, partitionCount: count, subscribers: subscriptions.get(name)! };
+  });
+  for (const [i, owners] of chooseOwners(topics, ranked.map(({ member }) => member)).entries()) {
     for (const [rank, partitions] of groupBy(owners.keys(), (partition) => owners[partition]!)) {
-      ranked[rank]!.assignedPartitions.push({ topic, partitions });
+      ranked[rank]!.assignedPartitions.push({ topic: topics[i]!.name, partitions });
     }
   }
   return entries.map(({ member: { memberId }, assignedPartitions }) => (

@@ -17,3 +17,4 @@ export {
 } from "./assignors.ts";
 export { groupByLeader, type LeaderGroup, type TopicPartition } from "./group_by_leader.ts";
 export { type Partitioner, partitionForKey } from "./partitioner.ts";
+export { assignSticky } from "./sticky_assignor.ts";

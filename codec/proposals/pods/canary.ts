@@ -1,4 +1,5 @@
 import {
+  aBoolean,
   anInteger,
   type Check,
   required,
@@ -14,8 +15,21 @@ export const aPodName: Check = {
 };
 
 /** Accepts any int32 as `canary.partition.interval`. Values below 1 disable canaries. */
-export function anInterval(): Check {
+function anInterval(): Check {
   return required(anInteger(-MAX_INT32 - 1));
+}
+
+/** The options of {@linkcode canaryPartitioner} and {@linkcode canaryAssignor}. */
+export interface CanaryOptions {
+  /** `canary.partition.interval`. Below 1, no partition is a canary. */
+  readonly interval: number;
+  /** Whether this producer or consumer is a canary. */
+  readonly canary: boolean;
+}
+
+/** Throws an `OptionsError` if an option is missing, unknown or out of range. */
+export function validateCanaryOptions(options: CanaryOptions): void {
+  validateOptions(options, { interval: anInterval(), canary: required(aBoolean) });
 }
 
 /**
@@ -26,11 +40,6 @@ export function anInterval(): Check {
  */
 export function isCanary(partition: number, interval: number): boolean {
   return interval > 0 && partition % interval === interval - 1;
-}
-
-/** Returns the number of canaries in a topic with this many partitions. */
-export function countCanaries(partitions: number, interval: number): number {
-  return interval > 0 ? Math.floor(partitions / interval) : 0;
 }
 
 /**
@@ -52,7 +61,7 @@ export function canaryPartitions(partitions: number, interval: number): number[]
     partitions: required(anInteger(0, MAX_PARTITIONS)),
     interval: anInterval(),
   });
-  const length = countCanaries(partitions, interval);
+  const length = interval > 0 ? Math.floor(partitions / interval) : 0;
   return Array.from({ length }, (_, i) => (i + 1) * interval - 1);
 }
 

@@ -80,7 +80,7 @@ export function indexBrokers(brokers: readonly PodBroker[]): ReadonlyMap<number,
 }
 
 /** Throws an `OptionsError` for the option named `setting` if a key appears twice. */
-export function rejectDuplicates(setting: string, keys: readonly (number | string)[]): void {
+function rejectDuplicates(setting: string, keys: readonly (number | string)[]): void {
   const seen = new Set<number | string>();
   for (const key of keys) {
     if (seen.has(key)) {

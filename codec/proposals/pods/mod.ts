@@ -7,14 +7,14 @@
  *
  * @module
  */
-export { assignMembers, type PodMember } from "./assignor.ts";
+export { canaryAssignor } from "./assignor.ts";
 export { auditPlacement, type PodFinding } from "./audit.ts";
-export { canaryPartitions, canaryRules, isCanary } from "./canary.ts";
+export { type CanaryOptions, canaryPartitions, canaryRules, isCanary } from "./canary.ts";
 export type { PodBroker, PodCluster, PodPartition, PodTopic } from "./cluster.ts";
 export { describePods, groupByPod, type PodDescription } from "./describe.ts";
 export type { PlacementPolicy, PlacementRules } from "./isolation.ts";
 export { applyPodObservations, observePods, type PodObservation } from "./observations.ts";
-export { createPartitioner } from "./partitioner.ts";
+export { canaryPartitioner } from "./partitioner.ts";
 export {
   type Placement,
   PlacementError,

@@ -1,70 +1,49 @@
-import { murmur2 } from "../../client/toolkit/partitioner.ts";
-import { aBoolean, anInteger, required, validateOptions } from "../../protocol/options/validate.ts";
-import { isBytes } from "../../protocol/wire/mod.ts";
-import { anInterval, countCanaries } from "./canary.ts";
-import { MAX_INT32 } from "./cluster.ts";
+import { type Partitioner, partitionForKey } from "../../client/toolkit/partitioner.ts";
+import { type CanaryOptions, isCanary, validateCanaryOptions } from "./canary.ts";
+import { MAX_PARTITIONS } from "./cluster.ts";
 
 /**
- * Returns a partitioner for one topic. It sends the records of a canary producer to canary
- * partitions, and those of any other producer to the remaining partitions. If either set is empty,
- * it uses all partitions, so that the producer can always write.
+ * Returns a `partitioner` for a producer. It sends the records of a canary producer to canary
+ * partitions, and those of any other producer to the remaining partitions. If a topic has none of
+ * the producer's kind, it uses all partitions, so that the producer can always write.
  *
- * If the topic has canaries, **keys map to different partitions than with Kafka's default
+ * If a topic has canaries, **keys map to different partitions than with Kafka's default
  * partitioner**. To keep the records of a key in order, every producer must partition this way.
  *
- * The partitioner takes the key's bytes, or an int32 such as your own hash or a counter for records
- * without a key. It throws a `TypeError` for any other value. It returns the `partition`, the set
- * that it chose `among`, and the `defaultPartition` that Kafka's default partitioner would use.
+ * For a record without a key, the partitioner returns all eligible partitions. It throws a
+ * `RangeError` unless the partition count is from 1 to 1,000,000.
  *
- * @param options `partitions` is the topic's partition count, `interval` is
- *   `canary.partition.interval`, and `canary` is whether this producer is a canary.
  * @throws {OptionsError} If an option is missing, unknown or out of range.
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { createPartitioner } from "kafka-wire/pods";
+ * import { canaryPartitioner } from "kafka-wire/pods";
  *
- * const partitioner = createPartitioner({ partitions: 12, interval: 5, canary: true });
- * const { partition } = partitioner(new TextEncoder().encode("order-1"));
- * assert.ok(partition === 4 || partition === 9);
+ * const partitioner = canaryPartitioner({ interval: 5, canary: true });
+ * assert.deepEqual(partitioner({ topic: "orders", key: null, value: null }, 12), [4, 9]);
  * ```
  */
-export function createPartitioner(
-  options: { readonly partitions: number; readonly interval: number; readonly canary: boolean },
-): (key: Uint8Array | number) => {
-  readonly partition: number;
-  readonly among: "canary" | "main" | "all";
-  readonly defaultPartition: number;
-} {
-  validateOptions(options, {
-    partitions: required(anInteger(1)),
-    interval: anInterval(),
-    canary: required(aBoolean),
-  });
-  const { partitions, interval, canary } = options;
-  const canaryCount = countCanaries(partitions, interval);
-  const mainCount = partitions - canaryCount;
+export function canaryPartitioner(options: CanaryOptions): Partitioner {
+  validateCanaryOptions(options);
+  const { interval, canary } = options;
+  const eligibleByCount = new Map<number, readonly number[]>();
 
-  return (key) => {
-    const hash = hashKey(key) & MAX_INT32; // Kafka's Utils.toPositive
-    const defaultPartition = hash % partitions;
-    if (canaryCount === 0 || mainCount === 0) {
-      return { partition: defaultPartition, among: "all", defaultPartition };
+  return ({ topic, key }, partitionCount) => {
+    let eligible = eligibleByCount.get(partitionCount);
+    if (eligible === undefined) {
+      if (
+        !Number.isInteger(partitionCount) || partitionCount < 1 || partitionCount > MAX_PARTITIONS
+      ) {
+        throw new RangeError(
+          `Invalid partition count of topic "${topic}": expected an integer from 1 to ` +
+            `${MAX_PARTITIONS}, found ${partitionCount}`,
+        );
+      }
+      const all = Array.from({ length: partitionCount }, (_, partition) => partition);
+      const own = all.filter((partition) => isCanary(partition, interval) === canary);
+      eligible = own.length > 0 ? own : all;
+      eligibleByCount.set(partitionCount, eligible);
     }
-    if (canary) {
-      const partition = (hash % canaryCount + 1) * interval - 1;
-      return { partition, among: "canary", defaultPartition };
-    }
-    // Skip one canary after every `interval - 1` regular partitions.
-    const index = hash % mainCount;
-    const partition = index + Math.floor(index / (interval - 1));
-    return { partition, among: "main", defaultPartition };
+    return key === null ? eligible : eligible[partitionForKey(key, eligible.length)]!;
   };
-}
-
-function hashKey(key: Uint8Array | number): number {
-  if (isBytes(key)) return murmur2(key);
-  if (Number.isInteger(key)) return key;
-  // The key may be sensitive, so report only its type.
-  throw new TypeError(`Invalid key: expected a Uint8Array or an integer, found ${typeof key}`);
 }

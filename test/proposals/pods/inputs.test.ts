@@ -11,16 +11,17 @@ function deepFreeze<T extends object>(value: T): T {
 it("the pod functions do not modify their inputs", () => {
   const rules = pods.canaryRules({ interval: 2 });
   const partition = { partition: 1, replicas: [0, 1], isr: [1], leader: 1, logDirs: ["/a", "/b"] };
-  const { brokers, topics, group } = deepFreeze({
+  const { brokers, topics, members } = deepFreeze({
     brokers: [{ id: 3, pod: "canary-broker" }, { id: 1, pod: "main" }, { id: 2 }, {
       id: 0,
       pod: "main",
     }],
     topics: [{ name: "t", partitions: [partition] }],
-    group: {
-      members: [{ memberId: "b", topics: ["t"] }, { memberId: "a", topics: ["t"] }],
-      topics: [{ name: "u", partitions: 2 }, { name: "t", partitions: 2 }],
-    },
+    members: [{
+      memberId: "b",
+      topics: ["u", "t"],
+      ownedPartitions: [{ topic: "t", partitions: [2, 0] }],
+    }, { memberId: "a", topics: ["t"] }],
   });
   const response = { responder: 1, nowMs: 0, brokers };
   expect(() => {
@@ -31,6 +32,6 @@ it("the pod functions do not modify their inputs", () => {
       { brokers, rules, count: 4, replicationFactor: 1 },
       pods.createStripedPlacer(1),
     );
-    pods.assignMembers({ ...group, interval: 2, isCanary: () => false });
+    pods.canaryAssignor({ interval: 2, canary: false })(members, () => 3);
   }).not.toThrow();
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import {
   applyPodObservations,
-  assignMembers,
   auditPlacement,
+  canaryAssignor,
   canaryRules,
   createStripedPlacer,
   describePods,
@@ -77,15 +77,14 @@ describe("running time on very large inputs", () => {
     );
   });
   it("assigns a group with 20,000 members, and one with 20,000 topics", () => {
-    const members = ids.map((id) => ({ memberId: `${id}`, topics: ["t"] }));
-    const one = { members, topics: [{ name: "t", partitions: 200_000 }], interval: 2 };
-    const isCanary = ({ memberId }: { memberId: string }) => memberId.endsWith("7");
-    expect(timed(() => assignMembers({ ...one, isCanary })).length).toBe(COUNT);
+    const assign = canaryAssignor({ interval: 2, canary: true });
+    const member = (id: number, topics: string[]) => (
+      { memberId: `${id}`, topics, userData: id % 10 === 7 ? assign.userData : null }
+    );
+    const members = ids.map((id) => member(id, ["t"]));
+    expect(timed(() => assign(members, () => 200_000)).length).toBe(COUNT);
     const names = ids.map((id) => `t${id}`);
-    const two = ["a", "b7"].map((memberId) => ({ memberId, topics: names }));
-    const topics = names.map((name) => ({ name, partitions: 5 }));
-    expect(timed(() => assignMembers({ members: two, topics, interval: 5, isCanary })).length)
-      .toBe(2);
+    expect(timed(() => assign([member(0, names), member(7, names)], () => 5)).length).toBe(2);
   });
   it("observes 20,000 brokers being replaced by others", () => {
     const first = timed(() => observePods([], { responder: 1, nowMs: 0, brokers }));

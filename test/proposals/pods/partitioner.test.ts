@@ -1,23 +1,25 @@
 import { describe, expect, it } from "vitest";
-import { createPartitioner, isCanary } from "../../../codec/proposals/pods/mod.ts";
+import { canaryPartitioner, isCanary } from "../../../codec/proposals/pods/mod.ts";
 import { murmur2 } from "../../../codec/client/toolkit/partitioner.ts";
 import { fromHex } from "../../support/hex.ts";
 import { readKafkaVectors } from "./kafka_vectors.ts";
 
-const OPTIONS = { partitions: 12, interval: 5, canary: true };
+const OPTIONS = { interval: 5, canary: true };
+const record = (key: Uint8Array | null) => ({ topic: "t", key, value: null });
 
 describe("murmur2", () => {
   it("matches Kafka 4.4.0's hash and default partition for 209 keys", async () => {
     const vectors = await readKafkaVectors("murmur2");
     expect(vectors).toHaveLength(209);
-    const withoutCanaries = createPartitioner({ ...OPTIONS, interval: 0 });
-    const withCanaries = createPartitioner(OPTIONS);
+    const withoutCanaries = canaryPartitioner({ ...OPTIONS, interval: 0 });
+    const canary = canaryPartitioner(OPTIONS);
+    const regular = canaryPartitioner({ ...OPTIONS, canary: false });
     for (const { hex, hash, positive } of vectors) {
       const key = fromHex(hex);
       expect([hex, murmur2(key)]).toEqual([hex, hash]);
-      expect(withoutCanaries(key).partition).toBe(positive % 12);
-      expect(withCanaries(key).defaultPartition).toBe(positive % 12);
-      expect(withCanaries(key).partition).toBe([4, 9][positive % 2]);
+      expect(withoutCanaries(record(key), 12)).toBe(positive % 12);
+      expect(canary(record(key), 12)).toBe([4, 9][positive % 2]);
+      expect(regular(record(key), 12)).toBe([0, 1, 2, 3, 5, 6, 7, 8, 10, 11][positive % 10]);
     }
   });
   it("hashes only the bytes of a subarray", () => {
@@ -26,53 +28,40 @@ describe("murmur2", () => {
   });
 });
 
-describe("createPartitioner", () => {
-  it("cycles through the producer's own partitions, or all partitions if it has none", () => {
-    for (const partitions of [1, 2, 4, 5, 6, 12, 31]) {
-      const all = Array.from({ length: partitions }, (_, i) => i);
-      for (const interval of [-1, 0, 1, 2, 3, 5, 10, 40]) {
-        for (const canary of [false, true]) {
+describe("canaryPartitioner", () => {
+  it("returns the producer's own partitions for a record without a key, or all if it has none", () => {
+    for (const interval of [-1, 0, 1, 2, 3, 5, 10, 40]) {
+      for (const canary of [false, true]) {
+        const partitioner = canaryPartitioner({ interval, canary });
+        for (const count of [1, 2, 4, 5, 6, 12, 31]) {
+          const all = [...Array(count).keys()];
           const own = all.filter((partition) => isCanary(partition, interval) === canary);
-          const expected = own.length > 0 ? own : all;
-          const partitioner = createPartitioner({ partitions, interval, canary });
-          const actual = [...expected, ...expected].map((_, hash) => partitioner(hash).partition);
-          expect(actual).toEqual([...expected, ...expected]);
+          expect(partitioner(record(null), count)).toEqual(own.length > 0 ? own : all);
         }
       }
     }
   });
-  it("reports the set of partitions that it chose among", () => {
-    const among = (options: object) => createPartitioner({ ...OPTIONS, ...options })(0).among;
-    expect(among({})).toBe("canary");
-    expect(among({ canary: false })).toBe("main");
-    expect(among({ partitions: 4 })).toBe("all");
-    expect(among({ canary: false, interval: 1 })).toBe("all");
+  it("returns the same list for the same partition count", () => {
+    const partitioner = canaryPartitioner(OPTIONS);
+    const [first, , third] = [12, 20, 12].map((count) => partitioner(record(null), count));
+    expect(third).toBe(first);
   });
-  it("uses the low 31 bits of an integer key", () => {
-    const partitioner = createPartitioner({ ...OPTIONS, canary: false });
-    expect(partitioner(-1)).toEqual(partitioner(0x7fff_ffff));
-  });
-  it("supports the largest partition count", () => {
-    const options = { partitions: 2_147_483_647, interval: 1_000_000_007, canary: true };
-    expect(createPartitioner(options)(3).partition).toBe(2_000_000_013);
-  });
-  it("rejects an invalid partition count, interval or canary flag", () => {
-    const invalid = {
-      partitions: [0, -1, 1.5, NaN, 2_147_483_648],
-      interval: [2.5, NaN, undefined, "5"],
-      canary: ["false", undefined],
-    };
+  it("rejects an invalid interval or canary flag", () => {
+    const invalid = { interval: [2.5, NaN, undefined, "5"], canary: ["false", undefined] };
     for (const [name, values] of Object.entries(invalid)) {
       for (const value of values) {
-        expect(() => createPartitioner({ ...OPTIONS, [name]: value })).toThrow(`Invalid ${name}:`);
+        expect(() => canaryPartitioner({ ...OPTIONS, [name]: value })).toThrow(`Invalid ${name}:`);
       }
     }
   });
-  it("rejects a key that is neither bytes nor an integer, without printing it", () => {
-    for (const key of ["secret", 0.7, NaN, undefined, new Uint16Array(2)]) {
-      expect(() => createPartitioner(OPTIONS)(key as number)).toThrow(
-        new TypeError(`Invalid key: expected a Uint8Array or an integer, found ${typeof key}`),
-      );
+  it("rejects an invalid partition count", () => {
+    for (const count of [0, -1, 1.5, NaN, 1_000_001]) {
+      expect(() => canaryPartitioner(OPTIONS)(record(null), count))
+        .toThrow('Invalid partition count of topic "t"');
     }
+  });
+  it("rejects a key that is not bytes, without printing it", () => {
+    expect(() => canaryPartitioner(OPTIONS)(record("secret" as never), 12))
+      .toThrow(new TypeError("Invalid key: expected a Uint8Array, found string"));
   });
 });

@@ -1,0 +1,248 @@
+// Sticky assignment, solved as a minimum-cost flow.
+//
+// Partitions that the same members may receive form a pool, so equal subscriptions make one pool.
+// The flow decides how many partitions each member receives from each pool. A partition that the
+// member already owns costs 0, and any other costs 1. The result is optimal, first in balance and
+// then in cost. A merely good result could revoke more partitions in the second round of a
+// cooperative rebalance, and so need a third.
+
+import { groupBy } from "../../protocol/group_by.ts";
+import { assignTopics, type GroupMember, type MemberAssignment } from "./assignors.ts";
+
+/** Some partitions of one topic, and the members that may receive them, by rank. */
+interface Candidates {
+  readonly partitions: readonly number[];
+  readonly ranks: readonly number[];
+}
+
+/** A partition, with the ranks of the members that claim it. */
+interface Partition {
+  readonly index: number;
+  readonly claimants: number[];
+  owner?: number;
+}
+
+/** A pool or a member. */
+interface Vertex {
+  readonly shares: Share[];
+  /** The number of unassigned partitions of a pool, or of assigned partitions of a member. */
+  size: number;
+  /** The lowest cost of moving an unassigned partition here, directly or through exchanges. */
+  distance: number;
+  isVisited: boolean;
+}
+
+/** The partitions that one member receives from one pool. */
+interface Share {
+  readonly pool: Vertex;
+  readonly member: Vertex;
+  readonly rank: number;
+  readonly owned: Partition[];
+  count: number;
+}
+
+/**
+ * Assigns partitions as evenly as the subscriptions allow, and leaves as many as possible with the
+ * members that own them. It is compatible with Kafka's `CooperativeStickyAssignor`, but may choose
+ * other partitions, and ignores racks. The name of this protocol in JoinGroup is
+ * `"cooperative-sticky"`.
+ *
+ * If several members claim a partition, the one with the highest generation owns it. After a tie,
+ * none does. A member without a `generationId` may have its generation in `userData`, as older Java
+ * and librdkafka consumers do.
+ *
+ * The result is the final assignment. In a cooperative rebalance (KIP-429), the leader must withhold
+ * each partition that another member still owns. The next rebalance then revokes nothing.
+ *
+ * @param countPartitions Returns the number of partitions of a topic, or 0 if it does not exist.
+ * @returns One assignment for each member, in the order of `members`.
+ * @throws {RangeError} If a partition count is not a non-negative integer.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { assignSticky } from "kafka-wire/client";
+ *
+ * const ownedPartitions = [{ topic: "orders", partitions: [0, 2] }];
+ * const members = [
+ *   { memberId: "a", topics: ["orders"] },
+ *   { memberId: "b", topics: ["orders"], ownedPartitions },
+ * ];
+ * assert.deepEqual(assignSticky(members, () => 3), [
+ *   { memberId: "a", assignedPartitions: [{ topic: "orders", partitions: [1] }] },
+ *   { memberId: "b", assignedPartitions: ownedPartitions },
+ * ]);
+ * ```
+ */
+export function assignSticky(
+  members: readonly GroupMember[],
+  countPartitions: (topic: string) => number,
+): MemberAssignment[] {
+  return assignAmong(members, countPartitions, (topic) => [topic]);
+}
+
+/**
+ * Like `assignSticky`, but `splitTopic` may reserve some partitions of a topic for some of its
+ * subscribers. It must return each partition once, with at least one member.
+ */
+export function assignAmong(
+  members: readonly GroupMember[],
+  countPartitions: (topic: string) => number,
+  splitTopic: (topic: Candidates, ranked: readonly GroupMember[]) => readonly Candidates[],
+): MemberAssignment[] {
+  return assignTopics(members, countPartitions, (topics, ranked) => {
+    const partitionsByTopic = new Map(topics.map(({ name, partitionCount }) => [
+      name,
+      Array.from({ length: partitionCount }, (_, index): Partition => ({ index, claimants: [] })),
+    ]));
+    for (const [rank, { ownedPartitions = [] }] of ranked.entries()) {
+      for (const { topic, partitions } of ownedPartitions) {
+        for (const index of partitions) partitionsByTopic.get(topic)?.[index]?.claimants.push(rank);
+      }
+    }
+    const parts = topics.flatMap(({ name, subscribers }) => {
+      const all = partitionsByTopic.get(name)!;
+      return splitTopic({ partitions: [...all.keys()], ranks: subscribers }, ranked)
+        .map(({ partitions, ranks }) => ({ partitions: partitions.map((i) => all[i]!), ranks }));
+    });
+    const pools = Array.from(groupBy(parts, ({ ranks }) => ranks.join()).values(), (group) => ({
+      partitions: group.flatMap(({ partitions }) => partitions),
+      ranks: group[0]!.ranks,
+    }));
+    chooseOwners(pools, ranked.map(readGeneration));
+    return Array.from(partitionsByTopic.values(), (all) => all.map(({ owner }) => owner!));
+  });
+}
+
+/**
+ * Subscriptions before version 2 have no generation. Java's user data is the generation as an
+ * int32, and librdkafka's is the previous assignment followed by that int32.
+ */
+function readGeneration({ generationId = -1, userData }: GroupMember): number {
+  if (generationId >= 0 || !userData || userData.length < 4) return generationId;
+  return new DataView(userData.buffer, userData.byteOffset).getInt32(userData.length - 4);
+}
+
+/** Sets the owner of every partition. `generations` has the generation of each member, by rank. */
+function chooseOwners(
+  pools: readonly { partitions: readonly Partition[]; ranks: readonly number[] }[],
+  generations: readonly number[],
+): void {
+  const createVertex = (size: number): Vertex => ({
+    shares: [],
+    size,
+    distance: 0,
+    isVisited: false,
+  });
+  const members = generations.map(() => createVertex(0));
+  const sources = pools.map(({ partitions, ranks }) => {
+    const pool = createVertex(partitions.length);
+    const shares = new Map<number, Share>();
+    for (const rank of ranks) {
+      const share = { pool, member: members[rank]!, rank, owned: [], count: 0 };
+      shares.set(rank, share);
+      pool.shares.push(share);
+      share.member.shares.push(share);
+    }
+    // In this order, a member with too many partitions loses some of each topic.
+    for (const partition of [...partitions].sort((a, b) => a.index - b.index)) {
+      const [first, second] = [...new Set(partition.claimants)].filter((rank) => shares.has(rank))
+        .sort((a, b) => generations[b]! - generations[a]!);
+      if (first === undefined) continue;
+      if (second !== undefined && generations[first] === generations[second]) continue;
+      shares.get(first)!.owned.push(partition);
+    }
+    return { pool, partitions };
+  });
+
+  balance(sources.map(({ pool }) => pool), members);
+
+  for (const { pool, partitions } of sources) {
+    for (const { rank, owned, count } of pool.shares) {
+      for (const partition of owned.slice(0, count)) partition.owner = rank;
+    }
+    // Members take turns, which spreads each topic over them.
+    const turns = pool.shares.flatMap(({ rank, owned, count }) =>
+      Array.from({ length: count - owned.length }, (_, turn) => ({ rank, turn }))
+    ).sort((a, b) => a.turn - b.turn);
+    let next = 0;
+    for (const partition of partitions) partition.owner ??= turns[next++]!.rank;
+  }
+}
+
+/** Sets the count of each share, by adding partitions to the least loaded members, cheapest first. */
+function balance(pools: readonly Vertex[], members: readonly Vertex[]): void {
+  while (pools.some(({ size }) => size > 0)) {
+    for (const vertex of [...pools, ...members]) {
+      vertex.distance = Infinity;
+      vertex.isVisited = false;
+    }
+    findDistances(pools.filter(({ size }) => size > 0));
+    // What no unassigned partition can reach is final.
+    pools = pools.filter(({ distance }) => distance < Infinity);
+    members = members.filter(({ distance }) => distance < Infinity);
+    const { size, distance } = members.reduce((best, next) =>
+      (next.size - best.size || next.distance - best.distance) < 0 ? next : best
+    );
+    for (const member of members) {
+      if (member.size !== size || member.distance !== distance) continue;
+      if (addPartition(member)) member.size++;
+    }
+  }
+}
+
+/** Runs Bellman-Ford from the given pools, because returning a partition can have a negative cost. */
+function findDistances(sources: readonly Vertex[]): void {
+  for (const pool of sources) pool.distance = 0;
+  const queue = new Set(sources);
+  for (const vertex of queue) {
+    queue.delete(vertex);
+    for (const share of vertex.shares) {
+      const isPool = vertex === share.pool;
+      const next = isPool ? share.member : share.pool;
+      const distance = isPool ? distanceToMember(share) : distanceToPool(share);
+      if (distance >= next.distance) continue;
+      next.distance = distance;
+      queue.add(next);
+    }
+  }
+}
+
+/** Returns the distance of a share's member if it receives one more partition from the pool. */
+function distanceToMember({ pool, count, owned }: Share): number {
+  return pool.distance + Number(count >= owned.length);
+}
+
+/** Returns the distance of a share's pool if the member returns one partition to it. */
+function distanceToPool({ member, count, owned }: Share): number {
+  return count > 0 ? member.distance - Number(count > owned.length) : Infinity;
+}
+
+/**
+ * Adds a partition to one of a member's shares along a cheapest path, and returns whether it found
+ * one. The partition is unassigned, or comes from another member that receives a replacement.
+ */
+function addPartition(member: Vertex): boolean {
+  if (member.isVisited) return false;
+  member.isVisited = true;
+  const cheapest = member.shares.filter((share) => distanceToMember(share) === member.distance);
+  const share = cheapest.find(({ pool }) => pool.size > 0) ??
+    cheapest.find(({ pool }) => refill(pool));
+  if (share === undefined) return false;
+  share.pool.size--;
+  share.count++;
+  member.isVisited = false;
+  return true;
+}
+
+/** Moves a partition from a member back to an empty pool, and returns whether that was possible. */
+function refill(pool: Vertex): boolean {
+  if (pool.isVisited) return false;
+  pool.isVisited = true;
+  const share = pool.shares
+    .find((share) => distanceToPool(share) === pool.distance && addPartition(share.member));
+  if (share === undefined) return false;
+  share.count--;
+  pool.size++;
+  pool.isVisited = false;
+  return true;
+}
