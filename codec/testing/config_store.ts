@@ -83,6 +83,14 @@ export class ConfigStore {
     return groupBy(entries.sort((a, b) => rank(a) - rank(b)), ({ name }) => name);
   }
 
+  /** Returns the names of the resources of one type that have configs. */
+  listNames(resourceType: number): string[] {
+    const prefix = `${resourceType}/`;
+    return [...this.#resources]
+      .filter(([key, entries]) => key.startsWith(prefix) && entries.length > 0)
+      .map(([key]) => key.slice(prefix.length));
+  }
+
   /** Deletes all configs of a resource. */
   delete(resourceType: number, resourceName: string): void {
     this.#resources.delete(`${resourceType}/${resourceName}`);

@@ -97,6 +97,7 @@ const BROKER_ONLY_APIS = {
   InitProducerId: null,
   JoinGroup: null,
   LeaveGroup: null,
+  ListConfigResources: null,
   ListGroups: null,
   ListOffsets: null,
   Metadata: null,

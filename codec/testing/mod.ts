@@ -24,6 +24,7 @@
  *
  * @module
  */
+export { ClientConfigStore } from "./client_config_store.ts";
 export { enableClientConfigs } from "./client_configs.ts";
 export type { ClusterState, FakeNode, FakeTopic, FakeTopicInit } from "./cluster_state.ts";
 export type { ConfigStore, FakeConfigs } from "./config_store.ts";

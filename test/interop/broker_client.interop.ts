@@ -415,27 +415,20 @@ describe("BrokerClient timeouts", () => {
   });
 });
 
-it("followConfig disables itself on a broker that does not implement KIP-649", async () => {
-  const client = await connect();
-  const config = {
-    acks: 1,
-    acksLocked: { effective: false, explicit: false },
-    sessionTimeoutMs: 45_000,
-    heartbeatIntervalMs: 3_000,
-    groupProtocol: "classic",
-  } as const;
-  const follower = followConfig(client, { clientId: "shop", role: "consumer", config });
-  const events = follower.events();
-  await follower.gate;
-  follower.stop();
-  const received: unknown[] = [];
-  for await (const event of events) received.push(event);
-  expect(received).toMatchObject([
-    { type: "disabled", reason: "invalid-request" },
-    { type: "gateOpened", reason: "disabled" },
-  ]);
-  await client.close();
-});
+for (const enabled of ["auto", true] as const) {
+  it(`followConfig with enabled: ${enabled} disables itself`, async () => {
+    const client = await connect();
+    const events = followConfig(client, { clientId: "shop", role: "consumer", config: {}, enabled })
+      .events();
+    if (enabled === true) {
+      expect((await events.next()).value).toMatchObject({
+        code: "UNSUPPORTED",
+      });
+    }
+    expect((await events.next()).value).toMatchObject({ type: "disabled", reason: "unsupported" });
+    await client.close();
+  });
+}
 
 describe("the example programs against a real broker", () => {
   it("list_brokers.ts prints the broker, which has no pod in Kafka 4.4", async () => {

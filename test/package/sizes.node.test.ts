@@ -24,7 +24,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["partitionForKey, groupByLeader, assignRange", "kafka-wire/client", 1_300],
   ["throwOnError", "kafka-wire", 4_400],
   ["webSocketDialer, workersDialer", "kafka-wire", 2_200],
-  ["DynamicConfig", "kafka-wire/dynamic-config", 8_300],
+  ["followConfig", "kafka-wire/dynamic-config", 13_000],
   ["canaryPartitioner", "kafka-wire/pods", 2_100],
 ];
 

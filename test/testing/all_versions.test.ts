@@ -10,6 +10,7 @@ import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { DeleteRecords } from "../../codec/protocol/messages/delete-records.ts";
 import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { ListConfigResources } from "../../codec/protocol/messages/list-config-resources.ts";
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
 import { EndTxn } from "../../codec/protocol/messages/end-txn.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
@@ -245,6 +246,15 @@ const rows: readonly Row[] = [
           errorMessage: version < 5 ? null : "This server does not host this topic-partition.",
         },
       ],
+    }),
+  }),
+  row(ListConfigResources, {
+    versions: [0, 1],
+    throttlesFrom: 0,
+    request: (version) => version === 0 ? {} : { resourceTypes: [2] },
+    expected: (version) => ({
+      errorCode: 0,
+      configResources: version === 0 ? [] : [{ resourceType: 2, resourceName: "orders" }],
     }),
   }),
   row(DescribeConfigs, {

@@ -1,7 +1,6 @@
-import type { Engine } from "../machine/engine.ts";
+import type { DescribeConfigsResponseResourceResult } from "../../protocol/messages/describe-configs.ts";
 import { escapeControls } from "../../protocol/wire/escape.ts";
-import type { DynamicConfigEffect, EventOf } from "./effects.ts";
-import type { ConfigEntry, StartCommand } from "./inputs.ts";
+import type { EventOf, UnnumberedEvent } from "./events.ts";
 import {
   type ConfigKey,
   HEARTBEAT_INTERVAL,
@@ -11,13 +10,19 @@ import {
   SOURCE_CLIENT,
   SOURCE_CLIENT_DEFAULT,
 } from "./keys.ts";
-import { completeStaticConfig, type DynamicConfigOptions } from "./options.ts";
+import { completeStaticConfig, type FollowConfigOptions, type StaticConfig } from "./options.ts";
 
 type ConfigOrigin = EventOf<"applied">["changes"][number]["source"];
 type IgnoreReason = EventOf<"ignored">["reason"];
 type RejectReason = EventOf<"rejected">["reason"];
-type AcksLock = Required<DynamicConfigOptions>["acksLock"];
-type Emitter = Pick<Engine<DynamicConfigEffect, string>, "emit">;
+type Role = FollowConfigOptions["role"];
+type NamedValues = Required<
+  Pick<StaticConfig, "acks" | "sessionTimeoutMs" | "heartbeatIntervalMs">
+>;
+export type ConfigEntry = Pick<
+  DescribeConfigsResponseResourceResult,
+  "name" | "value" | "isSensitive" | "configSource"
+>;
 
 /** Values by key. In a response, a string stands for a value that could not be parsed. */
 type Values<Value = number | string> = {
@@ -33,12 +38,11 @@ const MAX_TEXT_LENGTH = 99;
  * applies the valid ones and emits the resulting events.
  */
 export class EffectiveConfig {
-  private readonly engine: Emitter;
+  private readonly emit: (event: UnnumberedEvent) => void;
+  private readonly config: Required<StaticConfig>;
   /** The keys of this role. For a consumer, the session timeout comes first. */
   private readonly keys: readonly ConfigKey[];
   private readonly staticValues: Values<number>;
-  private readonly isAcksLocked: boolean;
-  private readonly isBrokerManaged: boolean;
 
   private current: Values<number>;
   /** The values before the last change of the session timeout, in case the group rejects it. */
@@ -47,19 +51,29 @@ export class EffectiveConfig {
   private lastResponse: Values | null = null;
   private lastIgnored: ReadonlyMap<string, IgnoreReason> = new Map();
 
-  constructor(command: StartCommand, acksLock: AcksLock, engine: Emitter) {
-    const config = completeStaticConfig(command.config);
+  /** Throws a `RangeError` if the static config breaks a rule that dynamic values must follow. */
+  constructor(role: Role, staticConfig: StaticConfig, emit: (event: UnnumberedEvent) => void) {
+    const config = completeStaticConfig(staticConfig);
+    validateStaticConfig(role, config);
     const source = "static";
-    this.engine = engine;
-    this.staticValues = this.current = command.role === "producer"
+    this.emit = emit;
+    this.config = config;
+    this.staticValues = this.current = role === "producer"
       ? { acks: { value: config.acks, source } }
       : {
         [SESSION_TIMEOUT]: { value: config.sessionTimeoutMs, source },
         [HEARTBEAT_INTERVAL]: { value: config.heartbeatIntervalMs, source },
       };
     this.keys = Object.keys(this.staticValues) as ConfigKey[];
-    this.isAcksLocked = config.acksLocked[acksLock];
-    this.isBrokerManaged = config.groupProtocol === "consumer";
+  }
+
+  get values(): NamedValues {
+    const { current, config } = this;
+    return {
+      acks: (current.acks?.value ?? config.acks) as NamedValues["acks"],
+      sessionTimeoutMs: current[SESSION_TIMEOUT]?.value ?? config.sessionTimeoutMs,
+      heartbeatIntervalMs: current[HEARTBEAT_INTERVAL]?.value ?? config.heartbeatIntervalMs,
+    };
   }
 
   /** Handles the entries of a successful response. Missing keys return to their static values. */
@@ -72,8 +86,8 @@ export class EffectiveConfig {
     if (candidate.acks) {
       const { value } = candidate.acks;
       if (typeof value === "string") return this.ignore("acks", "parse");
-      if (this.isAcksLocked && value !== -1) return this.ignore("acks", "locked");
-    } else if (this.isBrokerManaged) {
+      if (this.config.acksLocked && value !== -1) return this.ignore("acks", "locked");
+    } else if (this.config.groupProtocol === "consumer") {
       for (const key of this.keys) if (response[key]) this.ignore(key, "broker-managed");
       return;
     } else {
@@ -99,8 +113,8 @@ export class EffectiveConfig {
     const keys = this.diff(this.current, this.staticValues);
     this.current = this.staticValues;
     this.fallback = null;
-    if (keys.length > 0) this.engine.emit({ type: "reverted", keys });
-    if (keys.includes(SESSION_TIMEOUT)) this.engine.emit({ type: "rejoin" });
+    if (keys.length > 0) this.emit({ type: "reverted", keys });
+    if (keys.includes(SESSION_TIMEOUT)) this.emit({ type: "rejoin" });
   }
 
   /** Ensures that the next response is evaluated and reported even if it repeats the last one. */
@@ -120,7 +134,7 @@ export class EffectiveConfig {
         continue;
       }
       const key = entry.name as ConfigKey;
-      const source = entry.source === SOURCE_CLIENT ? "client" : "default";
+      const source = entry.configSource === SOURCE_CLIENT ? "client" : "default";
       // The client ID's value overrides the default. Otherwise the first entry wins.
       const takesPrecedence = !values[key] ||
         values[key].source === "default" && source === "client";
@@ -144,13 +158,13 @@ export class EffectiveConfig {
       const { value, source } = next[key]!;
       return { key, oldValue: previous[key]!.value, newValue: value, source };
     });
-    this.engine.emit({ type: "applied", changes });
+    this.emit({ type: "applied", changes });
     if (next.acks?.value === 0) {
       const detail = "With acks=0, the producer receives neither offsets nor errors";
-      this.engine.emit({ type: "warning", code: "ACKS_0", detail });
+      this.emit({ type: "warning", code: "ACKS_0", detail });
     }
     if (keys.includes(SESSION_TIMEOUT)) {
-      this.engine.emit({ type: "rejoin" });
+      this.emit({ type: "rejoin" });
       this.fallback = previous;
     }
   }
@@ -161,19 +175,18 @@ export class EffectiveConfig {
   }
 
   private ignore(key: string, reason: IgnoreReason): void {
-    this.engine.emit({ type: "ignored", key, reason });
+    this.emit({ type: "ignored", key, reason });
   }
 
   private reject(values: Values, reason: RejectReason): void {
     const candidate = Object.fromEntries(this.keys.map((key) => [key, values[key]!.value]));
-    this.engine.emit({ type: "rejected", reason, candidate });
+    this.emit({ type: "rejected", reason, candidate });
   }
 }
 
-/** Throws a `RangeError` if the static config breaks a rule that dynamic values must follow. */
-export function validateStaticConfig({ role, config }: StartCommand, acksLock: AcksLock): void {
-  const { acks, acksLocked, sessionTimeoutMs, heartbeatIntervalMs } = completeStaticConfig(config);
-  if (role === "producer" && acksLocked[acksLock] && acks !== -1) {
+function validateStaticConfig(role: Role, config: Required<StaticConfig>): void {
+  const { acks, acksLocked, sessionTimeoutMs, heartbeatIntervalMs } = config;
+  if (role === "producer" && acksLocked && acks !== -1) {
     throw new RangeError(`Invalid acks ${acks}: it must be -1 (all) when acksLocked is set`);
   }
   if (role === "consumer" && checkTimes(sessionTimeoutMs, heartbeatIntervalMs)) {
@@ -184,7 +197,9 @@ export function validateStaticConfig({ role, config }: StartCommand, acksLock: A
   }
 }
 
-function checkEntry({ name, value, isSensitive, source }: ConfigEntry): IgnoreReason | undefined {
+function checkEntry(
+  { name, value, isSensitive, configSource: source }: ConfigEntry,
+): IgnoreReason | undefined {
   if (!isConfigKey(name)) return "unknown";
   if (isSensitive) return "sensitive";
   if (value === null) return "null";

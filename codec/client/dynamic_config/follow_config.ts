@@ -1,38 +1,26 @@
-import type { BrokerClient } from "../promises/broker_client.ts";
-import { aClock, type Clock, DeadlineTimer, systemClock } from "../promises/clock.ts";
-import type { ClusterClient, ClusterClientEvent } from "../promises/cluster_client.ts";
-import { getGraceMs } from "../promises/driver.ts";
-import { EventHub } from "../promises/event_hub.ts";
-import { randomSeed } from "../promises/options.ts";
+// Polls the cluster for a client's configuration. `EffectiveConfig` decides which values apply.
+//
+// Kafka logs an error for each DescribeConfigs with a resource type that it does not know, but
+// rejects ListConfigResources for that type without logging anything. So unless the application
+// has enabled the feature explicitly, DescribeConfigs is sent only after that probe has succeeded.
+
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
-import { validateOptions } from "../../protocol/options/validate.ts";
-import { escapeControls } from "../../protocol/wire/escape.ts";
+import { ListConfigResources } from "../../protocol/messages/list-config-resources.ts";
 import { EncodeError } from "../../protocol/wire/mod.ts";
-import { DynamicConfig } from "./dynamic_config.ts";
-import type { DynamicConfigEffect, DynamicConfigEvent } from "./effects.ts";
-import type { DynamicConfigInput } from "./inputs.ts";
-import { HEARTBEAT_INTERVAL, SESSION_TIMEOUT } from "./keys.ts";
-import { createDescribeRequest, toDescribedReport } from "./messages.ts";
-import {
-  completeStaticConfig,
-  type DynamicConfigOptions,
-  SETTINGS,
-  START_CHECKS,
-  type StaticConfig,
-} from "./options.ts";
+import { ClientError } from "../client_error.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
+import { timerDelayMs } from "../machine/machine.ts";
+import { Random } from "../machine/random.ts";
+import type { Client } from "../promises/client.ts";
+import { getGraceMs } from "../promises/driver.ts";
+import { EventHub } from "../promises/event_hub.ts";
+import { EffectiveConfig } from "./effective_config.ts";
+import type { DynamicConfigEvent, EventOf, UnnumberedEvent } from "./events.ts";
+import { type FollowConfigOptions, resolveOptions, type StaticConfig } from "./options.ts";
 
-/** The options of {@linkcode followConfig}. */
-export interface FollowConfigOptions extends Omit<DynamicConfigOptions, "seed"> {
-  /** Selects the keys to follow: `acks`, or the session timeout and heartbeat interval. */
-  readonly role: "producer" | "consumer";
-  /** The application's own configuration. */
-  readonly config: StaticConfig;
-  /** Seeds the jitter. Defaults to a random seed. */
-  readonly seed?: number;
-  /** The source of time and timers. Defaults to the system clock. */
-  readonly clock?: Clock;
-}
+/** The longest time that a consumer's first JoinGroup waits for its configuration. */
+const GATE_TIMEOUT_MS = 3_000;
 
 /** Tracks a client's dynamic configuration. Returned by {@linkcode followConfig}. */
 export interface ConfigFollower {
@@ -41,8 +29,8 @@ export interface ConfigFollower {
     Pick<StaticConfig, "acks" | "sessionTimeoutMs" | "heartbeatIntervalMs">
   >;
   /**
-   * Resolves when a consumer may send its first JoinGroup, or on `stop()`. For a producer, it
-   * resolves immediately.
+   * Resolves when a consumer may send its first JoinGroup. That is at once, except for a classic
+   * consumer with `enabled: true`, which waits up to three seconds for the first response.
    */
   readonly gate: Promise<void>;
   /**
@@ -50,29 +38,23 @@ export interface ConfigFollower {
    * later ones start at the time of the call. Unread events are buffered up to a limit.
    */
   events(): AsyncIterableIterator<DynamicConfigEvent>;
-  /** Resumes polling, or pauses it and reverts to the static config. */
-  enable(enabled: boolean): void;
-  /**
-   * Polls again because the client may now be connected to a different cluster. With a
-   * `ClusterClient`, this happens automatically.
-   */
-  rebootstrapped(): void;
   /** Reports a JoinGroup error. `INVALID_SESSION_TIMEOUT` undoes the last session timeout change. */
   joinRejected(errorCode: number): void;
-  /** Stops polling, cancels the timer, reverts to the static config and ends the events. */
+  /**
+   * Aborts the pending request, stops polling, reverts to the static config and ends the events.
+   * Closing the client has the same effect.
+   */
   stop(): void;
 }
 
-/** The client through which {@linkcode followConfig} sends DescribeConfigs. */
-export type ConfigClient =
-  | Pick<BrokerClient, "call">
-  | Pick<ClusterClient, "call" | "events" | "view">;
+/** The broker or cluster client through which {@linkcode followConfig} sends its requests. */
+export type ConfigClient = Pick<Client<{ readonly type: string }>, "call" | "events">;
 
 /**
  * Polls the cluster for a client's configuration (KIP-649) over the client's own connections.
  *
- * A broker without KIP-649 rejects the first request. The follower then stops polling and keeps
- * the static config.
+ * If the broker does not support KIP-649, the follower keeps the static config and sends nothing
+ * more until the client rebootstraps.
  *
  * @param client A connected broker or cluster client. Stopping the follower does not close it.
  * @throws {TypeError} If `client` is not a client.
@@ -81,60 +63,47 @@ export type ConfigClient =
  *   interval is not less than the session timeout.
  */
 export function followConfig(client: ConfigClient, options: FollowConfigOptions): ConfigFollower {
-  if (typeof client?.call !== "function") {
+  if (typeof client?.call !== "function" || typeof client.events !== "function") {
     throw new TypeError(
       "The first argument of followConfig() must be a client. Await connectBroker() or " +
         "connectCluster() to get one.",
     );
   }
-  const seed = { ...SETTINGS.seed, required: false };
-  validateOptions(options, { ...SETTINGS, ...START_CHECKS, seed, clock: aClock });
-  return new Follower(client, options);
+  return new Follower(client, resolveOptions(options));
 }
 
-const FIELDS_BY_KEY: Readonly<Record<string, keyof ConfigFollower["values"]>> = {
-  acks: "acks",
-  [SESSION_TIMEOUT]: "sessionTimeoutMs",
-  [HEARTBEAT_INTERVAL]: "heartbeatIntervalMs",
-};
+/** The result of one request: a response that is not final, no response, or why polling ends. */
+type Outcome = { readonly errorCode: number } | "failed" | EventOf<"disabled">["reason"];
 
-/** Drives a {@linkcode DynamicConfig} with a client and a clock. */
 class Follower implements ConfigFollower {
   readonly gate: Promise<void>;
-  readonly #client: Pick<ClusterClient, "call">;
-  readonly #machine: DynamicConfig;
-  readonly #clock: Clock;
-  readonly #timer: DeadlineTimer;
+  readonly #client: ConfigClient;
+  readonly #clientEvents: ReturnType<ConfigClient["events"]>;
+  readonly #options: Required<FollowConfigOptions>;
+  readonly #config: EffectiveConfig;
+  readonly #random: Random;
   readonly #events = new EventHub<DynamicConfigEvent>();
-  readonly #staticValues: ConfigFollower["values"];
-  readonly #clusterEvents: AsyncIterableIterator<ClusterClientEvent> | undefined;
   #firstSubscription: AsyncIterableIterator<DynamicConfigEvent> | undefined;
-  #values: ConfigFollower["values"];
-  #openGate: () => void = () => {};
-  #graceEndMs = -Infinity;
+  #openGate = () => {};
+  /** Aborts the current run of `#follow`. It is `null` once the follower has stopped. */
+  #run: AbortController | null = new AbortController();
 
-  constructor(client: ConfigClient, options: FollowConfigOptions) {
-    const { clock = systemClock, role, config, seed = randomSeed(), ...machineOptions } = options;
-    const { acks, sessionTimeoutMs, heartbeatIntervalMs } = completeStaticConfig(config);
+  constructor(client: ConfigClient, options: Required<FollowConfigOptions>) {
+    const { role, config, enabled } = options;
     this.#client = client;
-    this.#clock = clock;
-    this.#staticValues = this.#values = { acks, sessionTimeoutMs, heartbeatIntervalMs };
+    this.#options = options;
+    this.#config = new EffectiveConfig(role, config, (event) => this.#emit(event));
+    this.#random = new Random(options.seed);
     this.#firstSubscription = this.#events.subscribe();
-    this.gate = new Promise((resolve) => this.#openGate = resolve);
-    this.#machine = new DynamicConfig({ ...machineOptions, seed });
-    this.#timer = new DeadlineTimer(clock, () => this.#handleTimer());
-
-    this.#handle({ type: "start", role, config });
-    if (role === "producer") this.#openGate();
-    this.#handle({ type: "nodeReady" });
-    if ("view" in client) {
-      this.#clusterEvents = client.events();
-      void this.#watchCluster(this.#clusterEvents);
-    }
+    const hasGate = enabled === true && role === "consumer" && config.groupProtocol !== "consumer";
+    this.gate = hasGate ? this.#closeGate() : Promise.resolve();
+    this.#clientEvents = client.events();
+    void this.#watchClient();
+    this.#restart();
   }
 
   get values(): ConfigFollower["values"] {
-    return { ...this.#values };
+    return this.#config.values;
   }
 
   events(): AsyncIterableIterator<DynamicConfigEvent> {
@@ -143,77 +112,155 @@ class Follower implements ConfigFollower {
     return subscription;
   }
 
-  enable(enabled: boolean): void {
-    this.#handle({ type: "enable", enabled });
-  }
-
-  rebootstrapped(): void {
-    this.#handle({ type: "rebootstrapped" });
-  }
-
   joinRejected(errorCode: number): void {
-    this.#handle({ type: "joinRejected", errorCode });
+    if (errorCode === ErrorCode.INVALID_SESSION_TIMEOUT) this.#config.rollBackSessionTimeout();
   }
 
   stop(): void {
-    this.#handle({ type: "stop" });
-    void this.#clusterEvents?.return?.();
+    this.#run?.abort();
+    this.#run = null;
+    this.#config.revert();
+    this.#openGate();
     this.#events.end();
+    void this.#clientEvents.return?.();
   }
 
-  async #watchCluster(events: AsyncIterable<ClusterClientEvent>): Promise<void> {
-    for await (const { type } of events) if (type === "rebootstrapped") this.rebootstrapped();
+  #closeGate(): Promise<void> {
+    const { clock, requestTimeoutMs } = this.#options;
+    const timeoutMs = Math.min(GATE_TIMEOUT_MS, requestTimeoutMs);
+    const deadlineMs = clock.nowMs() + timeoutMs;
+    return new Promise((resolve) => {
+      let cancel = clock.schedule(timeoutMs, () => {
+        // After the process was paused, timers fire before a waiting response is read.
+        const latenessMs = clock.nowMs() - deadlineMs;
+        if (latenessMs > 0) cancel = clock.schedule(getGraceMs(latenessMs), resolve);
+        else resolve();
+      });
+      this.#openGate = () => {
+        cancel();
+        resolve();
+      };
+    });
   }
 
-  /** After a pause, timers fire before sockets are read. A missed deadline waits for that once. */
-  #handleTimer(): void {
-    const nowMs = this.#clock.nowMs();
-    const { deadlineMs = Infinity } = this.#machine;
-    if (nowMs <= deadlineMs || deadlineMs <= this.#graceEndMs) {
-      return this.#handle({ type: "tick" });
+  async #watchClient(): Promise<void> {
+    // A `for await` loop would keep the last event, and with it a response, until the next one.
+    const readType = () => this.#clientEvents.next().then(({ value }) => value?.type);
+    for (let type; (type = await readType()) !== undefined;) {
+      if (type === "rebootstrapped") this.#restart();
     }
-    this.#graceEndMs = nowMs + getGraceMs(nowMs - deadlineMs);
-    this.#timer.set(this.#graceEndMs);
+    this.stop();
   }
 
-  #handle(input: DynamicConfigInput): void {
-    this.#machine.handle(input, this.#clock.nowMs());
-    for (let effect; (effect = this.#machine.poll()) !== undefined;) {
-      if (effect.type === "describe") void this.#describe(effect).then((it) => this.#handle(it));
-      else this.#handleEvent(effect);
-    }
-    this.#timer.set(this.#machine.deadlineMs ?? Infinity);
+  /** Starts again as if the cluster were unknown. The current values stay in effect. */
+  #restart(): void {
+    if (this.#run === null || this.#options.enabled === false) return;
+    this.#run.abort();
+    this.#run = new AbortController();
+    this.#config.forgetLastResponse();
+    void this.#follow(this.#run.signal);
   }
 
-  /** Performs a `describe` action and returns the report of its outcome. */
-  async #describe(
-    action: Extract<DynamicConfigEffect, { readonly type: "describe" }>,
-  ): Promise<DynamicConfigInput> {
-    try {
-      const request = createDescribeRequest(action);
-      const response = await this.#client.call(DescribeConfigs, request, { idempotent: true });
-      return toDescribedReport(response);
-    } catch (error) {
-      if (!(error instanceof EncodeError)) {
-        return { type: "describeFailed", reason: escapeControls(`${error}`) };
-      }
-      // Encoding fails only if the broker supports no version of DescribeConfigs.
-      const { resourceType, resourceName } = action;
-      const errorCode = ErrorCode.UNSUPPORTED_VERSION;
-      return { type: "described", errorCode, resourceType, resourceName, entries: [] };
-    }
-  }
-
-  #handleEvent(event: DynamicConfigEvent): void {
-    if (event.type === "applied") {
-      for (const { key, newValue } of event.changes) {
-        this.#values = { ...this.#values, [FIELDS_BY_KEY[key]!]: newValue };
-      }
-    } else if (event.type === "reverted") {
-      this.#values = this.#staticValues;
-    } else if (event.type === "gateOpened") {
+  /** Sends one request at a time, until the broker lacks support or `signal` aborts. */
+  async #follow(signal: AbortSignal): Promise<void> {
+    const { enabled, metadataMaxAgeMs, retryBackoffMs, retryBackoffMaxMs } = this.#options;
+    let isProbing = enabled === "auto";
+    let failures = 0;
+    let lastErrorCode: number | undefined;
+    while (!signal.aborted) {
+      const outcome = await (isProbing ? this.#probe(signal) : this.#describe(signal));
+      if (signal.aborted) return;
       this.#openGate();
+      if (outcome === "failed") {
+        const random = this.#random;
+        const delayMs = exponentialBackoff(failures++, retryBackoffMs, retryBackoffMaxMs, random);
+        await this.#sleep(delayMs, signal);
+        continue;
+      }
+      if (typeof outcome === "string") {
+        // The values stay, so that a rolling upgrade does not make them flip back and forth.
+        if (enabled === true) {
+          this.#warn("UNSUPPORTED", "The broker does not support dynamic client configuration");
+        }
+        return this.#emit({ type: "disabled", reason: outcome });
+      }
+      const { errorCode } = outcome;
+      failures = 0;
+      if (isProbing && errorCode === ErrorCode.NONE) {
+        isProbing = false;
+        continue;
+      }
+      if (!isProbing && errorCode !== ErrorCode.NONE && errorCode !== lastErrorCode) {
+        this.#warn("DESCRIBE_ERROR", `DescribeConfigs failed with error code ${errorCode}`);
+      }
+      if (!isProbing) lastErrorCode = errorCode;
+      // Jitter keeps clients that started together from polling together.
+      await this.#sleep((0.9 + 0.2 * this.#random.draw()) * metadataMaxAgeMs, signal);
     }
-    this.#events.emit(event);
   }
+
+  /** Finds out whether the broker knows the resource type of clients. */
+  async #probe(signal: AbortSignal): Promise<Outcome> {
+    const request = { resourceTypes: [this.#options.resourceType] };
+    try {
+      const { errorCode } = await this.#client.call(ListConfigResources, request, { signal });
+      if (errorCode === ErrorCode.CLUSTER_AUTHORIZATION_FAILED) return "denied";
+      return isUnsupported(errorCode) ? "unsupported" : { errorCode };
+    } catch (error) {
+      // The API is missing, or has only version 0, which cannot specify a resource type.
+      if (error instanceof EncodeError) return "unsupported";
+      if (error instanceof ClientError && error.sent === "no") return "failed";
+      // A proxy may close the connection because it does not know this API. The application's
+      // requests use the same connection, so the probe is not repeated before the next poll.
+      return { errorCode: ErrorCode.NETWORK_EXCEPTION };
+    }
+  }
+
+  /** Requests the configuration and applies it. */
+  async #describe(signal: AbortSignal): Promise<Outcome> {
+    const { resourceType, clientId, clientIdGenerated } = this.#options;
+    // An operator cannot have configured a generated client ID, so read only the default.
+    const resourceName = clientIdGenerated ? "" : clientId;
+    const request = { resources: [{ resourceType, resourceName, configurationKeys: null }] };
+    let response;
+    try {
+      response = await this.#client.call(DescribeConfigs, request, { idempotent: true, signal });
+    } catch (error) {
+      return error instanceof EncodeError ? "unsupported" : "failed";
+    }
+    const result = response.results[0];
+    const errorCode = result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
+    if (isUnsupported(errorCode)) return "unsupported";
+    if (result?.errorCode === ErrorCode.NONE && !signal.aborted) {
+      const isSame = result.resourceType === resourceType && result.resourceName === resourceName;
+      if (!isSame) return "other-resource";
+      this.#config.update(result.configs);
+    }
+    return { errorCode };
+  }
+
+  /** Waits at least 1 ms, so that a delay of 0 cannot cause a busy loop, or until `signal` aborts. */
+  #sleep(delayMs: number, signal: AbortSignal): Promise<void> {
+    return new Promise((resolve) => {
+      const wake = () => {
+        cancel();
+        signal.removeEventListener("abort", wake);
+        resolve();
+      };
+      const cancel = this.#options.clock.schedule(timerDelayMs(Math.trunc(delayMs), 0), wake);
+      signal.addEventListener("abort", wake);
+    });
+  }
+
+  #warn(code: EventOf<"warning">["code"], detail: string): void {
+    this.#emit({ type: "warning", code, detail });
+  }
+
+  #emit(event: UnnumberedEvent): void {
+    this.#events.emit({ ...event, seq: 0 }); // The hub assigns `seq`.
+  }
+}
+
+function isUnsupported(errorCode: number): boolean {
+  return errorCode === ErrorCode.UNSUPPORTED_VERSION || errorCode === ErrorCode.INVALID_REQUEST;
 }

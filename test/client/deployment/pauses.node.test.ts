@@ -95,15 +95,14 @@ it("a config follower reads the response that arrived during a pause before it o
     role: "consumer",
     config: {},
     clientId: "a",
-    gateMs: 300,
+    enabled: true,
+    requestTimeoutMs: 300,
   });
   pause(700);
   await follower.gate;
   follower.stop();
-  const reasons = [];
-  for await (const event of follower.events()) {
-    if (event.type === "gateOpened") reasons.push(event.reason);
-  }
-  expect(reasons).toEqual(["disabled"]);
+  const types = [];
+  for await (const { type } of follower.events()) types.push(type);
+  expect(types).toEqual(["warning", "disabled"]);
   await client.close();
 });

@@ -1,57 +1,63 @@
 import { describe, expect, it } from "vitest";
-import { type BrokerClient, connectBroker } from "../../../codec/client/promises/mod.ts";
 import {
   type ConfigFollower,
+  type DynamicConfigEvent,
   followConfig,
   type FollowConfigOptions,
 } from "../../../codec/client/dynamic_config/mod.ts";
-import type {
-  ClientConfigStore,
-  DynamicConfigEvent,
-} from "../../../codec/client/dynamic_config/mod.ts";
+import { type BrokerClient, connectBroker } from "../../../codec/client/promises/mod.ts";
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { DescribeConfigsServer } from "../../../codec/protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
+import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import {
+  ClientConfigStore,
   enableClientConfigs,
   FakeBroker,
   memoryDial,
   VirtualClock,
 } from "../../../codec/testing/mod.ts";
-import { STATIC } from "./harness.ts";
+import { ClusterWorld } from "../promises/kit.ts";
+import { MANAGED, type Role, SESSION, STATIC } from "./harness.ts";
 
 const MAX_AGE_MS = 300_000;
+const PROBE = "ListConfigResources";
+const DESCRIBE = "DescribeConfigs";
 
-/** A fake broker, a client and a follower, with the types of the follower's events. */
+/** A fake broker, a client and a follower. The default broker supports KIP-649. */
 class Fixture {
   readonly clock = new VirtualClock();
+  readonly store = new ClientConfigStore();
   readonly broker: FakeBroker;
-  readonly store: ClientConfigStore | undefined;
-  readonly eventTypes: string[] = [];
+  readonly events: DynamicConfigEvent[] = [];
+  hasEnded = false;
+  isGateOpen = false;
   client!: BrokerClient;
   follower!: ConfigFollower;
 
-  constructor(broker = new FakeBroker(), supportsClientConfigs = true) {
-    this.broker = broker;
-    if (supportsClientConfigs) this.store = enableClientConfigs(broker);
+  constructor(broker?: FakeBroker) {
+    this.broker = broker ?? new FakeBroker();
+    if (!broker) enableClientConfigs(this.broker, { store: this.store });
   }
 
-  async start(
-    role: "producer" | "consumer",
-    options: Partial<FollowConfigOptions> = {},
-  ): Promise<this> {
+  async start(role: Role, options: Partial<FollowConfigOptions> = {}): Promise<this> {
     const { clock } = this;
-    const dial = memoryDial(this.broker, { clock });
-    this.client = await connectBroker({ dialer: dial, host: "localhost", port: 9092, clock });
-    const config = { seed: 1, clientId: "shop", role, config: STATIC, clock, ...options };
-    this.follower = followConfig(this.client, config);
-    void this.#listen(this.follower.events());
+    const dialer = memoryDial(this.broker, { clock });
+    this.client = await connectBroker({ dialer, host: "localhost", port: 9092, clock });
+    const defaults = { seed: 1, clientId: "shop", role, config: STATIC, clock };
+    this.follower = followConfig(this.client, { ...defaults, ...options });
+    void this.follower.gate.then(() => this.isGateOpen = true);
+    await clock.advance(0);
+    void this.#listen(); // The first iterator also returns the earlier events.
     await clock.advance(0);
     return this;
   }
 
+  /** Closes only the client, which must stop the follower too. */
   async end(): Promise<void> {
-    this.follower.stop();
     await this.clock.run(this.client.close());
-    expect(this.clock.pending).toBe(0);
+    await this.clock.advance(0);
+    expect([this.hasEnded, this.clock.pending]).toEqual([true, 0]);
   }
 
   /** Advances the clock past the next poll. */
@@ -59,172 +65,320 @@ class Fixture {
     await this.clock.advance(1.1 * MAX_AGE_MS + 1);
   }
 
-  get describeCount(): number {
-    return this.broker.requests.filter(({ apiName }) => apiName === "DescribeConfigs").length;
+  get requests(): string[] {
+    return this.broker.requests.map(({ apiName }) => apiName).filter(isConfigApi);
   }
 
-  async #listen(events: AsyncIterable<DynamicConfigEvent>): Promise<void> {
-    for await (const event of events) this.eventTypes.push(event.type);
+  get eventTypes(): string[] {
+    return this.events.map(({ type }) => type);
   }
+
+  async #listen(): Promise<void> {
+    for await (const event of this.follower.events()) this.events.push(event);
+    this.hasEnded = true;
+  }
+}
+
+function isConfigApi(name: string): boolean {
+  return name === PROBE || name === DESCRIBE;
 }
 
 describe("followConfig", () => {
   it("applies the default, then the client ID's value, then the static value again", async () => {
     const fixture = new Fixture();
-    fixture.store!.put("", "acks", "0");
+    fixture.store.put("", "acks", "0");
+    const { follower, store } = await fixture.start("producer");
+    expect(follower.values)
+      .toEqual({ acks: 0, sessionTimeoutMs: 45_000, heartbeatIntervalMs: 3_000 });
+    const configs = [{ name: "acks", configOperation: 0, value: "all" }];
+    const resources = [{ resourceType: 9, resourceName: "shop", configs }];
+    await fixture.client.call(IncrementalAlterConfigs, { resources, validateOnly: false });
+    await fixture.clock.advance(0.9 * MAX_AGE_MS - 1);
+    expect(follower.values.acks).toBe(0);
+    await fixture.clock.advance(0.2 * MAX_AGE_MS + 2);
+    expect(follower.values.acks).toBe(-1);
+    store.put("shop", "acks", null);
+    store.put("", "acks", null);
+    await fixture.poll();
+    expect(follower.values.acks).toBe(1);
+    expect(fixture.requests).toEqual([PROBE, DESCRIBE, DESCRIBE, DESCRIBE]);
+    await fixture.end();
+  });
+  it("reads only the default for a generated client ID", async () => {
+    const fixture = new Fixture();
+    fixture.store.put("", "acks", "all");
+    fixture.store.put("shop", "acks", "0");
+    await fixture.start("producer", { clientIdGenerated: true });
+    expect(fixture.follower.values.acks).toBe(-1);
+    await fixture.end();
+  });
+  it("uses the configured resource type", async () => {
+    const fixture = new Fixture(new FakeBroker());
+    enableClientConfigs(fixture.broker, { resourceType: 77 }).put("shop", "acks", "all");
+    await fixture.start("producer", { resourceType: 77 });
+    expect(fixture.follower.values.acks).toBe(-1);
+    await fixture.end();
+  });
+  it("rolls back a session timeout only after INVALID_SESSION_TIMEOUT", async () => {
+    const fixture = new Fixture();
+    fixture.store.put("shop", SESSION, "10000");
+    const { follower } = await fixture.start("consumer");
+    follower.joinRejected(ErrorCode.REBALANCE_IN_PROGRESS);
+    expect(follower.values.sessionTimeoutMs).toBe(10_000);
+    follower.joinRejected(ErrorCode.INVALID_SESSION_TIMEOUT);
+    await fixture.poll();
+    expect(follower.values.sessionTimeoutMs).toBe(45_000);
+    await fixture.end();
+  });
+  it("keeps its values and warns once while DescribeConfigs returns an error", async () => {
+    const fixture = new Fixture();
+    fixture.store.put("shop", "acks", "all");
     await fixture.start("producer");
-    await fixture.follower.gate;
-    expect(fixture.follower.values).toEqual({
-      acks: 0,
-      sessionTimeoutMs: 45_000,
-      heartbeatIntervalMs: 3_000,
-    });
-    fixture.store!.put("shop", "acks", "all");
+    fixture.broker.injectFault({ kind: "error", api: DESCRIBE, errorCode: 31, times: 2 });
+    fixture.store.put("shop", "acks", null);
+    await fixture.poll();
     await fixture.poll();
     expect(fixture.follower.values.acks).toBe(-1);
-    fixture.store!.put("shop", "acks", null);
-    fixture.store!.put("", "acks", null);
     await fixture.poll();
-    expect(fixture.follower.values.acks).toBe(1);
-    expect(fixture.eventTypes.filter((type) => type === "applied").length).toBe(3);
+    expect(fixture.eventTypes).toEqual(["applied", "warning", "applied"]);
     await fixture.end();
   });
-  it("opens a consumer's gate after the first response and rolls back a rejected session timeout", async () => {
+  it("keeps its values if the broker stops supporting the proposal", async () => {
     const fixture = new Fixture();
-    fixture.store!.put("shop", "session.timeout.ms", "10000");
-    await fixture.start("consumer");
-    await fixture.clock.run(fixture.follower.gate);
-    expect(fixture.clock.nowMs()).toBe(0);
-    expect(fixture.follower.values.sessionTimeoutMs).toBe(10_000);
-    expect(fixture.eventTypes).toEqual(["applied", "rejoin", "gateOpened"]);
-    fixture.follower.joinRejected(26);
-    expect(fixture.follower.values.sessionTimeoutMs).toBe(45_000);
-    await fixture.end();
-  });
-  it("opens the gate after gateMs if the broker does not respond, and retries", async () => {
-    const fixture = new Fixture();
-    fixture.broker.injectFault({ kind: "silence", api: "DescribeConfigs" });
-    await fixture.start("consumer", { gateMs: 2_000 });
-    await fixture.clock.run(fixture.follower.gate);
-    expect(fixture.clock.nowMs()).toBe(2_000);
-    fixture.store!.put("", "heartbeat.interval.ms", "5000");
-    await fixture.clock.advance(60_000);
-    expect(fixture.follower.values.heartbeatIntervalMs).toBe(5_000);
-    await fixture.end();
-  });
-  it("stops polling without a warning when a broker responds as Kafka 4.4 does", async () => {
-    const fixture = await new Fixture(new FakeBroker(), false).start("consumer");
-    await fixture.clock.run(fixture.follower.gate);
-    expect(fixture.eventTypes).toEqual(["disabled", "gateOpened"]);
-    await fixture.poll();
-    expect(fixture.describeCount).toBe(1);
-    fixture.follower.rebootstrapped();
-    await fixture.clock.advance(0);
-    expect(fixture.describeCount).toBe(2);
-    await fixture.end();
-  });
-  it("stops polling if the broker does not support DescribeConfigs", async () => {
-    const fixture = new Fixture(new FakeBroker({ versions: { DescribeConfigs: null } }), false);
-    await fixture.start("producer", { enabled: true });
-    expect(fixture.eventTypes).toEqual(["warning", "disabled"]);
-    await fixture.end();
-  });
-  it("reverts to the static config when switched off", async () => {
-    const fixture = new Fixture();
-    fixture.store!.put("", "acks", "all");
+    fixture.store.put("shop", "acks", "all");
     await fixture.start("producer");
-    expect(fixture.follower.values.acks).toBe(-1);
-    fixture.follower.enable(false);
-    expect(fixture.follower.values.acks).toBe(1);
+    fixture.broker.injectFault({ kind: "error", api: DESCRIBE, errorCode: 42 });
+    await fixture.poll();
+    await fixture.poll();
+    expect(fixture.requests).toEqual([PROBE, DESCRIBE, DESCRIBE]);
+    expect([fixture.follower.values.acks, fixture.eventTypes.at(-1)]).toEqual([-1, "disabled"]);
     await fixture.end();
   });
-  it("applies a value set with IncrementalAlterConfigs", async () => {
-    const fixture = await new Fixture().start("producer");
-    const alter = (value: string) =>
-      fixture.client.call(IncrementalAlterConfigs, {
-        resources: [{
-          resourceType: 9,
-          resourceName: "shop",
-          configs: [{ name: "acks", configOperation: 0, value }],
-        }],
-        validateOnly: false,
+  for (
+    const [fields, event] of [
+      [{ resourceName: "other" }, { type: "disabled", reason: "other-resource" }],
+      [{ resourceType: 16 }, { type: "disabled", reason: "other-resource" }],
+      [null, { type: "warning", code: "DESCRIBE_ERROR" }],
+    ] as const
+  ) {
+    it(`applies nothing from a response with the result ${JSON.stringify(fields)}`, async () => {
+      const fixture = new Fixture();
+      fixture.store.put("shop", "acks", "0");
+      fixture.broker.on(DescribeConfigsServer, (request, context) => {
+        const response = context.next(request)!;
+        return { ...response, results: fields ? [{ ...response.results[0]!, ...fields }] : [] };
       });
-    expect((await alter("2")).responses).toMatchObject([{ errorCode: 42, resourceType: 9 }]);
-    expect((await alter("all")).responses).toMatchObject([{ errorCode: 0, resourceName: "shop" }]);
-    await fixture.poll();
+      await fixture.start("producer");
+      expect(fixture.events).toMatchObject([event]);
+      await fixture.end();
+    });
+  }
+  it("backs off while DescribeConfigs receives no response", async () => {
+    const fixture = new Fixture();
+    fixture.store.put("shop", "acks", "all");
+    const repair = fixture.broker.injectFault({ kind: "close", api: DESCRIBE, times: Infinity });
+    await fixture.start("producer");
+    await fixture.clock.advance(10_000);
+    expect(fixture.requests.length).toBeLessThan(20);
+    repair();
+    await fixture.clock.advance(3_000);
     expect(fixture.follower.values.acks).toBe(-1);
     await fixture.end();
   });
-  it("keeps its values if the client is closed first", async () => {
-    const fixture = await new Fixture().start("consumer");
-    await fixture.clock.run(fixture.client.close());
-    await fixture.poll();
-    expect(fixture.follower.values.acks).toBe(1);
+  it("polls at most once a millisecond", async () => {
+    const fixture = await new Fixture().start("producer", { enabled: true, metadataMaxAgeMs: 0 });
+    await fixture.clock.advance(5);
+    expect(fixture.requests).toHaveLength(6);
     await fixture.end();
   });
-  it("delivers the events from startup to the first subscriber", async () => {
-    const client = { call: () => new Promise<never>(() => {}) };
-    const clock = new VirtualClock();
-    const follower = followConfig(client, {
-      clientIdGenerated: true,
-      clientId: "producer-1",
-      role: "producer",
-      config: STATIC,
-      clock,
+  it("sends nothing with enabled: false", async () => {
+    const fixture = await new Fixture().start("consumer", { enabled: false });
+    expect(fixture.isGateOpen).toBe(true);
+    await fixture.poll();
+    expect(fixture.requests).toEqual([]);
+    await fixture.end();
+  });
+});
+
+describe("followConfig with enabled: auto", () => {
+  const denying = new FakeBroker();
+  denying.injectFault({ kind: "error", api: PROBE, errorCode: 31 });
+  for (
+    const [problem, broker, requests, reason] of [
+      ["does not know the resource type", new FakeBroker(), [PROBE], "unsupported"],
+      ["denies the probe", denying, [PROBE], "denied"],
+      ["lacks the API", new FakeBroker({ versions: { [PROBE]: null } }), [], "unsupported"],
+      [
+        "has only version 0",
+        new FakeBroker({ versions: { [PROBE]: { min: 0, max: 0 } } }),
+        [],
+        "unsupported",
+      ],
+    ] as const
+  ) {
+    it(`stops quietly if the broker ${problem}`, async () => {
+      const fixture = await new Fixture(broker).start("consumer", { clientIdGenerated: true });
+      await fixture.poll();
+      expect(fixture.requests).toEqual(requests);
+      expect(fixture.events).toEqual([{ type: "disabled", reason, seq: 0 }]);
+      await fixture.end();
     });
-    const first = await follower.events().next();
-    expect(first.value).toMatchObject({ type: "warning", seq: 0 });
-    follower.stop();
-    expect(clock.pending).toBe(0);
+  }
+  for (const fault of [{ kind: "close" }, { kind: "error", errorCode: -1 }] as const) {
+    it(`repeats a probe that failed with ${JSON.stringify(fault)} only at the next poll`, async () => {
+      const fixture = new Fixture();
+      fixture.broker.injectFault({ ...fault, api: PROBE });
+      await fixture.start("producer");
+      await fixture.clock.advance(0.8 * MAX_AGE_MS);
+      expect(fixture.requests).toEqual([PROBE]);
+      await fixture.clock.advance(0.4 * MAX_AGE_MS);
+      expect([fixture.requests, fixture.events]).toEqual([[PROBE, PROBE, DESCRIBE], []]);
+      await fixture.end();
+    });
+  }
+  it("opens the gate at once, and requests a rejoin when a session timeout arrives", async () => {
+    const fixture = new Fixture();
+    fixture.store.put("shop", SESSION, "10000");
+    fixture.broker.injectFault({ kind: "slow", api: PROBE, delayMs: 500 });
+    await fixture.start("consumer");
+    expect([fixture.isGateOpen, fixture.events]).toEqual([true, []]);
+    await fixture.clock.advance(500);
+    expect(fixture.eventTypes).toEqual(["applied", "rejoin"]);
+    await fixture.end();
   });
+});
 
-  it("needs only the settings of its role", async () => {
-    const producer = await new Fixture().start("producer", { config: { acks: 1 } });
-    expect(producer.follower.values.acks).toBe(1);
-    producer.store!.put("shop", "acks", "0");
-    await producer.poll();
-    expect(producer.follower.values.acks).toBe(0);
-    await producer.end();
+describe("followConfig with enabled: true", () => {
+  async function startSlowly(delayMs: number, options = {}, role: Role = "consumer") {
+    const fixture = new Fixture();
+    fixture.store.put("shop", SESSION, "10000");
+    fixture.broker.injectFault({ kind: "slow", api: DESCRIBE, delayMs });
+    return await fixture.start(role, { enabled: true, ...options });
+  }
 
-    const config = { sessionTimeoutMs: 10_000 };
-    const consumer = await new Fixture().start("consumer", { config });
-    expect(consumer.follower.values).toMatchObject({ ...config, heartbeatIntervalMs: 3_000 });
-    await consumer.end();
+  it("skips the probe, and warns if the broker lacks support", async () => {
+    const fixture = await new Fixture(new FakeBroker()).start("consumer", { enabled: true });
+    expect(fixture.isGateOpen).toBe(true);
+    await fixture.poll();
+    expect([fixture.requests, fixture.eventTypes]).toEqual([[DESCRIBE], ["warning", "disabled"]]);
+    await fixture.end();
   });
-
-  it("rejects an invalid client and unknown or invalid options", () => {
-    const call = () => Promise.reject(new Error("Unexpected call"));
-    const options = { clientId: "shop", role: "producer", config: STATIC } as const;
-    for (
-      const [client, given, expected] of [
-        [Promise.resolve({ call }), options, "must be a client"],
-        [undefined, options, "must be a client"],
-        [
-          { call },
-          { ...options, clientID: "shop" },
-          'Unknown option "clientID"',
-        ],
-        [{ call }, { ...options, config: { ...STATIC, acks: 2 } }, "Invalid config.acks"],
-        [{ call }, null, "expected an object, found null"],
-      ] as const
-    ) {
-      expect(() => followConfig(client as never, given as never))
-        .toThrow(expected);
+  it("opens the gate when the first response has been applied", async () => {
+    const fixture = await startSlowly(500);
+    await fixture.clock.run(fixture.follower.gate);
+    expect([fixture.clock.nowMs(), fixture.follower.values.sessionTimeoutMs]).toEqual([
+      500,
+      10_000,
+    ]);
+    await fixture.end();
+  });
+  for (const [requestTimeoutMs, gateMs] of [[30_000, 3_000], [2_000, 2_000]] as const) {
+    it(`with a request timeout of ${requestTimeoutMs} ms opens the gate after ${gateMs} ms, and applies a late response`, async () => {
+      const fixture = await startSlowly(5_000, { requestTimeoutMs });
+      await fixture.clock.run(fixture.follower.gate);
+      expect(fixture.clock.nowMs()).toBe(gateMs);
+      await fixture.clock.advance(5_000);
+      expect(fixture.eventTypes).toEqual(["applied", "rejoin"]);
+      await fixture.end();
+    });
+  }
+  it("delays neither a producer nor a consumer whose timeouts the broker controls", async () => {
+    const producer = await startSlowly(500, {}, "producer");
+    const consumer = await startSlowly(500, { config: MANAGED });
+    for (const fixture of [producer, consumer]) {
+      expect(fixture.isGateOpen).toBe(true);
+      await fixture.clock.advance(500);
+      await fixture.end();
     }
   });
+});
 
-  it("rejects an inconsistent static config and a reserved resource type", () => {
-    const client = { call: () => Promise.reject(new Error("Unexpected call")) };
-    const config = { ...STATIC, heartbeatIntervalMs: 45_000 };
-    expect(() => followConfig(client, { clientId: "shop", role: "consumer", config }))
-      .toThrow(RangeError);
-    expect(() =>
-      followConfig(client, {
-        clientId: "shop",
-        role: "consumer",
-        config: STATIC,
-        resourceType: 2,
-      })
-    ).toThrow("Invalid resourceType");
+describe("Stopping a config follower", () => {
+  it("reverts the values, ends the events and stops polling", async () => {
+    const fixture = new Fixture();
+    fixture.store.put("", "acks", "all");
+    const { follower } = await fixture.start("producer");
+    follower.stop();
+    follower.stop();
+    await fixture.poll();
+    expect([follower.values.acks, fixture.hasEnded]).toEqual([1, true]);
+    expect(fixture.eventTypes).toEqual(["applied", "reverted"]);
+    expect(fixture.requests).toEqual([PROBE, DESCRIBE]);
+    await fixture.end();
+  });
+  for (const enabled of ["auto", true] as const) {
+    it(`aborts its call with enabled: ${enabled}`, async () => {
+      const { client, clock, brokers } = await new ClusterWorld().begin();
+      for (const broker of brokers) broker.injectFault({ kind: "silence" });
+      const calls: Promise<unknown>[] = [];
+      const follower = followConfig({
+        events: () => client.events(),
+        call(api, message, options) {
+          const call = client.call(api, message, options);
+          calls.push(call.catch((error) => error));
+          return call;
+        },
+      }, { clientId: "shop", role: "consumer", config: {}, enabled, clock });
+      follower.stop();
+      await follower.gate;
+      expect(await clock.run(Promise.all(calls))).toMatchObject([{ reason: "ABORTED" }]);
+      await clock.run(client.close());
+      expect(clock.pending).toBe(0);
+    });
+  }
+});
+
+it("followConfig probes again after a cluster client rebootstraps, and stops when it closes", async () => {
+  const world = await new ClusterWorld().begin({ metadataRecoveryRebootstrapTriggerMs: 10_000 });
+  const { client, clock, brokers } = world;
+  const listRequests = () => [1, 2, 3].flatMap((id) => world.requests(id)).filter(isConfigApi);
+  const follower = followConfig(client, { clientId: "shop", role: "producer", config: {}, clock });
+  await clock.advance(1_000);
+  expect(listRequests()).toEqual([PROBE]);
+
+  for (const broker of brokers) enableClientConfigs(broker).put("shop", "acks", "0");
+  const repairs = brokers.map((broker) => broker.injectFault({ kind: "refuse", times: Infinity }));
+  for (const broker of brokers) broker.disconnect();
+  client.refreshMetadata().catch(() => {});
+  await clock.advance(15_000);
+  for (const repair of repairs) repair();
+  await clock.advance(60_000);
+  expect(listRequests().sort()).toEqual([DESCRIBE, PROBE, PROBE]);
+  expect(follower.values.acks).toBe(0);
+  await world.end();
+  expect([follower.values.acks, clock.pending]).toEqual([-1, 0]);
+});
+
+describe("followConfig with invalid arguments", () => {
+  const fail = () => {
+    throw new Error("The client was used");
+  };
+  const options = { clientId: "shop", role: "consumer", config: STATIC } as const;
+  const follow = (fields: object) => () =>
+    followConfig({ call: fail, events: fail }, { ...options, ...fields });
+
+  it("rejects anything other than a client", () => {
+    for (const client of [undefined, Promise.resolve(), { call: fail }]) {
+      expect(() => followConfig(client as never, options)).toThrow("must be a client");
+    }
+  });
+  for (
+    const fields of [
+      { clientID: "shop" },
+      { clientId: null },
+      { role: "admin" },
+      { enabled: "yes" },
+      ...[0, 2, 4, 8, 16, 32, 128].map((resourceType) => ({ resourceType })),
+      { metadataMaxAgeMs: -1 },
+      { config: { acks: 2 } },
+      { config: { acksLocked: {} } },
+    ] as const
+  ) {
+    it(`rejects ${JSON.stringify(fields)}`, () => {
+      expect(follow(fields)).toThrow(OptionsError);
+    });
+  }
+  it("rejects an inconsistent static config", () => {
+    expect(follow({ config: { heartbeatIntervalMs: 45_000 } })).toThrow(RangeError);
   });
 });

@@ -1,26 +1,20 @@
-// Drives a `DynamicConfig` by hand, and builds the events that tests expect.
+// Passes responses to an `EffectiveConfig`, and builds the events that tests expect.
 
-import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 import {
-  type DescribedReport,
-  DynamicConfig,
-  type DynamicConfigEffect,
-  type DynamicConfigInput,
-  type DynamicConfigOptions,
-  type StaticConfig,
-} from "../../../codec/client/dynamic_config/mod.ts";
+  type ConfigEntry,
+  EffectiveConfig,
+} from "../../../codec/client/dynamic_config/effective_config.ts";
+import type { StaticConfig } from "../../../codec/client/dynamic_config/mod.ts";
 
 export type Role = "producer" | "consumer";
-export type Entry = DescribedReport["entries"][number];
 export type Values = Readonly<Record<string, string | number | null>>;
 
 export const SESSION = "session.timeout.ms";
 export const HEARTBEAT = "heartbeat.interval.ms";
-export const OPTIONS: DynamicConfigOptions = { seed: 1, clientId: "shop" };
 
 export const STATIC: Required<StaticConfig> = {
   acks: 1,
-  acksLocked: { effective: false, explicit: false },
+  acksLocked: false,
   sessionTimeoutMs: 45_000,
   heartbeatIntervalMs: 3_000,
   groupProtocol: "classic",
@@ -30,20 +24,20 @@ export const STATIC: Required<StaticConfig> = {
 export const LOCKED: Required<StaticConfig> = {
   ...STATIC,
   acks: -1,
-  acksLocked: { effective: true, explicit: false },
+  acksLocked: true,
 };
 
 /** A consumer whose timeouts the broker controls (KIP-848). */
 export const MANAGED: Required<StaticConfig> = { ...STATIC, groupProtocol: "consumer" };
 
 /** Returns response entries with the client ID's values, followed by the defaults. */
-export function toEntries(client: Values, defaults: Values = {}): Entry[] {
-  const convert = (values: Values, source: number) =>
+export function toEntries(client: Values, defaults: Values = {}): ConfigEntry[] {
+  const convert = (values: Values, configSource: number) =>
     Object.entries(values).map(([name, value]) => ({
       name,
       value: value === null ? null : `${value}`,
       isSensitive: false,
-      source,
+      configSource,
     }));
   return [...convert(client, 7), ...convert(defaults, 8)];
 }
@@ -56,111 +50,41 @@ export function times(session?: string | number, heartbeat?: string | number): V
   };
 }
 
-/** Returns the values that a machine has in effect, or no values before `start`. */
-export function readValues(machine: DynamicConfig): Record<string, number> {
-  const entries = Object.entries(machine["config"]?.["current"] ?? {});
-  return Object.fromEntries(entries.map(([key, { value }]) => [key, value]));
-}
-
-/** A machine with a manual clock. Most methods return the resulting effects without `seq`. */
+/** An `EffectiveConfig` whose methods return the resulting events. */
 export class Harness {
-  readonly machine: DynamicConfig;
-  /** Every effect polled so far. */
-  readonly effects: DynamicConfigEffect[] = [];
-  now = 0;
+  readonly config: EffectiveConfig;
+  /** Every event so far. */
+  readonly events: { readonly type: string }[] = [];
+  readonly #role: Role;
 
-  constructor(options: Partial<DynamicConfigOptions> = {}) {
-    this.machine = new DynamicConfig({ ...OPTIONS, ...options });
+  constructor(role: Role, config: StaticConfig = STATIC) {
+    this.#role = role;
+    this.config = new EffectiveConfig(role, config, (event) => this.events.push(event));
   }
 
-  get effective(): Record<string, number> {
-    return readValues(this.machine);
+  /** The values of this role, by key. */
+  get effective(): Values {
+    const { acks, sessionTimeoutMs, heartbeatIntervalMs } = this.config.values;
+    return this.#role === "producer" ? { acks } : times(sessionTimeoutMs, heartbeatIntervalMs);
   }
 
-  get state(): string {
-    return this.machine["state"];
-  }
-
-  /** Passes an input and leaves its effects pending. */
-  handle(input: DynamicConfigInput, nowMs: number = this.now): CommandResult {
-    this.now = Math.max(this.now, nowMs);
-    return this.machine.handle(input, nowMs);
-  }
-
-  drain(): object[] {
-    const drained: object[] = [];
-    for (let effect; (effect = this.machine.poll()) !== undefined;) {
-      this.effects.push(effect);
-      const { seq: _, ...rest } = effect;
-      drained.push(rest);
-    }
-    return drained;
-  }
-
-  send(input: DynamicConfigInput, nowMs: number = this.now): object[] {
-    this.handle(input, nowMs);
-    return this.drain();
-  }
-
-  tickAt(nowMs: number): object[] {
-    return this.send({ type: "tick" }, nowMs);
-  }
-
-  tickAtDeadline(): object[] {
-    if (this.machine.deadlineMs === undefined) throw new Error("No timer is running");
-    return this.tickAt(this.machine.deadlineMs);
-  }
-
-  /** Returns the effects of one type polled so far. */
-  emitted<Type extends DynamicConfigEffect["type"]>(
-    type: Type,
-  ): Extract<DynamicConfigEffect, { type: Type }>[] {
-    return this.effects.filter((effect) => effect.type === type) as never;
-  }
-
-  start(role: Role, config: StaticConfig = STATIC): object[] {
-    return this.send({ type: "start", role, config });
-  }
-
-  /** Returns a successful, empty response for the machine's resource, with overrides. */
-  createReport(overrides: Partial<DescribedReport> = {}): DescribedReport {
-    const { resourceType } = this.machine["options"];
-    const resource = { resourceType, resourceName: this.machine["resourceName"] };
-    return { type: "described", errorCode: 0, ...resource, entries: [], ...overrides };
+  emitted(type: string): object[] {
+    return this.events.filter((event) => event.type === type);
   }
 
   respond(client: Values, defaults: Values = {}): object[] {
     return this.respondEntries(toEntries(client, defaults));
   }
 
-  respondEntries(entries: readonly Entry[]): object[] {
-    return this.send(this.createReport({ entries }));
+  respondEntries(entries: readonly ConfigEntry[]): object[] {
+    return this.run((config) => config.update(entries));
   }
 
-  respondError(errorCode: number): object[] {
-    return this.send(this.createReport({ errorCode }));
+  run(action: (config: EffectiveConfig) => void): object[] {
+    const start = this.events.length;
+    action(this.config);
+    return this.events.slice(start);
   }
-
-  failRequest(): object[] {
-    return this.send({ type: "describeFailed", reason: "PEER_CLOSED" });
-  }
-
-  /** Waits for the next request and responds to it. The `describe` action is not returned. */
-  respondNext(client: Values, defaults: Values = {}): object[] {
-    return [...this.tickAtDeadline().slice(1), ...this.respond(client, defaults)];
-  }
-}
-
-/** Returns a harness whose first request is in flight. */
-export function startProbing(
-  role: Role,
-  config: StaticConfig = STATIC,
-  options: Partial<DynamicConfigOptions> = {},
-): Harness {
-  const harness = new Harness(options);
-  harness.start(role, config);
-  harness.send({ type: "nodeReady" });
-  return harness;
 }
 
 /** Returns a harness that has received a first response with these values. */
@@ -168,14 +92,12 @@ export function startActive(
   role: Role,
   client: Values = {},
   config: StaticConfig = STATIC,
-  options: Partial<DynamicConfigOptions> = {},
 ): Harness {
-  const harness = startProbing(role, config, options);
+  const harness = new Harness(role, config);
   harness.respond(client);
   return harness;
 }
 
-export const GATE_OPENED = { type: "gateOpened", reason: "described" };
 export const REJOIN = { type: "rejoin" };
 export const ACKS_0 = {
   type: "warning",

@@ -40,8 +40,6 @@ const FOLDERS = [
   "client/cluster",
   "proposals",
 ];
-/** Runs the DynamicConfig machine on a promise client. */
-const DRIVER_FILE = /\bfollow/;
 
 /** Returns the location of every forbidden name outside comments and strings. */
 function findForbidden(name: string, text: string): string[] {
@@ -87,9 +85,7 @@ describe("State machines", () => {
   for (const folder of FOLDERS) {
     it(`in codec/${folder} use no clock, randomness, promise or platform API`, () => {
       const files = readdirSync(`codec/${folder}`, { recursive: true, encoding: "utf8" })
-        .filter((name) => name.endsWith(".ts") && !DRIVER_FILE.test(name)).map((name) =>
-          `codec/${folder}/${name}`
-        );
+        .filter((name) => name.endsWith(".ts")).map((name) => `codec/${folder}/${name}`);
       expect(files.length).toBeGreaterThan(3);
       expect(files.flatMap((name) => findForbidden(name, readFileSync(name, "utf8")))).toEqual([]);
     });

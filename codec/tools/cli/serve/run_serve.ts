@@ -1,6 +1,5 @@
 import { formatCount } from "../../../analysis/text/strings.ts";
-import { ClientConfigStore } from "../../../client/dynamic_config/client_config_store.ts";
-import { enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
+import { ClientConfigStore, enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
 import { startObservedCluster } from "../../../testing/tcp/start_cluster.ts";
 import type { Arguments } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";

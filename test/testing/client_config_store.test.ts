@@ -1,27 +1,8 @@
 import { describe, expect, it } from "vitest";
-import {
-  clientConfigPath,
-  ClientConfigStore,
-  createDescribeRequest,
-  toDescribedReport,
-} from "../../../codec/client/dynamic_config/mod.ts";
-import {
-  decodeDescribeConfigsRequest,
-  decodeDescribeConfigsResponse,
-  encodeDescribeConfigsRequest,
-  encodeDescribeConfigsResponse,
-} from "../../../codec/protocol/messages/describe-configs.ts";
-import {
-  applied,
-  GATE_OPENED,
-  HEARTBEAT,
-  rejected,
-  REJOIN,
-  SESSION,
-  startProbing,
-  times,
-} from "./harness.ts";
+import { ClientConfigStore } from "../../codec/testing/mod.ts";
 
+const SESSION = "session.timeout.ms";
+const HEARTBEAT = "heartbeat.interval.ms";
 const SET = 0;
 const DELETE = 1;
 const APPEND = 2;
@@ -34,7 +15,7 @@ function alter(
   store: ClientConfigStore,
   resourceName: string,
   changes: readonly Change[],
-  args: { readonly validateOnly?: boolean; readonly authorized?: boolean } = {},
+  args: { readonly validateOnly?: boolean } = {},
 ): readonly [number, string | null] {
   const configs = changes.map(([name, value, configOperation = SET]) => ({
     name,
@@ -94,13 +75,6 @@ describe("ClientConfigStore.describe", () => {
   it("returns only the defaults for the empty name", () => {
     expect(listConfigs(createStore(), "")).toEqual([["acks", "0", 8], [SESSION, "10000", 8]]);
   });
-  it("omits quotas, which quotas() returns", () => {
-    const store = createStore();
-    store.put("shop", "producer_byte_rate", "1024");
-    expect(listConfigs(store, "shop")).toHaveLength(3);
-    expect([...store.quotas("shop")]).toEqual([["producer_byte_rate", "1024"]]);
-    expect([...store.quotas("other")]).toEqual([]);
-  });
   it("filters by configurationKeys", () => {
     expect(listConfigs(createStore(), "shop", ["acks", "linger.ms"])).toEqual([["acks", "all", 7]]);
     expect(listConfigs(createStore(), "shop", ["linger.ms"])).toEqual([]);
@@ -117,18 +91,6 @@ describe("ClientConfigStore.describe", () => {
       describeAll(createStore(), "shop").configs.every(({ synonyms }) => synonyms!.length === 0),
     )
       .toBe(true);
-  });
-  it("returns CLUSTER_AUTHORIZATION_FAILED if unauthorized", () => {
-    const resource = { resourceType: 9, resourceName: "shop", configurationKeys: null };
-    expect(createStore().describe(resource, { includeSynonyms: false, authorized: false })).toEqual(
-      {
-        errorCode: 31,
-        errorMessage: "Cluster authorization failed.",
-        resourceType: 9,
-        resourceName: "shop",
-        configs: [],
-      },
-    );
   });
   it("returns the config type and marks no entry as sensitive", () => {
     expect(describeAll(createStore(), "shop").configs.map(({ configType }) => configType))
@@ -249,80 +211,10 @@ describe("ClientConfigStore.alter", () => {
     expect(alter(store, "shop", [["acks", "2"]], { validateOnly: true })[0]).toBe(42);
     expect(listConfigs(store, "shop")).toEqual(before);
   });
-  it("returns CLUSTER_AUTHORIZATION_FAILED and stores nothing if unauthorized", () => {
-    const store = createStore();
-    const before = listConfigs(store, "shop");
-    expect(alter(store, "shop", [["acks", "1"]], { authorized: false }))
-      .toEqual([31, "Cluster authorization failed."]);
-    expect(listConfigs(store, "shop")).toEqual(before);
-  });
   it("does not compare the heartbeat interval with the session timeout", () => {
     const store = new ClientConfigStore();
     expect(alter(store, "", [[SESSION, "6000"]])).toEqual(OK);
     expect(alter(store, "", [[HEARTBEAT, "9000"]])).toEqual(OK);
     expect(listConfigs(store, "")).toEqual([[SESSION, "6000", 8], [HEARTBEAT, "9000", 8]]);
-  });
-});
-
-describe("legacy config administration", () => {
-  it("ClientConfigStore.alterAll returns INVALID_REQUEST", () => {
-    expect(createStore().alterAll({ resourceType: 9, resourceName: "shop" })).toEqual({
-      errorCode: 42,
-      errorMessage: "AlterConfigs does not support client configs. Use IncrementalAlterConfigs.",
-      resourceType: 9,
-      resourceName: "shop",
-    });
-  });
-  it("clientConfigPath escapes the client ID", () => {
-    const paths: readonly (readonly [string, string])[] = [
-      ["", "config/clients/<default>"],
-      ["shop", "config/clients/shop"],
-      ["<default>", "config/clients/%3Cdefault%3E"],
-      ["my shop", "config/clients/my%20shop"],
-      ["a*b", "config/clients/a%2Ab"],
-      ["a/b+c", "config/clients/a%2Fb%2Bc"],
-      ["!'()~", "config/clients/%21%27%28%29%7E"],
-      ["-._", "config/clients/-._"],
-      ["é", "config/clients/%C3%A9"],
-    ];
-    for (const [name, path] of paths) expect(clientConfigPath(name)).toBe(path);
-  });
-});
-
-describe("ClientConfigStore with DynamicConfig", () => {
-  it("delivers a consumer's changes, rejections and errors through encoded messages", () => {
-    const store = new ClientConfigStore();
-    const harness = startProbing("consumer");
-    const respond = (authorized = true) => {
-      const request = createDescribeRequest(harness.emitted("describe").at(-1)!);
-      const { resources, includeSynonyms } = decodeDescribeConfigsRequest(
-        encodeDescribeConfigsRequest(request, 4),
-        4,
-      );
-      const results = resources.map((it) => store.describe(it, { includeSynonyms, authorized }));
-      const body = encodeDescribeConfigsResponse({ throttleTimeMs: 0, results }, 4);
-      const effects = harness.send(toDescribedReport(decodeDescribeConfigsResponse(body, 4)));
-      harness.tickAtDeadline();
-      return effects;
-    };
-    expect(respond()).toEqual([GATE_OPENED]);
-    alter(store, "", [[SESSION, "10000"]]);
-    expect(respond()).toEqual([applied([SESSION, 45_000, 10_000, "default"]), REJOIN]);
-    alter(store, "shop", [[SESSION, "20000"], [HEARTBEAT, "5000"]]);
-    expect(respond()).toEqual([
-      applied([SESSION, 10_000, 20_000, "client"], [HEARTBEAT, 3_000, 5_000, "client"]),
-      REJOIN,
-    ]);
-    alter(store, "shop", [[HEARTBEAT, "20000"]]);
-    expect(respond()).toEqual([rejected("heartbeat-not-below-session", 20_000, 20_000)]);
-    expect(respond(false)).toMatchObject([{ type: "warning", code: "DESCRIBE_ERROR" }]);
-    alter(store, "shop", [[SESSION, null, DELETE], [HEARTBEAT, null, DELETE]]);
-    expect(respond()).toEqual([
-      applied([SESSION, 20_000, 10_000, "default"], [HEARTBEAT, 5_000, 3_000, "static"]),
-      REJOIN,
-    ]);
-    alter(store, "", [[SESSION, null, DELETE]]);
-    expect(respond()).toEqual([applied([SESSION, 10_000, 45_000, "static"]), REJOIN]);
-    expect(harness.effective).toEqual(times(45_000, 3_000));
   });
 });

@@ -1,19 +1,4 @@
-/** An effect of {@linkcode DynamicConfig}: the `describe` action, or an event. */
-export type DynamicConfigEffect =
-  | DynamicConfigEvent
-  /**
-   * Send the request from {@linkcode createDescribeRequest} to any broker, then report `described`
-   * or `describeFailed`. `resourceName` is the client ID, or empty for the default of all clients.
-   */
-  | {
-    readonly seq: number;
-    readonly type: "describe";
-    readonly resourceType: number;
-    readonly resourceName: string;
-    readonly keys: null;
-  };
-
-/** An event for the application. `seq` numbers all effects of a machine, starting at 0. */
+/** An event of a {@linkcode ConfigFollower}. A gap in `seq` means that the reader lost events. */
 export type DynamicConfigEvent =
   & { readonly seq: number }
   & (
@@ -60,34 +45,26 @@ export type DynamicConfigEvent =
         | "join-rejected";
       readonly candidate: { readonly [key: string]: number | string };
     }
-    /** These keys have returned to their static values. */
+    /** The follower has stopped, so these keys have returned to their static values. */
     | { readonly type: "reverted"; readonly keys: readonly string[] }
     /** The session timeout has changed. Send JoinGroup again, after any that is in flight. */
     | { readonly type: "rejoin" }
-    /** The consumer may send its first JoinGroup. Emitted exactly once per consumer. */
-    | {
-      readonly type: "gateOpened";
-      readonly reason:
-        | "described"
-        | "failed"
-        | "timeout"
-        | "disabled"
-        | "off"
-        | "stopped"
-        | "broker-managed";
-    }
-    /** The broker does not support client configs. Polling stops and the current values stay. */
-    | {
-      readonly type: "disabled";
-      readonly reason: "invalid-request" | "unsupported-version" | "other-resource";
-    }
+    /**
+     * Polling has stopped until the client rebootstraps, and the current values stay. The broker
+     * does not support client configs, denied the probe, or described another resource.
+     */
+    | { readonly type: "disabled"; readonly reason: "unsupported" | "denied" | "other-resource" }
     /** Something worth logging, described in `detail`. */
     | {
       readonly type: "warning";
-      readonly code: "GENERATED_CLIENT_ID" | "ACKS_0" | "UNSUPPORTED" | "DESCRIBE_ERROR";
+      readonly code: "ACKS_0" | "UNSUPPORTED" | "DESCRIBE_ERROR";
       readonly detail: string;
     }
   );
+
+/** An event before its `seq` is assigned. */
+export type UnnumberedEvent<Event = DynamicConfigEvent> = Event extends unknown ? Omit<Event, "seq">
+  : never;
 
 /** The event of one type. */
 export type EventOf<Type> = Extract<DynamicConfigEvent, { readonly type: Type }>;

@@ -1,17 +1,17 @@
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ConfigOperation, ConfigType } from "../../protocol/enums.ts";
+import { ErrorCode } from "../protocol/catalog/constants.ts";
+import { ConfigOperation, ConfigType } from "../protocol/enums.ts";
 import type {
   DescribeConfigsRequestResource,
   DescribeConfigsResponseResourceResultInit,
   DescribeConfigsResponseResultInit,
-} from "../../protocol/messages/describe-configs.ts";
+} from "../protocol/messages/describe-configs.ts";
 import type {
   IncrementalAlterConfigsRequestAlterableConfig,
   IncrementalAlterConfigsRequestAlterConfigsResource,
   IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit,
-} from "../../protocol/messages/incremental-alter-configs.ts";
-import { anInteger, validateOptions } from "../../protocol/options/validate.ts";
-import { escapeControls } from "../../protocol/wire/escape.ts";
+} from "../protocol/messages/incremental-alter-configs.ts";
+import { anInteger, validateOptions } from "../protocol/options/validate.ts";
+import { escapeControls } from "../protocol/wire/escape.ts";
 import {
   CONFIG_KEYS,
   HEARTBEAT_INTERVAL,
@@ -19,30 +19,19 @@ import {
   parseInt32,
   SOURCE_CLIENT,
   SOURCE_CLIENT_DEFAULT,
-} from "./keys.ts";
+} from "../client/dynamic_config/keys.ts";
 
 const ACKS_VALUES = ["all", "-1", "0", "1"];
-const QUOTA_KEYS = [
-  "producer_byte_rate",
-  "consumer_byte_rate",
-  "request_percentage",
-  "controller_mutation_rate",
-];
-
-const UNAUTHORIZED = {
-  errorCode: ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
-  errorMessage: "Cluster authorization failed.",
-};
 
 /**
- * The broker side of KIP-649, for fake brokers and emulators. It stores configs by client ID, with
- * the default for all clients under the empty name. `enableClientConfigs` from `kafka-wire/testing`
+ * The broker side of KIP-649. It stores configs by client ID, with
+ * the default for all clients under the empty name. {@linkcode enableClientConfigs}
  * attaches one to a fake broker.
  *
  * @example
  * ```ts
  * import assert from "node:assert/strict";
- * import { ClientConfigStore } from "kafka-wire/dynamic-config";
+ * import { ClientConfigStore } from "kafka-wire/testing";
  *
  * const store = new ClientConfigStore();
  * store.put("", "acks", "all");
@@ -74,17 +63,16 @@ export class ClientConfigStore {
 
   /**
    * Returns the DescribeConfigs result for one resource: the client's own values, and the defaults
-   * for the other keys. An unknown client ID is not an error. Quotas are omitted.
+   * for the other keys. An unknown client ID is not an error.
    *
-   * @param request The request's `includeSynonyms`. Set `authorized: false` to deny access.
+   * @param request The request's `includeSynonyms`.
    */
   describe(
     resource: DescribeConfigsRequestResource,
-    request: { readonly includeSynonyms: boolean; readonly authorized?: boolean },
+    request: { readonly includeSynonyms: boolean },
   ): DescribeConfigsResponseResultInit {
     const { resourceType, resourceName, configurationKeys } = resource;
-    const { includeSynonyms, authorized = true } = request;
-    if (!authorized) return { ...UNAUTHORIZED, resourceType, resourceName, configs: [] };
+    const { includeSynonyms } = request;
 
     const configs: DescribeConfigsResponseResourceResultInit[] = [];
     for (const name of CONFIG_KEYS) {
@@ -113,15 +101,14 @@ export class ClientConfigStore {
    * Applies IncrementalAlterConfigs to one resource and returns its result. If any change is
    * invalid, the result is `INVALID_REQUEST` and nothing is stored.
    *
-   * @param request The request's `validateOnly`. Set `authorized: false` to deny access.
+   * @param request The request's `validateOnly`.
    */
   alter(
     resource: IncrementalAlterConfigsRequestAlterConfigsResource,
-    request: { readonly validateOnly: boolean; readonly authorized?: boolean },
+    request: { readonly validateOnly: boolean },
   ): IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit {
     const { resourceType, resourceName, configs } = resource;
-    const { validateOnly, authorized = true } = request;
-    if (!authorized) return { ...UNAUTHORIZED, resourceType, resourceName };
+    const { validateOnly } = request;
 
     const errorMessage = new Set(configs.map(({ name }) => name)).size < configs.length
       ? "The request contains duplicate config keys"
@@ -137,14 +124,9 @@ export class ClientConfigStore {
     return { errorCode: ErrorCode.NONE, errorMessage: null, resourceType, resourceName };
   }
 
-  /** Returns the result of the non-incremental AlterConfigs, which is always `INVALID_REQUEST`. */
-  alterAll(
-    resource: { readonly resourceType: number; readonly resourceName: string },
-  ): IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit {
-    const { resourceType, resourceName } = resource;
-    const errorMessage =
-      "AlterConfigs does not support client configs. Use IncrementalAlterConfigs.";
-    return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage, resourceType, resourceName };
+  /** Returns the client IDs that have configs. The empty ID stands for the default. */
+  listClientIds(): string[] {
+    return [...this.#configsByClient.keys()];
   }
 
   /** Stores a value without validation, or deletes it if `value` is `null`. */
@@ -154,12 +136,6 @@ export class ClientConfigStore {
     else configs.set(name, value);
     if (configs.size > 0) this.#configsByClient.set(clientId, configs);
     else this.#configsByClient.delete(clientId);
-  }
-
-  /** Returns the quotas of a client ID, which KIP-649 stores together with its configs. */
-  quotas(clientId: string): ReadonlyMap<string, string> {
-    const entries = [...this.#configsByClient.get(clientId) ?? []];
-    return new Map(entries.filter(([name]) => QUOTA_KEYS.includes(name)));
   }
 
   /**
@@ -185,16 +161,4 @@ export class ClientConfigStore {
     const isInRange = timeMs !== undefined && timeMs >= min && timeMs <= max;
     return isInRange ? undefined : `${name} must be an integer from ${min} to ${max}`;
   }
-}
-
-/**
- * Returns the ZooKeeper path at which KIP-649 stores the configs and quotas of a client ID. The
- * empty ID stands for the default of all clients.
- *
- * @throws {URIError} If the client ID contains an unpaired surrogate.
- */
-export function clientConfigPath(clientId: string): string {
-  const escaped = encodeURIComponent(clientId)
-    .replace(/[!'()*~]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
-  return `config/clients/${clientId === "" ? "<default>" : escaped}`;
 }
