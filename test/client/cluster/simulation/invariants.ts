@@ -76,6 +76,8 @@ export class InvariantChecker {
   readonly #world: World;
   readonly #check: Check;
   readonly #pending = new Map<number, TrackedCall>();
+  /** By node ID, the latest call with a node route and no retries that was written. */
+  readonly #lastOrderedTokens = new Map<number, number>();
   readonly #callsByToken = new Map<number, TrackedCall>();
   readonly #connections = new Map<string, TrackedConnection>();
   readonly #sockets = new Map<string, TrackedSocket>();
@@ -322,7 +324,16 @@ export class InvariantChecker {
     );
     const { apiKey, correlationId } = peekRequestFrame(write.bytes);
     const isRefresh = apiKey === ApiKey.Metadata || apiKey === ApiKey.DescribeCluster;
-    const call = this.#callsByToken.get(readFrameToken(apiKey, write.bytes) ?? -1);
+    const token = readFrameToken(apiKey, write.bytes) ?? -1;
+    const call = this.#callsByToken.get(token);
+    if (call?.command.retries === 0 && Object(call.command.route).node !== undefined) {
+      this.#check(
+        "calls to one node without retries are written in order",
+        token > (this.#lastOrderedTokens.get(connection.nodeId) ?? -1),
+        describe,
+      );
+      this.#lastOrderedTokens.set(connection.nodeId, token);
+    }
     const socket = this.#sockets.get(toKey(write))!;
     const idleMs = socket.requests.size > 0 ? 0 : this.#nowMs - socket.lastTrafficMs;
     socket.lastTrafficMs = this.#nowMs;

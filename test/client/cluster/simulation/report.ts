@@ -6,6 +6,7 @@ export const INVARIANTS = {
   "a call is sent again only if that is safe and it has retries left": 5_000,
   "a call is retried instead of completing with a routing error": 3_000,
   'no broker has processed a call that failed with sent: "no"': 1_000,
+  "calls to one node without retries are written in order": 100,
   "nothing is written to a throttled connection": 2_000,
   "requests go to the advertised address of their node": 500,
   "nothing is sent to an address that its node has left": 5_000,

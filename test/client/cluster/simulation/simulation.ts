@@ -219,8 +219,11 @@ class Simulation {
         { type: "refreshMetadata", id: this.#inputCount },
       ]);
     }
+    const route = this.#pickRoute();
+    const isOrdered = typeof route === "object" && "node" in route && this.#inputCount % 2 === 0;
     return {
-      ...this.#createCall(this.#pickRoute()),
+      ...this.#createCall(route),
+      ...isOrdered && { retries: 0 },
       idempotent: random.chance(50),
       ...random.chance(10) && { retries: random.below(4) },
       ...random.chance(20) && { timeoutMs: random.one([1, 20, 300, 2_000, 60_000]) },
