@@ -10,6 +10,7 @@ import { DescribeCluster } from "../../../codec/protocol/messages/describe-clust
 import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
 import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
 import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
+import { ListConfigResources } from "../../../codec/protocol/messages/list-config-resources.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { eventually } from "../eventually.ts";
 import { listVersions, type Scenarios } from "./side.ts";
@@ -89,6 +90,17 @@ export const clusterScenarios: Scenarios = {
     await side.call(Metadata, byId(topic));
     await side.fails("UNKNOWN_TOPIC_ID", side.call(Metadata, byId(unknown)));
     await side.fails("INVALID_REQUEST", side.call(Metadata, byId(topic), 11));
+  },
+
+  async "lists config resources in every version"(side) {
+    const { BROKER, BROKER_LOGGER, CLIENT_METRICS } = ConfigResourceType;
+    await side.call(ListConfigResources, {}, 0);
+    await side.call(ListConfigResources, {
+      resourceTypes: [BROKER, BROKER_LOGGER, CLIENT_METRICS],
+    });
+    for (const resourceTypes of [[9], [BROKER, 9]]) {
+      await side.fails("UNSUPPORTED_VERSION", side.call(ListConfigResources, { resourceTypes }));
+    }
   },
 
   async "alters and describes configs in every version"(side) {
