@@ -98,6 +98,12 @@ export interface ClusterState {
    */
   readonly groups: GroupCoordinator;
   /**
+   * The brokers that were chosen as coordinators, keyed by group ID or transactional ID.
+   *
+   * @internal
+   */
+  readonly coordinatorIds: Map<string, number>;
+  /**
    * Wakes the requests that are waiting.
    *
    * @internal
@@ -162,7 +168,11 @@ export class StaticClusterState implements ClusterState {
   readonly nodes: Map<number, FakeNode> = new Map();
   readonly configs: ConfigStore = new ConfigStore();
   readonly offsets: OffsetStore = new OffsetStore();
-  readonly groups: GroupCoordinator = new GroupCoordinator(this.offsets);
+  readonly groups: GroupCoordinator = new GroupCoordinator(
+    this.offsets,
+    (groupId) => this.findCoordinator(groupId)?.nodeId,
+  );
+  readonly coordinatorIds: Map<string, number> = new Map();
   readonly changes: ChangeNotifier = new ChangeNotifier();
   readonly faults: FaultQueue = new FaultQueue();
   readonly transactions: TransactionCoordinator = new TransactionCoordinator(this.offsets);
@@ -258,7 +268,9 @@ export class StaticClusterState implements ClusterState {
     const live = this.liveNodes;
     let hash = 0; // Java's String.hashCode(), as in Kafka.
     for (let i = 0; i < key.length; i++) hash = Math.imul(hash, 31) + key.charCodeAt(i) | 0;
-    return live[(hash & 0x7fffffff) % live.length];
+    const chosenId = this.coordinatorIds.get(key);
+    return live.find(({ nodeId }) => nodeId === chosenId) ??
+      live[(hash & 0x7fffffff) % live.length];
   }
 
   protected createPartition(replicas: readonly number[], index: number): FakePartition {

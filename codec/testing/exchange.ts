@@ -3,6 +3,7 @@ import { EncodeError } from "../protocol/wire/errors.ts";
 import { FakeBrokerError } from "./fake_broker_error.ts";
 import type { FakeAction } from "./faults.ts";
 import type { ApiHandler, RequestContext } from "./handler.ts";
+import { createErrorResponse } from "./injected_error.ts";
 
 export interface ReceivedRequest {
   readonly apiName: string;
@@ -16,7 +17,7 @@ export interface ReceivedRequest {
 /** The parts of a broker that its handlers use. */
 export interface ExchangeHost {
   readonly broker:
-    & Pick<RequestContext, "node" | "cluster" | "supportedApis">
+    & Pick<RequestContext, "node" | "cluster" | "supportedApis" | "transactionVersion">
     & { readonly throttleTimeMs: number };
   logClose(reason: string): void;
 }
@@ -45,7 +46,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
   /** Set if the last attempt ended with `wait()`. */
   waiting: Wait | undefined;
   readonly #host: ExchangeHost;
-  readonly #body: unknown;
+  readonly #request: ReceivedRequest;
   /** The responses of the handlers that have finished waiting, until `next()` returns them. */
   readonly #responses = new Map<ApiHandler, unknown>();
   #current: ApiHandler;
@@ -65,12 +66,16 @@ export class Exchange implements RequestContext<unknown, unknown> {
     this.cluster = connection.cluster;
     this.sasl = connection.sasl;
     this.#host = host;
-    this.#body = request.body;
+    this.#request = request;
     this.#current = handler;
   }
 
   get supportedApis(): RequestContext["supportedApis"] {
     return this.#host.broker.supportedApis;
+  }
+
+  get transactionVersion(): number {
+    return this.#host.broker.transactionVersion;
   }
 
   next(request: unknown): unknown {
@@ -105,7 +110,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
         if (this.waiting) return null;
         this.#responses.set(retried.handler, result);
       }
-      response = this.#call(this.#current, this.#body);
+      response = this.#call(this.#current, this.#request.body);
     } catch (error) {
       if (error === INTERRUPTION) return null;
       throw error instanceof FakeBrokerError ? error : this.#error(`threw ${error}`, error);
@@ -113,6 +118,22 @@ export class Exchange implements RequestContext<unknown, unknown> {
     if (typeof response === "object" && !(response instanceof Promise)) return response;
     const found = response instanceof Promise ? "a promise" : typeof response;
     throw this.#error(`returned ${found}. Return a response object, or null to send no response.`);
+  }
+
+  /** Returns a response that rejects the request with `errorCode`, without applying it. */
+  reject(errorCode: number, nowMs: number): ReturnType<Exchange["attempt"]> {
+    const { clientHost, sasl } = this;
+    return createErrorResponse(this.#request, this.cluster, errorCode, (request, cluster) => {
+      const exchange = new Exchange(
+        this.#host,
+        { clientHost, sasl, cluster },
+        this.#current,
+        request,
+      );
+      const response = exchange.attempt(nowMs);
+      this.#closeAfterMs ??= exchange.#closeAfterMs;
+      return response;
+    });
   }
 
   /** Returns the actions that send `response`, and close the connection if that was requested. */

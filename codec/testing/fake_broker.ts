@@ -81,6 +81,8 @@ const MAX_CLOSE_REASONS = 100;
 const SECURITY_PROTOCOL_PLAINTEXT = 0;
 /** The APIs whose latest version is still unstable, so that Kafka 4.4 does not accept it. */
 const LATEST_STABLE_VERSIONS: Readonly<Record<string, number>> = { InitProducerId: 5 };
+/** The API versions that transaction version 2 requires (KIP-890). */
+const TRANSACTION_V2_VERSIONS = { Produce: 12, TxnOffsetCommit: 5, EndTxn: 5 };
 
 /**
  * An in-memory broker that responds as Kafka 4.4 does. It does no I/O. Connect to it with
@@ -106,6 +108,7 @@ export class FakeBroker {
   throttleTimeMs: number;
   /** The overridden version ranges. Clients see a change when they next connect. */
   versions: NonNullable<FakeNodeOptions["versions"]>;
+  readonly #transactionVersion: number | undefined;
   readonly #host: SessionHost;
   readonly #handlers = new Map<number, ApiHandler>();
   readonly #closeReasons: string[] = [];
@@ -125,6 +128,7 @@ export class FakeBroker {
     this.port = port;
     this.throttleTimeMs = options.throttleTimeMs ?? 0;
     this.versions = options.versions ?? {};
+    this.#transactionVersion = options.transactionVersion;
     this.cluster = options.cluster ?? new StaticClusterState(options.clusterId);
     if (!options.cluster) populateCluster(this.cluster, options);
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
@@ -169,6 +173,14 @@ export class FakeBroker {
     return [...this.#handlers.keys()]
       .sort((a, b) => a - b)
       .flatMap((apiKey) => this.#findHandler(apiKey)?.versions ?? []);
+  }
+
+  /** @internal */
+  get transactionVersion(): number {
+    const supportsV2 = Object.entries(TRANSACTION_V2_VERSIONS).every(([name, version]) =>
+      this.versions[name] !== null && (this.versions[name]?.max ?? version) >= version
+    );
+    return this.#transactionVersion ?? (supportsV2 ? 2 : 0);
   }
 
   /** The number of open connections. Use it to check that a client does not leak any. */

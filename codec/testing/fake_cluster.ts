@@ -2,8 +2,10 @@ import {
   anArrayOf,
   anInteger,
   anObject,
+  type Check,
   type Checks,
   either,
+  required,
   validateOptions,
 } from "../protocol/options/validate.ts";
 import type { OpenBatchOptions } from "../protocol/records/options.ts";
@@ -33,12 +35,12 @@ import { type FakeNodeOptions, pickOptions, validateNodeId } from "./node_option
 import { appendRecords, type FakeRecord, type FakeRecordInit, readTopic } from "./topic_records.ts";
 
 /**
- * The options of a {@linkcode FakeCluster}. `sasl`, `versions` and `throttleTimeMs` are defaults
- * for all nodes.
+ * The options of a {@linkcode FakeCluster}. `sasl`, `versions`, `transactionVersion` and
+ * `throttleTimeMs` are defaults for all nodes.
  */
 export interface FakeClusterOptions
   extends
-    Pick<FakeNodeOptions, "sasl" | "versions" | "throttleTimeMs">,
+    Pick<FakeNodeOptions, "sasl" | "versions" | "transactionVersion" | "throttleTimeMs">,
     Pick<FakeBrokerOptions, "clusterId" | "nodes" | "defaultConfigs" | "retentionBytes">,
     Pick<
       FakeControllerOptions,
@@ -58,7 +60,7 @@ export interface FakeClusterOptions
   readonly topics?: readonly FakeTopicInit[];
 }
 
-const NODE_DEFAULTS = ["sasl", "versions", "throttleTimeMs"] as const;
+const NODE_DEFAULTS = ["sasl", "versions", "transactionVersion", "throttleTimeMs"] as const;
 const QUORUM_OPTIONS = [
   "clusterId",
   "clock",
@@ -80,6 +82,11 @@ export const CLUSTER_CHECKS: Checks<FakeClusterOptions> = {
   ...pickOptions(CONTROLLER_CHECKS, QUORUM_OPTIONS),
   brokers: aNodeList,
   controllers: aNodeList,
+};
+
+const anOffset: Check = {
+  expected: "a bigint of at least 0",
+  test: (value) => typeof value === "bigint" && value >= 0n,
 };
 
 const FIRST_CONTROLLER_ID = 100;
@@ -314,6 +321,52 @@ export class FakeCluster implements ClusterState {
   }
 
   /**
+   * Simulates an unclean leader election, which loses the batch that contains `offset` and all later
+   * ones. The leader epoch is incremented, and another running replica leads if there is one.
+   *
+   * As in Kafka, a transaction whose marker is lost is open again, and stops `read_committed`
+   * consumers until its producer ends another transaction in this partition.
+   *
+   * @returns The new end offset of the log.
+   * @throws {OptionsError} If `offset` is not a `bigint`, or is negative.
+   */
+  truncate(topic: string, partition: number, offset: bigint): bigint {
+    validateOptions({ offset }, { offset: required(anOffset) });
+    const state = this.#getPartition(topic, partition);
+    const downIds = [...this.#downNodes.keys()].map(({ node }) => node.nodeId);
+    const leader = state.isr.find((id) => id !== state.leaderId && !downIds.includes(id)) ??
+      state.leaderId;
+    state.log.truncate(offset);
+    const controller = this.#findActiveController();
+    if (controller) {
+      controller.write([encodePartitionChange(this.topic(topic)!.topicId, partition, { leader })]);
+    } else {
+      state.leaderId = leader;
+      state.leaderEpoch++;
+      this.changes.notify();
+    }
+    return state.log.endOffset;
+  }
+
+  /**
+   * Makes a partition forget the epochs and sequence numbers of its producers, as it does after
+   * `producer.id.expiration.ms`. A producer with an open transaction is kept.
+   */
+  expireProducers(topic: string, partition: number): void {
+    this.#getPartition(topic, partition).log.producers.expire();
+  }
+
+  /**
+   * Makes a broker the coordinator of a group ID or transactional ID whenever it is not fenced.
+   * Waiting JoinGroup and SyncGroup requests fail with `NOT_COORDINATOR`, sessions restart, and a
+   * classic group returns to the state after its last complete rebalance.
+   */
+  setCoordinator(key: string, nodeId: number): void {
+    this.coordinatorIds.set(key, this.broker(nodeId).node.nodeId);
+    this.changes.notify();
+  }
+
+  /**
    * Makes a controller the active one. With a broker's ID, sets the controller ID that brokers
    * report instead: KRaft brokers name an arbitrary live broker as the controller.
    */
@@ -356,6 +409,11 @@ export class FakeCluster implements ClusterState {
   /** @internal */
   get groups(): ClusterState["groups"] {
     return this.#state.groups;
+  }
+
+  /** @internal */
+  get coordinatorIds(): ClusterState["coordinatorIds"] {
+    return this.#state.coordinatorIds;
   }
 
   /**

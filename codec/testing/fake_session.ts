@@ -10,7 +10,6 @@ import { DecodeError } from "../protocol/wire/errors.ts";
 import { Exchange, type ExchangeHost, type ReceivedRequest } from "./exchange.ts";
 import { applyFault, type FakeAction, type Fault, type FaultQueue } from "./faults.ts";
 import type { ApiHandler, RequestContext } from "./handler.ts";
-import { replaceErrorCodes, selectClusterForError } from "./injected_error.ts";
 import type { FakeNodeOptions } from "./node_options.ts";
 import { FAILED_AUTHENTICATION_DELAY_MS, SaslAuthenticator } from "./sasl.ts";
 
@@ -237,11 +236,7 @@ export class BrokerSession implements FakeSession {
     if (fault?.kind === "silence") this.#isClosed = true;
 
     const { cluster } = this.#host.broker;
-    const connection = {
-      clientHost: this.#clientHost,
-      sasl: this.#sasl,
-      cluster: fault?.kind === "error" ? selectClusterForError(apiName, cluster) : cluster,
-    };
+    const connection = { clientHost: this.#clientHost, sasl: this.#sasl, cluster };
     const exchange = new Exchange(this.#host, connection, handler, request);
     if (violation) {
       exchange.close(violation.reason, FAILED_AUTHENTICATION_DELAY_MS);
@@ -262,13 +257,14 @@ export class BrokerSession implements FakeSession {
   }
 
   #attempt(exchange: Exchange, fault: Fault | undefined, nowMs: number): FakeAction[] {
-    let response = exchange.attempt(nowMs);
-    if (fault?.kind === "error") response = replaceErrorCodes(response, fault.errorCode);
+    const isApplied = fault?.kind !== "error" || fault.applied;
+    let response = isApplied ? exchange.attempt(nowMs) : null;
     const dropsResponse = ["silence", "close", "reset"].includes(fault?.kind ?? "");
     if (exchange.waiting && !dropsResponse) {
       const { deadlineMs, logs } = exchange.waiting;
       return this.#wait((nowMs) => this.#attempt(exchange, fault, nowMs), deadlineMs, logs);
     }
+    if (fault?.kind === "error") response = exchange.reject(fault.errorCode, nowMs);
     const { throttleTimeMs } = fault?.kind === "throttle" ? fault : this.#host.broker;
     const isThrottled = response !== null && throttleTimeMs > (response.throttleTimeMs ?? 0);
     return applyFault(

@@ -1,4 +1,5 @@
 import {
+  aBoolean,
   anInteger,
   aNumber,
   type Check,
@@ -43,7 +44,13 @@ export type FakeAction =
 export type Fault =
   & (
     | { readonly kind: "refuse" | "blackHole" | "hangUp" | "unsupportedVersion" }
-    | { readonly kind: "error"; readonly api: string; readonly errorCode: number }
+    | {
+      readonly kind: "error";
+      readonly api: string;
+      readonly errorCode: number;
+      /** Makes the request take effect before the broker returns the error. Default `false`. */
+      readonly applied?: boolean;
+    }
     | (
       & (
         | { readonly kind: "slow"; readonly delayMs: number }
@@ -73,7 +80,7 @@ const CHECKS_BY_KIND: Record<Fault["kind"], Record<string, Check>> = {
   blackHole: {},
   hangUp: {},
   unsupportedVersion: {},
-  error: { api: required(anApiName), errorCode: required(anErrorCode) },
+  error: { api: required(anApiName), errorCode: required(anErrorCode), applied: aBoolean },
   slow: { api: anApiName, delayMs: required(aNumber(0)) },
   silence: { api: anApiName },
   close: { api: anApiName },

@@ -8,6 +8,7 @@ export interface Feature {
 
 export const METADATA_VERSION = "metadata.version";
 export const KRAFT_VERSION = "kraft.version";
+export const TRANSACTION_VERSION = "transaction.version";
 
 /** The features of a newly formatted Kafka 4.4.0 cluster, sorted by name. */
 export const FEATURES: readonly Feature[] = [
@@ -17,5 +18,5 @@ export const FEATURES: readonly Feature[] = [
   { name: METADATA_VERSION, min: 7, max: 33, level: 33 },
   { name: "share.version", min: 0, max: 2, level: 2 },
   { name: "streams.version", min: 0, max: 1, level: 1 },
-  { name: "transaction.version", min: 0, max: 2, level: 2 },
+  { name: TRANSACTION_VERSION, min: 0, max: 2, level: 2 },
 ];

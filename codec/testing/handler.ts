@@ -20,6 +20,12 @@ export interface RequestContext<Req = never, Res = unknown> {
   readonly cluster: ClusterState;
   /** The APIs that the broker supports, sorted by key. */
   readonly supportedApis: readonly { apiKey: number; minVersion: number; maxVersion: number }[];
+  /**
+   * The finalized `transaction.version`.
+   *
+   * @internal
+   */
+  readonly transactionVersion: number;
   /** The authentication state of the connection. */
   readonly sasl: {
     /** The names of the enabled mechanisms. */

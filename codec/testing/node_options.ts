@@ -10,6 +10,7 @@ import {
   type Checks,
   either,
   nullable,
+  oneOf,
   required,
   validateOptions,
 } from "../protocol/options/validate.ts";
@@ -63,6 +64,11 @@ export interface FakeNodeOptions {
   readonly versions?: Readonly<
     Record<string, { readonly min?: number; readonly max?: number } | null>
   >;
+  /**
+   * The finalized `transaction.version` (KIP-890), which ApiVersions omits if it is 0. Default 2,
+   * or 0 if `versions` excludes Produce v12, TxnOffsetCommit v5 or EndTxn v5.
+   */
+  readonly transactionVersion?: 0 | 1 | 2;
   /** The minimum `throttleTimeMs` of every response. Default 0. */
   readonly throttleTimeMs?: number;
   /** The maximum request size in bytes (`socket.request.max.bytes`). Default 104,857,600. */
@@ -101,6 +107,7 @@ export const NODE_CHECKS: Checks<FakeNodeOptions> = {
     secret: true,
   },
   versions: anObject(Object.fromEntries(apis.map(({ name }) => [name, aVersionRange]))),
+  transactionVersion: oneOf(0, 1, 2),
   throttleTimeMs: anInteger(0),
   socketRequestMaxBytes: anInteger(0),
 };

@@ -15,15 +15,10 @@ type StoredBatch = Pick<Batch, "bytes" | "baseOffset" | "lastOffset" | "maxTimes
 
 /** The record batches of one partition, stored in memory as they were produced. */
 export class PartitionLog {
-  /**
-   * The sequence numbers and transactions of the producers.
-   *
-   * @internal
-   */
-  readonly producers: ProducerState = new ProducerState();
   readonly #batches: StoredBatch[] = [];
   readonly #epochs: { epoch: number; endOffset: bigint }[] = [];
   readonly #onAppend: (addedBytes: number) => void;
+  #producers = new ProducerState();
   #startOffset = 0n;
   #endOffset = 0n;
   #sizeBytes = 0;
@@ -31,6 +26,15 @@ export class PartitionLog {
   /** Creates an empty log that calls `onAppend` with the growth of `sizeBytes`. */
   constructor(onAppend: (addedBytes: number) => void = () => {}) {
     this.#onAppend = onAppend;
+  }
+
+  /**
+   * The sequence numbers and transactions of the producers.
+   *
+   * @internal
+   */
+  get producers(): ProducerState {
+    return this.#producers;
   }
 
   /** The log start offset. */
@@ -170,6 +174,39 @@ export class PartitionLog {
   deleteOlderHalf(): void {
     const index = Math.ceil(this.#batches.length / 2);
     this.deleteBefore(this.#batches[index]?.baseOffset ?? this.#endOffset);
+  }
+
+  /**
+   * Removes the batch that contains `offset` and all later batches, and rebuilds the state of the
+   * producers from the remaining ones.
+   *
+   * @internal
+   */
+  truncate(offset: bigint): void {
+    const removed = this.#batches.splice(this.#findBatchIndex(offset));
+    if (!removed[0]) return;
+    for (const batch of removed) this.#sizeBytes -= getSize(batch);
+    this.#endOffset = removed[0].baseOffset;
+    if (this.#startOffset > this.#endOffset) this.#startOffset = this.#endOffset;
+    const [cut] = this.#epochs.splice(
+      this.#epochs.findIndex((it) => it.endOffset > this.#endOffset),
+    );
+    if (this.#endOffset > (this.#epochs.at(-1)?.endOffset ?? 0n)) {
+      this.#epochs.push({ epoch: cut!.epoch, endOffset: this.#endOffset });
+    }
+    this.#producers = new ProducerState();
+    for (const { bytes, baseOffset } of this.#batches) {
+      for (const batch of readBatches(bytes)) this.#producers.update(batch, baseOffset);
+    }
+  }
+
+  /**
+   * Returns the leader epoch of the record at `offset`, or `undefined` from the end of the log on.
+   *
+   * @internal
+   */
+  findEpoch(offset: bigint): number | undefined {
+    return this.#epochs.find(({ endOffset }) => endOffset > offset)?.epoch;
   }
 
   /** Returns the latest leader epoch up to `maxEpoch` that has records, and its end offset. */

@@ -54,6 +54,11 @@ export class ProducerState {
     this.#aborted = this.#aborted.filter(({ markerOffset }) => markerOffset >= offset);
   }
 
+  /** Forgets the producers that have no open transaction. */
+  expire(): void {
+    for (const id of this.#producers.keys()) if (!this.#open.has(id)) this.#producers.delete(id);
+  }
+
   /** Returns the recently appended batch that has the same sequence numbers, if there is one. */
   findDuplicate(batch: Batch): RetainedBatch | undefined {
     const lastSequence = getLastSequence(batch);

@@ -32,18 +32,25 @@ interface Partition {
 /** A partition that a transaction writes to, or the ID of a group that it commits offsets for. */
 export type Participant = Partition | string;
 
+/** What InitProducerId sets for the transactions that follow. */
+interface Settings {
+  readonly timeoutMs: number;
+  /** The broker's `transaction.version`. */
+  readonly version: number;
+}
+
 interface Transaction {
   producer: Producer;
   /** The producer before the last epoch bump, which may retry the request that caused it. */
   previous: Producer | undefined;
   state: "Empty" | "Ongoing" | "CompleteCommit" | "CompleteAbort";
-  timeoutMs: number;
+  settings: Settings;
   readonly participants: Set<Participant>;
 }
 
 /**
  * The producer IDs and transactions of a cluster (KIP-98). All brokers share them. Markers are
- * written immediately, so there are no Prepare states and no CONCURRENT_TRANSACTIONS errors.
+ * written immediately, so there are no Prepare states.
  *
  * @internal
  */
@@ -67,7 +74,7 @@ export class TransactionCoordinator {
   /** Aborts the transactions that have timed out, and fences their producers. */
   expire(nowMs: number): void {
     for (const [transaction, deadlineMs] of this.#deadlines) {
-      if (deadlineMs <= nowMs) this.#complete(transaction, "CompleteAbort", true);
+      if (deadlineMs <= nowMs) this.#fence(transaction);
     }
   }
 
@@ -76,21 +83,25 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Starts a new epoch, aborting any ongoing transaction. A producer that is recovering from an
-   * error passes its current ID and epoch (KIP-360), and a new one passes -1.
+   * Starts a new epoch. A producer that is recovering from an error passes its current ID and epoch
+   * (KIP-360), and a new one passes -1. If a transaction is ongoing, it is aborted instead, and the
+   * producer must retry.
    */
-  initProducer(request: TransactionalProducer, timeoutMs: number): ProducerResult {
+  initProducer(request: TransactionalProducer, settings: Settings): ProducerResult {
     const transaction = this.#find(request.transactionalId);
-    if (!transaction) return succeed(this.#create(request.transactionalId, timeoutMs));
+    if (!transaction) return succeed(this.#create(request.transactionalId, settings));
     const isNew = request.producerId === -1n;
     const ids = [transaction.producer.producerId, transaction.previous?.producerId];
     if (!isNew && !ids.includes(request.producerId)) return fail(ErrorCode.PRODUCER_FENCED);
-    if (transaction.state === "Ongoing") this.#complete(transaction, "CompleteAbort", true);
+    if (transaction.state === "Ongoing") {
+      this.#fence(transaction);
+      return fail(ErrorCode.CONCURRENT_TRANSACTIONS);
+    }
     if (isNew || isSameProducer(request, transaction.producer)) this.#bumpEpoch(transaction);
     else if (!isSameProducer(request, transaction.previous)) return fail(ErrorCode.PRODUCER_FENCED);
     if (isNew) transaction.previous = undefined;
     transaction.state = "Empty";
-    transaction.timeoutMs = timeoutMs;
+    transaction.settings = settings;
     return succeed(transaction);
   }
 
@@ -101,7 +112,7 @@ export class TransactionCoordinator {
     if (!transaction || errorCode !== ErrorCode.NONE) return errorCode;
     if (transaction.state !== "Ongoing") {
       transaction.state = "Ongoing";
-      this.#deadlines.set(transaction, nowMs + transaction.timeoutMs);
+      this.#deadlines.set(transaction, nowMs + transaction.settings.timeoutMs);
     }
     for (const participant of participants) transaction.participants.add(participant);
     return ErrorCode.NONE;
@@ -147,7 +158,7 @@ export class TransactionCoordinator {
     return transaction;
   }
 
-  #create(transactionalId: string, timeoutMs: number): Transaction {
+  #create(transactionalId: string, settings: Settings): Transaction {
     for (const [id, { state }] of this.#transactions) {
       if (this.#transactions.size < MAX_TRANSACTIONAL_IDS) break;
       if (state !== "Ongoing") this.#transactions.delete(id);
@@ -156,11 +167,17 @@ export class TransactionCoordinator {
       producer: this.createProducer(),
       previous: undefined,
       state: "Empty",
-      timeoutMs,
+      settings,
       participants: new Set(),
     };
     this.#transactions.set(transactionalId, transaction);
     return transaction;
+  }
+
+  /** Aborts a transaction with a new epoch. Before version 2, its producer cannot recover. */
+  #fence(transaction: Transaction): void {
+    this.#complete(transaction, "CompleteAbort", true);
+    if (transaction.settings.version < 2) transaction.previous = undefined;
   }
 
   #complete(

@@ -1,13 +1,20 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
-import { Fetch, ListGroups, Metadata, Produce } from "../../codec/protocol/catalog/mod.ts";
+import {
+  Fetch,
+  InitProducerId,
+  ListGroups,
+  Metadata,
+  OffsetFetch,
+  Produce,
+} from "../../codec/protocol/catalog/mod.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { type Api, ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { FakeCluster } from "../../codec/testing/mod.ts";
-import { GROUP_APIS } from "./groups/harness.ts";
+import { GROUP_APIS, GroupHarness } from "./groups/harness.ts";
 import { call } from "./requests.ts";
 
-const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+const errorCode = ErrorCode.UNKNOWN_SERVER_ERROR;
 const createCluster = () =>
   new FakeCluster({ brokers: 2, topics: [{ name: "orders", assignments: [[1], [1]] }] });
 
@@ -50,7 +57,7 @@ describe("An error fault", () => {
 
   const groupId = "billing";
   const member = { groupId, memberId: "m", generationId: 1 };
-  const topics = (partitions: object) => [{ name: "orders", topicId: ZERO_UUID, ...partitions }];
+  const topics = <T>(partitions: T) => [{ name: "orders", topicId: ZERO_UUID, ...partitions }];
   const fetched = { groupId, topics: topics({ partitionIndexes: [0] }) };
   const protocols = [{ name: "range", metadata: new Uint8Array(0) }];
   /** For each version of a group API: a request, and the path of its error code. */
@@ -97,10 +104,87 @@ describe("An error fault", () => {
     });
   }
 
+  it("reports an unstable offset for the partition, in every version of OffsetFetch", () => {
+    const group = new GroupHarness();
+    group.commit();
+    const errorCode = ErrorCode.UNSTABLE_OFFSET_COMMIT;
+    group.broker.injectFault({ kind: "error", api: "OffsetFetch", errorCode, times: 2 });
+    const expected = {
+      errorCode: 0,
+      topics: [{ partitions: [{ errorCode, committedOffset: -1n }] }],
+    };
+    expect(group.call(OffsetFetch, fetched, 7)).toMatchObject(expected);
+    expect(group.call(OffsetFetch, { groups: [fetched] }, 9).groups).toMatchObject([expected]);
+  });
+
+  it("returns no producer ID and no partitions, and creates no topic", () => {
+    const cluster = createCluster();
+    cluster.configs.set(4, "", { "auto.create.topics.enable": "true" });
+    for (const api of ["InitProducerId", "Metadata"]) {
+      cluster.injectFault({ kind: "error", api, errorCode });
+    }
+    expect(call(cluster.broker(1), InitProducerId, { transactionalId: null }, 5))
+      .toMatchObject({ errorCode, producerId: -1n, producerEpoch: -1 });
+    const request = { topics: [{ name: "orders" }, { name: "new" }], allowAutoTopicCreation: true };
+    expect(call(cluster.broker(1), Metadata, request).topics)
+      .toMatchObject(Array(2).fill({ errorCode, partitions: [] }));
+    expect(cluster.topic("new")).toBeUndefined();
+  });
+
   it("requires an API and an error code", () => {
     const inject = (fields: object) => () =>
       createCluster().injectFault({ kind: "error", ...fields } as never);
     expect(inject({ errorCode })).toThrow("expected an API name");
     expect(inject({ api: "Produce" })).toThrow("errorCode");
+  });
+});
+
+describe("An error fault with applied", () => {
+  const fault = { kind: "error", errorCode, applied: true } as const;
+
+  it("appends the records of a Produce request, and returns no offset", async () => {
+    const cluster = createCluster();
+    cluster.injectFault({ ...fault, api: "Produce" });
+    const records = encodePlainBatch({ records: [{ timestamp: 0n }] });
+    const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
+    const { responses } = call(
+      cluster.broker(1),
+      Produce,
+      { acks: -1, timeoutMs: 0, topicData },
+      12,
+    );
+    expect(responses[0]?.partitionResponses).toMatchObject([{ errorCode, baseOffset: -1n }]);
+    expect(await cluster.readRecords("orders")).toHaveLength(1);
+  });
+
+  it("stores a committed offset", () => {
+    const group = new GroupHarness();
+    group.broker.injectFault({ ...fault, api: "OffsetCommit" });
+    expect(group.commit()).toBe(errorCode);
+    expect(group.broker.cluster.offsets.list("billing")).toMatchObject([{ offset: 5n }]);
+  });
+
+  it("holds JoinGroup until the rebalance is complete, and returns no generation", () => {
+    const group = new GroupHarness();
+    const { memberId } = group.join()()!;
+    group.broker.injectFault({ ...fault, api: "JoinGroup" });
+    const joining = group.join();
+    expect(joining()).toBeUndefined();
+    expect(group.join({ memberId })()?.members).toHaveLength(2);
+    expect(joining()).toMatchObject({ errorCode, generationId: -1, memberId: "" });
+  });
+
+  it("loses the assignment of a KIP-848 member, until it sends a full heartbeat", () => {
+    const group = new GroupHarness();
+    group.beat("a", 0, { subscribedTopicNames: [] });
+    const subscription = { subscribedTopicNames: ["orders"] };
+    group.broker.injectFault({ ...fault, api: "ConsumerGroupHeartbeat" });
+    expect(group.beat("a", 1, subscription)).toMatchObject({ errorCode, assignment: null });
+    expect(group.beat("a", 1, { topicPartitions: [] })).toMatchObject({
+      memberEpoch: 2,
+      assignment: null,
+    });
+    const full = { ...subscription, rebalanceTimeoutMs: 1000, topicPartitions: [] };
+    expect(group.beat("a", 1, full).assignment?.topicPartitions).toHaveLength(1);
   });
 });

@@ -46,6 +46,7 @@ describe("startCluster", () => {
     const kafka = await start();
     expect(kafka.bootstrapServers).toMatch(/^127\.0\.0\.1:\d+$/);
     const client = await connect(kafka.broker(1));
+    await client.call(Metadata, { topics });
     const response = await client.call(Metadata, { topics });
     expect(response.topics).toMatchObject([{ name: "orders", errorCode: 0 }]);
   });

@@ -73,15 +73,19 @@ describe("Topic auto-creation", () => {
 
   it("needs the broker's config and the client's permission", () => {
     const unknown = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-    expect(describeNew(createCluster()).errorCode).toBe(unknown);
-    expect(describeNew(createCluster(enabled), false).errorCode).toBe(unknown);
-    expect(describeNew(createCluster(enabled))).toMatchObject({ errorCode: 0, partitions: [{}] });
+    const describeTwice = (cluster: FakeCluster, isAllowed: boolean) =>
+      [1, 2].map(() => describeNew(cluster, isAllowed).errorCode);
+    expect(describeTwice(createCluster(), true)).toEqual([unknown, unknown]);
+    expect(describeTwice(createCluster(enabled), false)).toEqual([unknown, unknown]);
+    expect(describeTwice(createCluster(enabled), true)).toEqual([unknown, ErrorCode.NONE]);
   });
 
   it("uses num.partitions and default.replication.factor", () => {
     const create = (factor: string) =>
       createCluster({ ...enabled, "num.partitions": "3", "default.replication.factor": factor });
-    const { partitions } = describeNew(create("2"));
+    const cluster = create("2");
+    describeNew(cluster);
+    const { partitions } = describeNew(cluster);
     expect(partitions.map(({ replicaNodes }) => replicaNodes.length)).toEqual([2, 2, 2]);
     expect(describeNew(create("4")).errorCode).toBe(ErrorCode.INVALID_REPLICATION_FACTOR);
   });

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { AddOffsetsToTxn } from "../../codec/protocol/messages/add-offsets-to-txn.ts";
 import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions-to-txn.ts";
+import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { EndTxn } from "../../codec/protocol/messages/end-txn.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
@@ -11,11 +12,12 @@ import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
 import { TxnOffsetCommit } from "../../codec/protocol/messages/txn-offset-commit.ts";
 import { type BatchInit, encodePlainBatch, readBatches } from "../../codec/protocol/records/mod.ts";
-import { FakeBroker, FakeCluster } from "../../codec/testing/mod.ts";
+import { FakeBroker, FakeCluster, type FakeClusterOptions } from "../../codec/testing/mod.ts";
 import { call, send } from "./requests.ts";
 
 const {
   NONE,
+  CONCURRENT_TRANSACTIONS,
   INVALID_PRODUCER_EPOCH,
   INVALID_PRODUCER_ID_MAPPING,
   INVALID_TXN_STATE,
@@ -154,7 +156,9 @@ describe("FakeBroker InitProducerId", () => {
   it("aborts the transaction of the previous producer and fences it", () => {
     const zombie = new Producer(createBroker());
     zombie.produce(0);
-    expect(new Producer(zombie.broker).id).toEqual({ producerId: 0n, producerEpoch: 2 });
+    const successor = new Producer(zombie.broker);
+    expect([successor.id.producerId, successor.init()]).toEqual([-1n, NONE]);
+    expect(successor.id).toEqual({ producerId: 0n, producerEpoch: 2 });
     expect(consume(zombie.broker).batches).toEqual(["data 0", "marker 1"]);
     expect([...zombie.add(), zombie.addOffsets(), zombie.end(true), zombie.init()])
       .toEqual(Array(4).fill(PRODUCER_FENCED));
@@ -165,7 +169,9 @@ describe("FakeBroker InitProducerId", () => {
     const producer = new Producer(createBroker());
     const { transactions } = producer.broker.cluster;
     const fresh = { transactionalId: "tx", producerId: -1n, producerEpoch: -1 };
-    for (let i = 1; i < 32_766; i++) transactions.initProducer(fresh, TIMEOUT_MS);
+    for (let i = 1; i < 32_766; i++) {
+      transactions.initProducer(fresh, { timeoutMs: TIMEOUT_MS, version: 2 });
+    }
     producer.id = fresh;
     producer.init();
     expect([producer.produce(0), producer.end(true)]).toEqual([NONE, NONE]);
@@ -344,5 +350,75 @@ describe("A transaction while the cluster changes", () => {
     expect(producer.end(true)).toBe(NONE);
     expect(consume(broker, 0).batches).toEqual([]);
     expect(broker.cluster.offsets.list("g")).toEqual([]);
+  });
+});
+
+describe("The transaction version of a cluster", () => {
+  const create = (options: FakeClusterOptions) =>
+    new FakeCluster({ brokers: 1, topics: [{ name: "orders" }], ...options }).broker(1);
+
+  it("is finalized in ApiVersions, and follows the API versions by default", () => {
+    const getLevel = (options: FakeClusterOptions) =>
+      call(create(options), ApiVersions, { clientSoftwareName: "a", clientSoftwareVersion: "1" })
+        .finalizedFeatures.find(({ name }) => name === "transaction.version")?.maxVersionLevel;
+    expect([getLevel({}), getLevel({ transactionVersion: 1 })]).toEqual([2, 1]);
+    expect(getLevel({ transactionVersion: 0 })).toBeUndefined();
+    expect(getLevel({ versions: { EndTxn: { max: 4 } } })).toBeUndefined();
+  });
+
+  for (const [transactionVersion, recovery] of [[1, PRODUCER_FENCED], [2, NONE]] as const) {
+    it(`decides whether a producer recovers from the coordinator's abort, at ${transactionVersion}`, () => {
+      const ongoing = new Producer(create({ transactionVersion }));
+      ongoing.add();
+      expect([ongoing.init(), ongoing.init()]).toEqual([CONCURRENT_TRANSACTIONS, recovery]);
+      const expired = new Producer(create({ transactionVersion }));
+      expired.add();
+      expired.broker.cluster.transactions.expire(TIMEOUT_MS);
+      expect(expired.init()).toBe(recovery);
+    });
+  }
+});
+
+describe("A transaction in a faulty cluster", () => {
+  const createCluster = () => new FakeCluster({ brokers: 1, topics: [{ name: "orders" }] });
+
+  it("is committed by requests that take effect and then fail", () => {
+    const cluster = createCluster();
+    const producer = new Producer(cluster.broker(1));
+    const errorCode = ErrorCode.COORDINATOR_NOT_AVAILABLE;
+    for (const api of ["InitProducerId", "TxnOffsetCommit", "EndTxn"]) {
+      cluster.injectFault({ kind: "error", api, errorCode, applied: true });
+    }
+    expect([producer.init(), producer.init(), producer.id.producerEpoch]).toEqual([
+      errorCode,
+      NONE,
+      1,
+    ]);
+    expect([producer.commitOffset(3n, 5), producer.end(true)]).toEqual([errorCode, errorCode]);
+    expect([producer.id.producerEpoch, cluster.offsets.get("g", "orders", 0)?.offset]).toEqual([
+      1,
+      3n,
+    ]);
+    expect([producer.end(true), producer.id.producerEpoch]).toEqual([NONE, 2]);
+  });
+
+  it("is open again if its marker is truncated", () => {
+    const cluster = createCluster();
+    const producer = new Producer(cluster.broker(1));
+    for (let i = 0; i < 2; i++) {
+      producer.produce(0);
+      producer.end(false);
+    }
+    cluster.truncate("orders", 0, 3n);
+    expect(consume(producer.broker))
+      .toMatchObject({ lastStableOffset: 2n, abortedTransactions: [{ firstOffset: 0n }] });
+  });
+
+  it("keeps its producer from expiring", () => {
+    const cluster = createCluster();
+    const producer = new Producer(cluster.broker(1));
+    producer.produce(0);
+    cluster.expireProducers("orders", 0);
+    expect(producer.produce(1)).toBe(NONE);
   });
 });

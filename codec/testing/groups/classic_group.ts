@@ -58,6 +58,13 @@ interface Member extends Identity {
   sync?: Deferred<SyncGroupResponseInit> | undefined;
 }
 
+interface StoredGroup {
+  readonly generationId: number;
+  readonly protocolName: string | null;
+  readonly leaderId: string;
+  readonly members: readonly Member[];
+}
+
 export class ClassicGroup {
   readonly type = "classic";
   #state: "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable" = "Empty";
@@ -70,6 +77,8 @@ export class ClassicGroup {
   readonly #pendingIds = new Map<string, number>();
   /** When members that have not sent JoinGroup or SyncGroup, depending on the phase, are removed. */
   #phaseDeadlineMs = Infinity;
+  /** The group after its last complete rebalance, which is all that Kafka stores. */
+  #stored = this.#copy();
 
   get state(): string {
     return this.#state;
@@ -107,6 +116,21 @@ export class ClassicGroup {
     }
   }
 
+  /** Restores the stored group with new sessions, as a new coordinator does. */
+  reload(nowMs: number): void {
+    for (const member of this.#members.values()) this.#remove(member, ErrorCode.NOT_COORDINATOR);
+    const { generationId, protocolName, leaderId, members } = this.#stored;
+    for (const member of members) {
+      this.#members.set(member.memberId, { ...member, lastHeartbeatMs: nowMs });
+    }
+    this.#state = members.length > 0 ? "Stable" : "Empty";
+    this.#generationId = generationId;
+    this.#protocolName = protocolName;
+    this.#leaderId = leaderId;
+    this.#pendingIds.clear();
+    this.#phaseDeadlineMs = Infinity;
+  }
+
   join(request: JoinGroupRequest, caller: Caller): Deferred<JoinGroupResponseInit> {
     const { memberId, groupInstanceId } = request;
     if (!this.#supportsProtocols(request)) {
@@ -142,6 +166,7 @@ export class ClassicGroup {
     if (this.#state === "CompletingRebalance" && member.memberId === this.#leaderId) {
       this.#assign(request.assignments);
       this.#state = "Stable";
+      this.#stored = this.#copy();
     }
     if (this.#state === "Stable") this.#completeSync(ErrorCode.NONE, nowMs);
     return deferred;
@@ -231,6 +256,7 @@ export class ClassicGroup {
     if (this.#state !== "Stable" || this.#selectProtocol() !== this.#protocolName) {
       return this.#awaitJoin(member, request, caller);
     }
+    this.#stored = this.#copy();
     const response = this.#createJoinResponse(memberId);
     // An older client would compute a new assignment if it knew that it is the leader.
     return caller.apiVersion >= FIRST_SKIP_ASSIGNMENT_VERSION
@@ -254,8 +280,8 @@ export class ClassicGroup {
 
   /** Removes a member, and fails its waiting requests with `errorCode`. */
   #remove({ memberId, join, sync }: Member, errorCode: number): void {
-    const isFenced = errorCode === ErrorCode.FENCED_INSTANCE_ID;
-    if (join) join.response = createJoinError(errorCode, isFenced ? memberId : "");
+    const isUnknown = errorCode === ErrorCode.UNKNOWN_MEMBER_ID;
+    if (join) join.response = createJoinError(errorCode, isUnknown ? "" : memberId);
     if (sync) sync.response = createSyncError(errorCode);
     this.#members.delete(memberId);
   }
@@ -294,6 +320,7 @@ export class ClassicGroup {
     this.#state = leader ? "CompletingRebalance" : "Empty";
     this.#leaderId = leader?.memberId ?? "";
     this.#protocolName = this.#selectProtocol();
+    if (!leader) this.#stored = this.#copy();
     this.#startPhase(nowMs);
     for (const member of members) {
       if (member.join) member.join.response = this.#createJoinResponse(member.memberId);
@@ -301,6 +328,15 @@ export class ClassicGroup {
       member.hasSynced = false;
       member.lastHeartbeatMs = nowMs;
     }
+  }
+
+  #copy(): StoredGroup {
+    return {
+      generationId: this.#generationId,
+      protocolName: this.#protocolName,
+      leaderId: this.#leaderId,
+      members: [...this.#members.values()].map((member) => ({ ...member, sync: undefined })),
+    };
   }
 
   #assign(assignments: SyncGroupRequest["assignments"]): void {

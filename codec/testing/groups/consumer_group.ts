@@ -97,6 +97,14 @@ export class ConsumerGroup {
     }
   }
 
+  /** Restarts the timeouts, as a new coordinator does. Kafka stores all the other state. */
+  reload(nowMs: number): void {
+    for (const member of this.#members.values()) {
+      member.sessionDeadlineMs = nowMs + SESSION_TIMEOUT_MS;
+      if (member.revoking.size > 0) member.revocationDeadlineMs = nowMs + member.rebalanceTimeoutMs;
+    }
+  }
+
   heartbeat(
     request: HeartbeatRequest,
     caller: Caller,

@@ -13,19 +13,23 @@ const FIRST_NEW_ERRORS_TXN_VERSION = 6;
 export type Group = ClassicGroup | ConsumerGroup;
 
 /**
- * The groups of a cluster. All brokers share them, so they survive a change of coordinator. There
- * are no timers: a group applies the timeouts that are due whenever it is looked up.
+ * The groups of a cluster, which all brokers share. There are no timers: whenever a group is looked
+ * up, it is reloaded if its coordinator has changed, and applies the timeouts that are due.
  *
  * @internal
  */
 export class GroupCoordinator {
   readonly #offsets: OffsetStore;
+  readonly #findCoordinatorId: (groupId: string) => number | undefined;
   readonly #groups = new Map<string, Group>();
+  /** The coordinator of each group at its last lookup. */
+  readonly #coordinatorIds = new WeakMap<Group, number | undefined>();
   /** The group IDs, least recently used first. */
   readonly #usage = new Set<string>();
 
-  constructor(offsets: OffsetStore) {
+  constructor(offsets: OffsetStore, findCoordinatorId: (groupId: string) => number | undefined) {
     this.#offsets = offsets;
+    this.#findCoordinatorId = findCoordinatorId;
   }
 
   get groupIds(): string[] {
@@ -34,7 +38,11 @@ export class GroupCoordinator {
 
   get(groupId: string, nowMs: number): Group | undefined {
     const group = this.#groups.get(groupId);
-    group?.advance(nowMs);
+    if (!group) return undefined;
+    const coordinatorId = this.#findCoordinatorId(groupId);
+    if (coordinatorId !== this.#coordinatorIds.get(group)) group.reload(nowMs);
+    this.#coordinatorIds.set(group, coordinatorId);
+    group.advance(nowMs);
     if (this.#usage.delete(groupId)) this.#usage.add(groupId);
     return group;
   }
@@ -49,6 +57,7 @@ export class GroupCoordinator {
     }
     this.#usage.add(groupId);
     this.#groups.set(groupId, group);
+    this.#coordinatorIds.set(group, this.#findCoordinatorId(groupId));
   }
 
   /** Deletes a group and its offsets. */

@@ -1,6 +1,6 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ApiVersionsServer } from "../../protocol/messages/api-versions.ts";
-import { FEATURES } from "../features.ts";
+import { FEATURES, TRANSACTION_VERSION } from "../features.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 
 const SOFTWARE_NAME_PATTERN = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
@@ -33,6 +33,10 @@ export const apiVersionsHandler: ApiHandler = defineHandler(
         .map(({ name, min, max }) => ({ name, minVersion: min, maxVersion: max })),
       finalizedFeaturesEpoch: 0n,
       finalizedFeatures: FEATURES
+        .map((it) =>
+          it.name === TRANSACTION_VERSION ? { ...it, level: context.transactionVersion } : it
+        )
+        .filter(({ level }) => level > 0)
         .map(({ name, level }) => ({ name, minVersionLevel: level, maxVersionLevel: level })),
     };
   },

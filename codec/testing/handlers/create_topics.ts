@@ -47,7 +47,10 @@ export const createTopicsHandler: ApiHandler = defineHandler(
   },
 );
 
-/** Creates a topic if `auto.create.topics.enable` is set. Returns the error code for Metadata. */
+/**
+ * Creates a topic if `auto.create.topics.enable` is set. Returns the error code for Metadata, which
+ * is UNKNOWN_TOPIC_OR_PARTITION even on success, because Kafka creates the topic in the background.
+ */
 export function autoCreateTopic({ cluster, node }: RequestContext, name: string): number {
   const configs = cluster.configs.describe(ConfigResourceType.BROKER, `${node.nodeId}`);
   const getConfig = (name: string) => configs.get(name)?.[0]?.value;
@@ -61,7 +64,7 @@ export function autoCreateTopic({ cluster, node }: RequestContext, name: string)
   };
   const error = validateTopic(cluster, topic);
   if (!error) cluster.createTopic(topic);
-  return error?.errorCode ?? ErrorCode.NONE;
+  return error?.errorCode ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
 function toNewTopic(requested: CreateTopicsRequestCreatableTopic): NewTopic {

@@ -6,9 +6,15 @@ import {
   type FetchResponsePartitionDataInit,
   FetchServer,
 } from "../../protocol/messages/fetch.ts";
+import type { FakePartition } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
 import type { PartitionLog } from "../partition_log.ts";
-import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
+import {
+  findEpochEnd,
+  findLeaderPartition,
+  FIRST_TOPIC_ID_VERSION,
+  getLeaderEndpoints,
+} from "./shared.ts";
 
 const FIRST_CURRENT_LEADER_VERSION = 12;
 const FIRST_NODE_ENDPOINTS_VERSION = 16;
@@ -51,8 +57,20 @@ function fetch(
       }
       const { log } = partition;
       logs.add(log);
-      if (fetchOffset < log.startOffset || fetchOffset > log.endOffset) {
+      const divergingEpoch = findDivergingEpoch(partition, requested);
+      const isPastEnd = divergingEpoch ? divergingEpoch.epoch < 0 : fetchOffset > log.endOffset;
+      if (fetchOffset < log.startOffset || isPastEnd) {
         return createPartitionError(index, ErrorCode.OFFSET_OUT_OF_RANGE);
+      }
+      const found = {
+        partitionIndex: index,
+        errorCode,
+        highWatermark: log.endOffset,
+        lastStableOffset: log.lastStableOffset,
+        logStartOffset: log.startOffset,
+      };
+      if (divergingEpoch) {
+        return { ...found, divergingEpoch, abortedTransactions: null, records: new Uint8Array(0) };
       }
       // The first batch is always complete, so that the consumer can make progress (KIP-74).
       const maxBytes = Math.min(maxTotalBytes - totalBytes, partitionMaxBytes);
@@ -60,11 +78,7 @@ function fetch(
       const records = log.read(fetchOffset, { maxBytes, minOneBatch: totalBytes === 0, endOffset });
       totalBytes += records.length;
       return {
-        partitionIndex: index,
-        errorCode,
-        highWatermark: log.endOffset,
-        lastStableOffset: log.lastStableOffset,
-        logStartOffset: log.startOffset,
+        ...found,
         abortedTransactions: isReadCommitted ? log.findAborted(fetchOffset, records.length) : null,
         records,
       };
@@ -72,7 +86,7 @@ function fetch(
   }));
 
   const partitions = responses.flatMap((response) => response.partitions);
-  const hasError = partitions.some(({ errorCode }) => errorCode !== ErrorCode.NONE);
+  const hasError = partitions.some((it) => it.errorCode !== ErrorCode.NONE || it.divergingEpoch);
   const wantsMore = partitions.length > 0 && totalBytes < Math.min(request.minBytes, maxTotalBytes);
   if (wantsMore && !hasError && context.nowMs < deadlineMs) {
     // When a transaction times out, its marker is appended and the last stable offset advances.
@@ -81,6 +95,16 @@ function fetch(
   }
   const hasEndpoints = apiVersion >= FIRST_NODE_ENDPOINTS_VERSION;
   return { responses, nodeEndpoints: hasEndpoints ? getLeaderEndpoints(context, partitions) : [] };
+}
+
+/** Returns where the log ends in the client's last epoch, if the client has read beyond that. */
+function findDivergingEpoch(
+  partition: FakePartition,
+  { lastFetchedEpoch, fetchOffset }: { lastFetchedEpoch: number; fetchOffset: bigint },
+): { epoch: number; endOffset: bigint } | undefined {
+  if (lastFetchedEpoch < 0) return undefined;
+  const { leaderEpoch: epoch, endOffset } = findEpochEnd(partition, lastFetchedEpoch);
+  return epoch < lastFetchedEpoch || endOffset < fetchOffset ? { epoch, endOffset } : undefined;
 }
 
 function createPartitionError(

@@ -32,5 +32,6 @@ function initProducer(request: InitProducerIdRequest, context: RequestContext): 
   if (timeoutMs <= 0 || timeoutMs > MAX_TIMEOUT_MS) {
     return fail(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
   }
-  return transactions.initProducer({ transactionalId, producerId, producerEpoch }, timeoutMs);
+  const producer = { transactionalId, producerId, producerEpoch };
+  return transactions.initProducer(producer, { timeoutMs, version: context.transactionVersion });
 }

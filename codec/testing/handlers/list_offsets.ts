@@ -42,7 +42,11 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
         if (!partition) return { partitionIndex, errorCode };
         const result = findOffset(partition.log, timestamp, request.isolationLevel);
         const hasEpoch = context.apiVersion >= FIRST_LEADER_EPOCH_VERSION && result.offset >= 0n;
-        const leaderEpoch = hasEpoch ? partition.leaderEpoch : -1;
+        // The latest offset has the current epoch, even if it is the last stable offset.
+        const recordEpoch = timestamp === OffsetSpec.LATEST
+          ? undefined
+          : partition.log.findEpoch(result.offset);
+        const leaderEpoch = hasEpoch ? recordEpoch ?? partition.leaderEpoch : -1;
         return { partitionIndex, errorCode, ...result, leaderEpoch };
       }),
     })),

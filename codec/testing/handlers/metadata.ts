@@ -11,7 +11,6 @@ import { ALL_CLUSTER_OPERATIONS, ALL_TOPIC_OPERATIONS, validateTopicName } from 
 
 const FIRST_TOPIC_ID_VERSION = 12;
 
-/** Unlike Kafka, it includes an auto-created topic in the same response instead of a later one. */
 export const metadataHandler: ApiHandler = defineHandler(
   MetadataServer,
   (request, context) => {
@@ -47,7 +46,6 @@ export const metadataHandler: ApiHandler = defineHandler(
         (request.allowAutoTopicCreation
           ? autoCreateTopic(context, name)
           : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-      if (errorCode === ErrorCode.NONE) return describe(cluster.topic(name)!);
       return { ...unknown, errorCode, topicId: ZERO_UUID };
     });
     return {

@@ -1,4 +1,5 @@
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ConfigResourceType } from "../../protocol/enums.ts";
 import {
   type ProduceRequest,
   type ProduceRequestPartitionProduceData,
@@ -56,7 +57,10 @@ function append(
     const hint = currentLeader && apiVersion >= FIRST_CURRENT_LEADER_VERSION && { currentLeader };
     return { ...fail(errorCode), ...hint };
   }
-  if (records && records.length > MESSAGE_MAX_BYTES) return fail(ErrorCode.MESSAGE_TOO_LARGE);
+  const topicName = "name" in key ? name : context.cluster.topicById(topicId)!.name;
+  if (records && records.length > getMaxMessageBytes(context, topicName)) {
+    return fail(ErrorCode.MESSAGE_TOO_LARGE);
+  }
   const { log, leaderEpoch } = partition;
   const batch = parseBatch(records);
   if (typeof batch === "number") return fail(batch);
@@ -83,7 +87,27 @@ function append(
       return fail(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, log.startOffset);
     }
   }
+  const isUnknown = batch.producerId >= 0n && !log.producers.has(batch.producerId);
+  if (isUnknown && batch.baseSequence !== 0 && isBeforeKafka25(context)) {
+    return fail(ErrorCode.UNKNOWN_PRODUCER_ID, log.startOffset);
+  }
   return { index, ...log.tryAppend(batch, leaderEpoch), logStartOffset: log.startOffset };
+}
+
+function getMaxMessageBytes({ cluster: { configs }, node }: RequestContext, topic: string): number {
+  const value =
+    configs.describe(ConfigResourceType.TOPIC, topic).get("max.message.bytes")?.[0]?.value ??
+      configs.describe(ConfigResourceType.BROKER, `${node.nodeId}`).get("message.max.bytes")?.[0]
+        ?.value;
+  return Number(value ?? MESSAGE_MAX_BYTES);
+}
+
+/** Returns whether the broker lacks Produce v8 (Kafka 2.4) or InitProducerId v3 (2.5, KIP-360). */
+function isBeforeKafka25({ supportedApis }: RequestContext): boolean {
+  return supportedApis.some(({ apiKey, maxVersion }) =>
+    apiKey === ApiKey.Produce && maxVersion < 8 ||
+    apiKey === ApiKey.InitProducerId && maxVersion < 3
+  );
 }
 
 /** Only brokers write markers, assign offsets and leave gaps between them. */

@@ -71,6 +71,19 @@ export function findLeaderPartition(
     : { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, currentLeader };
 }
 
+/** Returns the latest epoch of a partition up to `leaderEpoch` and its end offset, or -1 for both. */
+export function findEpochEnd(
+  { log, leaderEpoch: currentEpoch }: FakePartition,
+  leaderEpoch: number,
+): { leaderEpoch: number; endOffset: bigint } {
+  if (leaderEpoch < 0 || leaderEpoch > currentEpoch) return { leaderEpoch: -1, endOffset: -1n };
+  if (leaderEpoch === currentEpoch) return { leaderEpoch, endOffset: log.endOffset };
+  const end = log.findEpochEnd(leaderEpoch);
+  return end && end.endOffset > log.startOffset
+    ? { leaderEpoch: end.epoch, endOffset: end.endOffset }
+    : { leaderEpoch, endOffset: log.startOffset };
+}
+
 /** Returns the addresses of the leaders that these partition responses point to (KIP-951). */
 export function getLeaderEndpoints(
   { cluster }: RequestContext,

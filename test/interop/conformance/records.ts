@@ -12,6 +12,13 @@ import { listVersions, type Scenarios } from "./side.ts";
 import { createBatch, FIRST_TIMESTAMP, Topic } from "./helpers/topic.ts";
 
 export const recordScenarios: Scenarios = {
+  async "compares the last fetched epoch with the log"(side) {
+    const topic = await Topic.create(side);
+    await topic.produce(createBatch(2));
+    for (const fetchOffset of [1n, 2n, 3n]) await topic.fetch({ fetchOffset, lastFetchedEpoch: 0 });
+    await side.fails("OFFSET_OUT_OF_RANGE", topic.fetch({ fetchOffset: 1n, lastFetchedEpoch: 1 }));
+  },
+
   async "produces and fetches in every version"(side) {
     const topic = await Topic.create(side);
     const unknown = Topic.unknown(side);

@@ -108,8 +108,14 @@ export class Topic {
 
   fetch(options: FetchOptions = {}, version?: number): Promise<FetchResponse> {
     const { partition = 0, fetchOffset = 0n, partitionMaxBytes = 100_000, ...rest } = options;
-    const { currentLeaderEpoch, ...fields } = rest;
-    const partitions = [{ partition, fetchOffset, partitionMaxBytes, currentLeaderEpoch }];
+    const { currentLeaderEpoch, lastFetchedEpoch, ...fields } = rest;
+    const partitions = [{
+      partition,
+      fetchOffset,
+      partitionMaxBytes,
+      currentLeaderEpoch,
+      lastFetchedEpoch,
+    }];
     const topics = [{ topic: this.name, topicId: this.topicId, partitions }];
     return this.#side.call(Fetch, { maxWaitMs: 0, minBytes: 1, topics, ...fields }, version);
   }

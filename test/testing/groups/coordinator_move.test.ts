@@ -1,0 +1,72 @@
+import { describe, expect, it } from "vitest";
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { FakeCluster } from "../../../codec/testing/mod.ts";
+import { GroupHarness, groupId, ORDERS, SESSION_TIMEOUT_MS } from "./harness.ts";
+
+const { NONE, NOT_COORDINATOR, UNKNOWN_MEMBER_ID } = ErrorCode;
+
+function setUp() {
+  const cluster = new FakeCluster({ brokers: 2, topics: [ORDERS] });
+  cluster.setCoordinator(groupId, 1);
+  const group = new GroupHarness(cluster.broker(1));
+  const move = () => {
+    cluster.setCoordinator(groupId, 2);
+    group.broker = cluster.broker(2);
+  };
+  return { cluster, group, move };
+}
+
+describe("FakeCluster.setCoordinator", () => {
+  it("applies while the broker is not fenced", () => {
+    const { cluster } = setUp();
+    cluster.stop(1);
+    expect(cluster.findCoordinator(groupId)?.nodeId).toBe(2);
+    cluster.start(1);
+    expect(cluster.findCoordinator(groupId)?.nodeId).toBe(1);
+    expect(() => cluster.setCoordinator(groupId, 9)).toThrow(RangeError);
+  });
+
+  it("fails a waiting JoinGroup, and restores the last stable generation", () => {
+    const { group, move } = setUp();
+    const [a, b] = group.formPair();
+    const joining = group.join();
+    move();
+    expect(joining()?.errorCode).toBe(NOT_COORDINATOR);
+    expect([group.heartbeat(a, 2), group.sync(b, 2)()?.assignment[0]]).toEqual([NONE, 2]);
+  });
+
+  it("fails a waiting SyncGroup, and forgets a generation without an assignment", () => {
+    const { group, move } = setUp();
+    const a = group.join()()!.memberId;
+    const joining = group.join();
+    group.join({ memberId: a });
+    const syncing = group.sync(joining()!.memberId, 2);
+    move();
+    expect([group.heartbeat(a, 2), syncing()?.errorCode]).toEqual([
+      UNKNOWN_MEMBER_ID,
+      NOT_COORDINATOR,
+    ]);
+  });
+
+  it("restarts the sessions of a classic group", () => {
+    const { group, move } = setUp();
+    const [a, b] = group.formPair();
+    group.nowMs = SESSION_TIMEOUT_MS - 1;
+    move();
+    group.heartbeat(a, 2);
+    group.nowMs *= 2;
+    expect(group.heartbeat(a, 2)).toBe(NONE);
+    group.nowMs++;
+    expect(group.heartbeat(b, 2)).toBe(UNKNOWN_MEMBER_ID);
+  });
+
+  it("restarts the sessions of a KIP-848 group, and keeps its epochs", () => {
+    const { group, move } = setUp();
+    group.beat("a", 0);
+    group.nowMs = 44_000;
+    move();
+    expect(group.state).toBe("Stable");
+    group.nowMs *= 2;
+    expect(group.beat("a", 2)).toMatchObject({ errorCode: NONE, memberEpoch: 2 });
+  });
+});
