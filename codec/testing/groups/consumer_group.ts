@@ -129,12 +129,14 @@ export class ConsumerGroup {
     const member = known ?? this.#members.get(request.memberId) ?? new Member();
     const regexError = this.#subscribe(member, request);
     if (regexError) return regexError;
+    const assignor = this.#selectAssignor();
     if (isJoining) this.#admit(member, request);
     member.client = describeClient(caller);
     member.rackId = request.rackId ?? member.rackId;
     member.assignor = request.serverAssignor ?? member.assignor;
     member.sessionDeadlineMs = caller.nowMs + SESSION_TIMEOUT_MS;
     if (request.rebalanceTimeoutMs !== -1) member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
+    if (this.#selectAssignor() !== assignor) this.#hasNewSubscription = true;
     this.#updateTargets(topics);
     const hasChanged = this.#reconcile(member, owned, caller.nowMs);
 

@@ -113,6 +113,29 @@ export const consumerGroupScenarios: Scenarios = {
     await side.fails("GROUP_ID_NOT_FOUND", group.describe());
   },
 
+  async "repeats a lost assignment, and fences a member that does not revoke in time"(side) {
+    const topic = await createTopic(side, 2);
+    const group = new ConsumerGroup(side, topic);
+    const { memberEpoch: first } = await group.join("a", {
+      subscribedTopicNames: [],
+      serverAssignor: "range",
+    });
+    const full = { rebalanceTimeoutMs: 1, subscribedTopicNames: [topic.name], topicPartitions: [] };
+    await group.heartbeat("a", first, full);
+    await group.heartbeat("a", first, { topicPartitions: [] });
+    await side.fails("FENCED_MEMBER_EPOCH", group.heartbeat("a", first));
+    const { assignment } = await group.heartbeat("a", first, full);
+    expect(assignment?.topicPartitions).toMatchObject([{ partitions: [0, 1] }]);
+    await group.join("b");
+    await group.heartbeat("a", first + 1);
+    await eventually(async () => {
+      const { groups } = await side.probe(ConsumerGroupDescribe, { groupIds: [group.groupId] });
+      expect(groups[0]!.members).toHaveLength(1);
+    });
+    await side.fails("UNKNOWN_MEMBER_ID", group.heartbeat("a", first + 1));
+    await group.heartbeat("b", first + 2);
+  },
+
   async "fences member epochs in a consumer group"(side) {
     const topic = await createTopic(side, 1);
     const group = new ConsumerGroup(side, topic);

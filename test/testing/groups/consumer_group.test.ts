@@ -116,6 +116,9 @@ describe("A KIP-848 group", () => {
     for (const id of ["c", "b", "a"]) group.beat(id, 0, { serverAssignor: "range" });
     expect(listTargets(group)).toEqual([[3], [2], [0, 1]]);
   });
+  it("starts a new epoch when the members prefer another assignor", () => {
+    expect(formPair().beat("a", 3, { serverAssignor: "range" }).memberEpoch).toBe(4);
+  });
   it("accepts a commit with an older epoch only for partitions that the member had then", () => {
     const group = formPair();
     const commit = (epoch: number, partition: number) =>

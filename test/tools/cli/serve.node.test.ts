@@ -36,6 +36,7 @@ describe("kafka-wire serve", () => {
     expect(printed.out).toBe(`${ports.map((port) => `${host}:${port}`).join(",")}\n`);
     const client = await connectBroker({ host, port: ports[2]! });
     const names = ["orders", "audit", "new"].map((name) => ({ name }));
+    await client.call(Metadata, { topics: names }); // This creates the topic "new".
     const { brokers, topics } = await client.call(Metadata, { topics: names });
     expect(brokers).toMatchObject(
       [null, "blue", "blue"].map((pod, i) => ({ host: "kafka", port: ports[i], pod })),
