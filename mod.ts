@@ -1,7 +1,7 @@
 /**
  * Apache Kafka's wire protocol for Deno, Node, Bun and browsers.
  *
- * This entry has `connectBroker` and `connectCluster`, the codecs for BrokerRegistration,
+ * This entry has `connectProducer`, `connectConsumer`, `connectBroker` and `connectCluster`, the codecs for BrokerRegistration,
  * RegisterBrokerRecord, Metadata, DescribeCluster and DescribeConfigs, Kafka's constants, the
  * functions for frames and UUIDs, the error classes, the `Connection` state machine and redirect
  * rules. The other messages are in `kafka-wire/messages`.
@@ -80,6 +80,19 @@ export type { Route } from "./codec/client/cluster/inputs.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./codec/client/cluster/view.ts";
 export { callWithRetries, throwOnError } from "./codec/client/toolkit/response_errors.ts";
 export { findErrors, type ResponseError } from "./codec/protocol/response/find_errors.ts";
+
+// The producer and the consumer
+export type { CommonEvent } from "./codec/client/common/events.ts";
+export type { CloseOptions, CommonOptions } from "./codec/client/common/options.ts";
+export { connectConsumer } from "./codec/client/consumer/consumer.ts";
+export type { ConsumerOptions, RebalanceListener } from "./codec/client/consumer/options.ts";
+export type * from "./codec/client/consumer/types.ts";
+export type { ProducerOptions } from "./codec/client/producer/options.ts";
+export { connectProducer } from "./codec/client/producer/producer.ts";
+export type * from "./codec/client/producer/types.ts";
+export type { Assignor } from "./codec/client/toolkit/assignors.ts";
+export type { TopicPartition } from "./codec/client/toolkit/group_by_leader.ts";
+export type { Partitioner } from "./codec/client/toolkit/partitioner.ts";
 
 // Connection and redirect rules
 export * from "./codec/client/connection/mod.ts";

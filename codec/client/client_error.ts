@@ -22,6 +22,15 @@ import type { Endpoint } from "./redirect/decision.ts";
  * | `OTHER_REQUEST` | In a Cloudflare Worker, the client belongs to another request. |
  * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. |
  * | `CLOSED` | The client is closed. |
+ * | `INVALID_RECORD` | A record is malformed, or its partition cannot be chosen. |
+ * | `RECORD_TOO_LARGE` | A record exceeds `maxRequestSize` or `bufferMemory`. |
+ * | `DELIVERY_TIMEOUT` | A record was not acknowledged within `deliveryTimeoutMs`. |
+ * | `TRANSACTION_ABORTED` | The transaction has failed, timed out or ended. |
+ * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
+ * | `NOT_ASSIGNED` | The consumer no longer owns the partition, or has moved back to before the record. |
+ * | `NO_OFFSET` | A partition has no valid position, and the consumer may not reset it. |
+ * | `CORRUPT_BATCH` | A fetched batch cannot be read. `offset` is where the consumer has stopped. |
+ * | `UNSUPPORTED_VERSION` | The broker is too old for an option of the producer or the consumer. |
  */
 export type ClientErrorReason =
   | RequestFailureReason
@@ -35,10 +44,20 @@ export type ClientErrorReason =
   | "ERROR_RESPONSE"
   | "OTHER_REQUEST"
   | "ABORTED"
-  | "CLOSED";
+  | "CLOSED"
+  | "INVALID_RECORD"
+  | "RECORD_TOO_LARGE"
+  | "DELIVERY_TIMEOUT"
+  | "TRANSACTION_ABORTED"
+  | "PRODUCER_FENCED"
+  | "NOT_ASSIGNED"
+  | "NO_OFFSET"
+  | "CORRUPT_BATCH"
+  | "UNSUPPORTED_VERSION";
 
 /**
- * Thrown when a client cannot connect or authenticate, or when a call gets no response.
+ * Thrown when a client cannot connect or authenticate, when a call gets no response, or when a
+ * producer or a consumer fails.
  *
  * It contains names, addresses and codes but no credentials or message contents, and control
  * characters in its message are escaped, so it is safe to log. `client.call` does not throw the
@@ -80,6 +99,12 @@ export class ClientError extends Error {
   declare readonly nodeId?: number | undefined;
   /** The Kafka error code that explains the failure: of a response, a lookup or the login. */
   declare readonly errorCode?: number | undefined;
+  /** For a producer or a consumer, the topic that the failure concerns. */
+  declare readonly topic?: string | undefined;
+  /** The partition of that topic. */
+  declare readonly partition?: number | undefined;
+  /** The offset in that partition. */
+  declare readonly offset?: bigint | undefined;
   /** For `throwOnError` and `callWithRetries`, every error in the response. */
   declare readonly errors?: readonly ResponseError[] | undefined;
 

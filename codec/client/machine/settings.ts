@@ -136,3 +136,9 @@ export const aProtocolString: Check = {
 
 /** Accepts the seed of a machine's random number generator. */
 export const aSeed: Check = { expected: "an integer", test: Number.isSafeInteger, required: true };
+
+/** Accepts a name such as a group ID. */
+export const anId: Check = {
+  expected: "a non-empty, well-formed string of at most 32767 bytes",
+  test: (value) => value !== "" && aProtocolString.test(value),
+};

@@ -49,7 +49,7 @@ const ADVICE: { readonly [Reason in ClientErrorReason]?: string } = {
 const CHECK_ACLS = "Check the ACLs of this client's principal.";
 
 /** What the user can do about a Kafka error code. A longer timeout helps against none of them. */
-const ERROR_ADVICE: { readonly [code: number]: string } = /* @__PURE__ */ (() => ({
+export const ERROR_ADVICE: { readonly [code: number]: string } = /* @__PURE__ */ (() => ({
   [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION]: "Check that the topic and the partition exist.",
   [ErrorCode.INVALID_TOPIC_EXCEPTION]: "Check the name of the topic.",
   [ErrorCode.TOPIC_AUTHORIZATION_FAILED]: CHECK_ACLS,

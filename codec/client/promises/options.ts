@@ -116,7 +116,7 @@ export const CALL_OPTIONS: Checks<CallOptions> = /* @__PURE__ */ (() => ({
   retries: anInteger(0, Number.MAX_SAFE_INTEGER),
 }))();
 
-const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
+export const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
   defaultApiTimeoutMs: anInteger(1),
   redirector: anyValue, // The machine validates it.
   sasl: anyValue, // The machine validates it.

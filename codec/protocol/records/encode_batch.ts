@@ -42,7 +42,7 @@ export async function encodeBatch(init: BatchInit, options?: {
   const { codec = "none", magic = 2, records } = init;
   if (codec === "none" || magic === 2 && records.length === 0) return finish(plain, init);
 
-  const compress = options?.compressors?.[codec] ?? findNativeCompressor(codec) ?? BUILT_IN[codec];
+  const compress = findCompressor(codec, options?.compressors);
   if (compress === undefined) {
     const problem = `no compressor for "${codec}". Use ${ZSTD_RUNTIMES}, or pass one in the ` +
       "`compressors` option.";
@@ -53,15 +53,34 @@ export async function encodeBatch(init: BatchInit, options?: {
   const header = magic === 2
     ? plain.slice(0, V2_HEADER_SIZE)
     : encode(init, (w) => writeEmptyWrapper(w, init, magic));
-  const block = await compress(magic === 2 ? plain.subarray(V2_HEADER_SIZE) : plain);
+  const payload = magic === 2 ? plain.subarray(V2_HEADER_SIZE) : plain;
+  const batch = await appendCompressed(header, payload, codec, compress);
+  return magic === 2 ? finishBatch(batch) : finishWrapper(batch, header.length);
+}
+
+/** Returns the caller's compressor for a codec, or else the runtime's, or else the built-in one. */
+export function findCompressor(
+  codec: Codec,
+  compressors: { readonly [codec in Codec]?: Compress } | undefined,
+): Compress | undefined {
+  return compressors?.[codec] ?? findNativeCompressor(codec) ?? BUILT_IN[codec];
+}
+
+/** Returns `header` followed by the compressed `payload`. */
+export async function appendCompressed(
+  header: Uint8Array,
+  payload: Uint8Array,
+  codec: Codec,
+  compress: Compress,
+): Promise<Bytes> {
+  const block = await compress(payload);
   if (!isBytes(block) || block.length !== byteCount(block)) {
     throw new TypeError(`The ${codec} compressor must return a Uint8Array`);
   }
-
   const batch = new Uint8Array(header.length + block.length);
   batch.set(header);
   batch.set(block, header.length);
-  return magic === 2 ? finishBatch(batch) : finishWrapper(batch, header.length);
+  return batch;
 }
 
 /**

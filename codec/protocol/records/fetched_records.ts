@@ -6,6 +6,7 @@ import { ABORT_TYPE, readControlType } from "./control_record.ts";
 import { decompressAndRead } from "./open_batch.ts";
 import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
 import { BatchReader } from "./read_batches.ts";
+import { readRecords } from "./read_records.ts";
 
 /** The fields of a partition in a Fetch response that `readFetchedRecords` uses. */
 export interface FetchedPartition {
@@ -84,18 +85,28 @@ async function* openBatches(
   position: Position,
   options: OpenBatchOptions,
 ): AsyncGenerator<readonly LogRecord[], undefined> {
+  for (const { batch, isVisible } of scanBatches(partition, options)) {
+    if (batch.lastOffset < position.nextOffset) continue;
+    if (isVisible) yield decompressAndRead(batch, options);
+    if (batch.lastOffset >= position.nextOffset) position.nextOffset = batch.lastOffset + 1n;
+  }
+}
+
+/** Yields each complete batch, and whether its records are meant for the application. */
+export function* scanBatches(
+  partition: FetchedPartition,
+  options: OpenBatchOptions,
+): Generator<{ readonly batch: Batch; readonly isVisible: boolean }, undefined> {
   const batches = new BatchReader(partition.records, options);
   const aborted = new AbortedTransactions(partition.abortedTransactions);
   for (const batch of batches) {
     const isAborted = aborted.includes(batch);
-    if (batch.isControl) {
-      // Compaction can leave a control batch empty.
-      const [marker] = isAborted ? await decompressAndRead(batch, options) : [];
+    if (batch.isControl && isAborted) {
+      // Brokers never compress a control batch, but compaction can leave one empty.
+      const [marker] = readRecords(batch);
       if (marker && readControlType(marker) === ABORT_TYPE) aborted.end(batch.producerId);
-    } else if (!isAborted && batch.lastOffset >= position.nextOffset) {
-      yield decompressAndRead(batch, options);
     }
-    if (batch.lastOffset >= position.nextOffset) position.nextOffset = batch.lastOffset + 1n;
+    yield { batch, isVisible: !batch.isControl && !isAborted };
   }
   if (batches.partial > 0 && batches.partial === partition.records?.length) {
     throw noProgressError(batches.partial);

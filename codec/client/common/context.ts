@@ -1,0 +1,267 @@
+import type { Api } from "../../protocol/wire/mod.ts";
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ClientError } from "../client_error.ts";
+import type { Route } from "../cluster/inputs.ts";
+import type { ClusterView } from "../cluster/view.ts";
+import { type ConfigFollower, followConfig } from "../dynamic_config/follow_config.ts";
+import type { FollowConfigOptions } from "../dynamic_config/options.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
+import { timerDelayMs } from "../machine/machine.ts";
+import { Random } from "../machine/random.ts";
+import { type Clock, systemClock } from "../promises/clock.ts";
+import { type ClusterClient, connectCluster } from "../promises/cluster_client.ts";
+import { EventHub } from "../promises/event_hub.ts";
+import { randomSeed } from "../promises/options.ts";
+import { isTransient, toClientError } from "./errors.ts";
+import type { CommonEvent } from "./events.ts";
+import type { CommonSettings } from "./options.ts";
+
+type Unnumbered<Event> = Event extends unknown ? Omit<Event, "seq"> : never;
+
+/** A coordinator needs only a few milliseconds to finish the previous transaction (KAFKA-5477). */
+const CONCURRENT_TRANSACTIONS_BACKOFF_MS = 20;
+
+/**
+ * What the parts of one producer or consumer share: its cluster client, clock and events, and one
+ * way to wait.
+ *
+ * A part that waits for another passes a condition to `waitUntil`, and a part that changes its state
+ * calls `notify`. After `close`, every wait and call throws, which ends all background tasks.
+ */
+export class Context<Settings extends CommonSettings, Event extends { readonly seq: number }> {
+  readonly settings: Settings;
+  readonly client: ClusterClient;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** Called when `view` has changed. */
+  onMetadata: () => void = () => {};
+  /** Called when a background task has failed. */
+  onFailure: (error: unknown) => void = () => {};
+  readonly #events = new EventHub<Event | CommonEvent>();
+  /** Each checks the condition of one `waitUntil`. */
+  readonly #waiters = new Set<() => void>();
+  readonly #cleanups: (() => void)[] = [];
+  #view: ClusterView;
+  #isClosed = false;
+
+  /**
+   * Connects to the cluster and passes the context to `start`, which creates the client. Closes the
+   * context if that fails or the signal is aborted meanwhile.
+   */
+  static async open<
+    Settings extends CommonSettings,
+    Event extends { readonly seq: number },
+    Client extends { close(): Promise<void> },
+  >(
+    settings: Settings,
+    start: (context: Context<Settings, Event>) => Promise<Client>,
+  ): Promise<Client> {
+    const { signal } = settings.cluster;
+    const context = new Context<Settings, Event>(settings, await connectCluster(settings.cluster));
+    let client: Client | undefined;
+    const close = () => void (client ?? context).close().catch(() => {});
+    signal?.addEventListener("abort", close);
+    context.#cleanups.push(() => signal?.removeEventListener("abort", close));
+    try {
+      signal?.throwIfAborted();
+      client = await start(context);
+      signal?.throwIfAborted();
+    } catch (error) {
+      await context.close();
+      if (!signal?.aborted) throw error;
+      const details = { reason: "ABORTED", cause: signal.reason } as const;
+      throw new ClientError("Cannot connect (ABORTED): the signal was aborted.", details);
+    }
+    const { asyncDispose } = Symbol as { readonly asyncDispose?: symbol };
+    if (asyncDispose) Object.assign(client, { [asyncDispose]: () => client.close() });
+    return client;
+  }
+
+  private constructor(settings: Settings, client: ClusterClient) {
+    this.settings = settings;
+    this.client = client;
+    this.clock = settings.cluster.clock ?? systemClock;
+    this.random = new Random(settings.cluster.seed ?? randomSeed());
+    this.#view = client.view();
+    this.spawn(() => this.#forwardEvents());
+  }
+
+  /** The latest metadata. It keeps the last known leaders while the cluster client rebootstraps. */
+  get view(): ClusterView {
+    return this.#view;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  emit(event: Unnumbered<Event | CommonEvent>): void {
+    this.#events.emit(event as unknown as Event);
+  }
+
+  events(): AsyncIterableIterator<Event | CommonEvent> {
+    return this.#events.subscribe();
+  }
+
+  /** Runs a task in the background, and passes its error to `onFailure`. */
+  spawn(task: () => Promise<unknown>): void {
+    task().catch((error) => this.#isClosed || this.onFailure(error));
+  }
+
+  /** Checks the conditions that others wait for. */
+  notify(): void {
+    for (const check of this.#waiters) check();
+  }
+
+  /**
+   * Resolves to `true` when `condition` holds, or to `false` at the deadline. Other code can run
+   * before the caller resumes, so the condition may no longer hold by then.
+   */
+  waitUntil(condition: () => boolean, deadlineMs: number = Infinity): Promise<boolean> {
+    return new Promise((resolve, reject) => {
+      let cancelTimer = () => {};
+      const check = () => {
+        const holds = !this.#isClosed && condition();
+        if (!holds && !this.#isClosed && this.clock.nowMs() < deadlineMs) return false;
+        cancelTimer();
+        this.#waiters.delete(check);
+        if (this.#isClosed) reject(new ClientError("The client is closed.", { reason: "CLOSED" }));
+        else resolve(holds);
+        return true;
+      };
+      // Timers can fire slightly early.
+      const checkOrSetTimer = () => {
+        if (check() || deadlineMs === Infinity) return;
+        const delayMs = timerDelayMs(deadlineMs, this.clock.nowMs());
+        cancelTimer = this.clock.schedule(delayMs, checkOrSetTimer);
+      };
+      this.#waiters.add(check);
+      checkOrSetTimer();
+    });
+  }
+
+  async sleep(delayMs: number): Promise<void> {
+    await this.waitUntil(() => false, this.clock.nowMs() + Math.max(delayMs, 1));
+  }
+
+  /** Like `promise`, but rejects when the context closes, and resolves to `false` at the deadline. */
+  async waitFor(promise: PromiseLike<unknown>, deadlineMs: number = Infinity): Promise<boolean> {
+    let isSettled = false;
+    const settle = () => {
+      isSettled = true;
+      this.notify();
+    };
+    promise.then(settle, settle);
+    if (!await this.waitUntil(() => isSettled, deadlineMs)) return false;
+    await promise;
+    return true;
+  }
+
+  /** Returns the delay before the next attempt, after `failures` earlier failures in a row. */
+  getBackoffMs(failures: number, errorCode?: number): number {
+    const { retryBackoffMs, retryBackoffMaxMs } = this.settings;
+    const baseMs = errorCode === ErrorCode.CONCURRENT_TRANSACTIONS
+      ? Math.min(retryBackoffMs, CONCURRENT_TRANSACTIONS_BACKOFF_MS)
+      : retryBackoffMs;
+    return Math.max(exponentialBackoff(failures, baseMs, retryBackoffMaxMs, this.random), 1);
+  }
+
+  /** Sends a request once. The cluster client's retries are off, because they would hide attempts. */
+  async call<Req, Res>(
+    api: Api<Req, Res>,
+    request: Req,
+    route: Route,
+    timeoutMs: number = this.settings.requestTimeoutMs,
+  ): Promise<Res> {
+    try {
+      return await this.client.call(api, request, {
+        route,
+        retries: 0,
+        idempotent: true,
+        timeoutMs,
+      });
+    } catch (error) {
+      throw toClientError(error);
+    }
+  }
+
+  /**
+   * Repeats `attempt` with backoff while it fails with a transient error, and throws the last error
+   * at the deadline. `attempt` receives the timeout for its call.
+   */
+  async retry<Result>(
+    attempt: (timeoutMs: number) => Promise<Result>,
+    deadlineMs: number = Infinity,
+  ): Promise<Result> {
+    for (let failures = 0;; failures++) {
+      const remainingMs = Math.max(deadlineMs - this.clock.nowMs(), 1);
+      try {
+        return await attempt(Math.min(remainingMs, this.settings.requestTimeoutMs));
+      } catch (error) {
+        if (!isTransient(error)) throw error;
+        const delayMs = this.getBackoffMs(failures, error.errorCode);
+        if (this.clock.nowMs() + delayMs >= deadlineMs) throw error;
+        this.emit({ type: "retrying", error });
+        await this.sleep(delayMs);
+      }
+    }
+  }
+
+  /** Starts to follow the dynamic configuration (KIP-649), and calls `onChange` after each event. */
+  followConfig(
+    options: Pick<FollowConfigOptions, "role" | "config">,
+    onChange: () => void = () => {},
+  ): ConfigFollower {
+    const { settings } = this;
+    const follower = followConfig(this.client, {
+      ...options,
+      clientId: settings.clientId ?? "",
+      enabled: settings.enableDynamicConfig,
+      requestTimeoutMs: settings.requestTimeoutMs,
+      metadataMaxAgeMs: settings.metadataMaxAgeMs,
+      retryBackoffMs: settings.retryBackoffMs,
+      retryBackoffMaxMs: settings.retryBackoffMaxMs,
+      clock: this.clock,
+      seed: this.random.state,
+    });
+    this.#cleanups.push(() => follower.stop());
+    this.spawn(async () => {
+      for await (const detail of follower.events()) {
+        this.emit({ type: "dynamicConfig", detail });
+        onChange();
+      }
+    });
+    return follower;
+  }
+
+  /** Ends all waits and calls, and closes the connections. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#events.end();
+    for (const cleanup of this.#cleanups.splice(0)) cleanup();
+    this.notify();
+    await this.client.close();
+  }
+
+  /** Fetches metadata, and updates `view` before it returns. */
+  async refreshMetadata(): Promise<void> {
+    await this.client.refreshMetadata();
+    this.#updateView();
+  }
+
+  async #forwardEvents(): Promise<void> {
+    for await (const event of this.client.events()) {
+      if (event.type === "callCompleted" || event.type === "callFailed") continue;
+      if (event.type === "topicsChanged") this.#updateView();
+      this.#events.emit(event);
+    }
+  }
+
+  #updateView(): void {
+    const view = this.client.view();
+    if (view.nodes.length === 0 || this.#isClosed) return;
+    this.#view = view;
+    this.onMetadata();
+    this.notify();
+  }
+}

@@ -1,0 +1,69 @@
+import type { ClientError } from "../client_error.ts";
+import { formatPartition } from "../common/errors.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { AssignedPartition } from "./partition.ts";
+
+/** The partitions that a consumer owns, and which partitions the application has paused. */
+export class Assignment implements Iterable<AssignedPartition> {
+  /** The partitions that may have records or an error to deliver, in the order of their turns. */
+  readonly readable: Set<AssignedPartition> = new Set();
+  /** Called after a change that may call for a request. */
+  onChange: () => void = () => {};
+  readonly #partitions = new Map<string, AssignedPartition>();
+  #isAllPaused = false;
+  /** The keys of the partitions that are the opposite of `#isAllPaused`, assigned or not. */
+  readonly #pauseExceptions = new Set<string>();
+
+  [Symbol.iterator](): Iterator<AssignedPartition> {
+    return this.#partitions.values();
+  }
+
+  get size(): number {
+    return this.#partitions.size;
+  }
+
+  find(partition: TopicPartition): AssignedPartition | undefined {
+    return this.#partitions.get(formatPartition(partition));
+  }
+
+  add(partition: TopicPartition): AssignedPartition {
+    const added = new AssignedPartition(partition);
+    this.#partitions.set(added.key, added);
+    return added;
+  }
+
+  remove(partition: AssignedPartition, reason: ClientError): void {
+    this.#partitions.delete(partition.key);
+    this.readable.delete(partition);
+    partition.remove(reason);
+  }
+
+  /** Moves a partition to the end of the list, so that the others come first in the next Fetch. */
+  moveToEnd(partition: AssignedPartition): void {
+    if (this.#partitions.delete(partition.key)) this.#partitions.set(partition.key, partition);
+  }
+
+  isPaused({ key }: AssignedPartition): boolean {
+    const isException = this.#pauseExceptions.size > 0 && this.#pauseExceptions.has(key);
+    return this.#isAllPaused !== isException;
+  }
+
+  /** Pauses or resumes these partitions, or all. */
+  setPaused(partitions: readonly TopicPartition[] | undefined, isPaused: boolean): void {
+    if (partitions === undefined) {
+      this.#isAllPaused = isPaused;
+      this.#pauseExceptions.clear();
+    }
+    for (const key of partitions?.map(formatPartition) ?? []) {
+      if (isPaused === this.#isAllPaused) this.#pauseExceptions.delete(key);
+      else this.#pauseExceptions.add(key);
+    }
+    this.onChange();
+  }
+}
+
+/** Returns plain objects for the application, sorted by topic and index. */
+export function listPartitions(partitions: Iterable<TopicPartition>): TopicPartition[] {
+  return Array.from(partitions, ({ topic, partition }) => ({ topic, partition }))
+    .sort((a, b) => a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1);
+}

@@ -1,0 +1,266 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { decodeAssignment } from "../../protocol/consumer/consumer_protocol.ts";
+import { Heartbeat } from "../../protocol/messages/heartbeat.ts";
+import { JoinGroup, type JoinGroupResponse } from "../../protocol/messages/join-group.ts";
+import { LeaveGroup } from "../../protocol/messages/leave-group.ts";
+import { SyncGroup } from "../../protocol/messages/sync-group.ts";
+import type { Route } from "../cluster/inputs.ts";
+import { createResponseError, formatPartition, hasErrorCode } from "../common/errors.ts";
+import type { ConfigFollower } from "../dynamic_config/follow_config.ts";
+import { MAX_TIMEOUT_MS } from "../promises/options.ts";
+import { throwOnError } from "../toolkit/response_errors.ts";
+import {
+  assignPartitions,
+  decodeMembers,
+  encodeMetadata,
+  flattenPartitions,
+  type Protocol,
+  toProtocol,
+} from "./group_leader.ts";
+import { Membership, type MembershipParts } from "./membership.ts";
+
+/** What the Java consumer adds to the rebalance timeout when it waits for a JoinGroup response. */
+const JOIN_MARGIN_MS = 5_000;
+
+/**
+ * A member of a classic group, in which every change makes all members join again. An eager member
+ * first releases all its partitions, and a cooperative one keeps working with them (KIP-429).
+ */
+export class ClassicMembership extends Membership {
+  readonly #protocols: readonly Protocol[];
+  readonly #config: ConfigFollower;
+  #memberId = "";
+  #needsJoin = true;
+  /** From the first attempt to join until one has succeeded. */
+  #isJoining = false;
+  /** What the member last joined with. */
+  #joined: { readonly topics: readonly string[]; readonly sessionTimeoutMs: number } | undefined;
+  /** For the leader, the partition counts that it has assigned from. */
+  #assignedCounts: ReadonlyMap<string, number> = new Map();
+
+  constructor(parts: MembershipParts) {
+    super(parts);
+    const { partitionAssignmentStrategy, sessionTimeoutMs, heartbeatIntervalMs } =
+      parts.context.settings;
+    this.#protocols = partitionAssignmentStrategy.map(toProtocol);
+    this.#config = parts.context.followConfig(
+      { role: "consumer", config: { sessionTimeoutMs, heartbeatIntervalMs } },
+      () => this.handleMetadata(),
+    );
+  }
+
+  protected override get sessionTimeoutMs(): number {
+    return (this.#joined ?? this.#config.values).sessionTimeoutMs;
+  }
+
+  /** A new interval may suit only the new session timeout, which takes a rebalance. */
+  protected override get heartbeatIntervalMs(): number {
+    const { heartbeatIntervalMs, sessionTimeoutMs } = this.#config.values;
+    if (sessionTimeoutMs === this.sessionTimeoutMs) return heartbeatIntervalMs;
+    return Math.min(heartbeatIntervalMs, this.sessionTimeoutMs / 3);
+  }
+
+  protected override get isJoining(): boolean {
+    return this.#isJoining;
+  }
+
+  /** The coordinator keeps a member that is joining, so only one with partitions needs its lease. */
+  protected override get canSendHeartbeat(): boolean {
+    return this.identity !== undefined && (!this.#isJoining || this.parts.assignment.size > 0);
+  }
+
+  override start(): void {
+    super.start();
+    this.parts.context.spawn(() => this.#joinWhenNeeded());
+  }
+
+  override handleMetadata(): void {
+    const { context, subscription } = this.parts;
+    const isOutdated = this.#joined?.topics !== subscription.topics ||
+      this.#joined.sessionTimeoutMs !== this.#config.values.sessionTimeoutMs ||
+      [...this.#assignedCounts].some(([topic, count]) => this.#countPartitions(topic) !== count);
+    if (!isOutdated || this.#isJoining) return;
+    this.#needsJoin = true;
+    context.notify();
+  }
+
+  /** A pending JoinGroup blocks the coordinator's connection, so other requests use the main one. */
+  override async findRoute(timeoutMs: number): Promise<Route> {
+    if (!this.#isJoining) return this.coordinator;
+    const { nodeId } = await this.parts.context.client.ready(this.coordinator, { timeoutMs });
+    return { node: nodeId };
+  }
+
+  protected override handleLoss(): void {
+    this.setIdentity(undefined);
+    this.#needsJoin = true;
+  }
+
+  protected override async sendHeartbeat(timeoutMs: number): Promise<boolean> {
+    const { identity } = this;
+    if (!identity) return false;
+    const { generationIdOrMemberEpoch: generationId, ...member } = identity;
+    const route = await this.findRoute(timeoutMs);
+    const request = { ...member, generationId };
+    const { errorCode } = await this.parts.context.call(Heartbeat, request, route, timeoutMs);
+    if (identity !== this.identity) return false;
+    switch (errorCode) {
+      case ErrorCode.NONE:
+        return true;
+      case ErrorCode.REBALANCE_IN_PROGRESS:
+        this.#needsJoin ||= !this.#isJoining;
+        return true;
+      case ErrorCode.ILLEGAL_GENERATION:
+      case ErrorCode.UNKNOWN_MEMBER_ID:
+        // While the member joins, the group reaches the next generation before it does.
+        if (!this.#isJoining || errorCode === ErrorCode.UNKNOWN_MEMBER_ID) {
+          this.lose("the group has continued without it", createResponseError(errorCode));
+        }
+        return false;
+      default:
+        throw createResponseError(errorCode);
+    }
+  }
+
+  /** A static member does not leave, so that it finds its partitions again after a restart. */
+  protected override async sendLeave(timeoutMs: number): Promise<void> {
+    this.#needsJoin = true;
+    if (this.groupInstanceId !== null || this.#memberId === "") return;
+    const request = { groupId: this.groupId, memberId: this.#memberId };
+    const route = await this.findRoute(timeoutMs);
+    throwOnError(await this.parts.context.call(LeaveGroup, request, route, timeoutMs));
+    this.#memberId = "";
+  }
+
+  async #joinWhenNeeded(): Promise<never> {
+    const { context, rebalancer, assignment } = this.parts;
+    const isEager = this.#protocols.some(({ isCooperative }) => !isCooperative);
+    await context.waitFor(this.#config.gate);
+    for (let failures = 0;;) {
+      await context.waitUntil(() => this.#needsJoin && this.isActive && rebalancer.isSettled);
+      if (isEager && assignment.size > 0) {
+        rebalancer.setTarget([]);
+        continue;
+      }
+      const { term } = this;
+      this.#isJoining = true;
+      try {
+        await this.#join();
+        failures = 0;
+      } catch (error) {
+        if (term !== this.term) continue;
+        if (this.#handleJoinError(error)) {
+          await context.sleep(failures++ && context.getBackoffMs(failures));
+        } else await this.backOff(error, failures++);
+      }
+    }
+  }
+
+  /** Returns whether the error is a normal part of the protocol, which another attempt resolves. */
+  #handleJoinError(error: unknown): boolean {
+    if (hasErrorCode(error, ErrorCode.UNKNOWN_MEMBER_ID, ErrorCode.ILLEGAL_GENERATION)) {
+      if (error.errorCode === ErrorCode.UNKNOWN_MEMBER_ID) this.#memberId = "";
+      this.lose("the group has continued without it", error);
+      return true;
+    }
+    if (hasErrorCode(error, ErrorCode.INVALID_SESSION_TIMEOUT)) {
+      // If the cluster has set that timeout, the previous one applies again.
+      const rejectedMs = this.#config.values.sessionTimeoutMs;
+      this.#config.joinRejected(ErrorCode.INVALID_SESSION_TIMEOUT);
+      return this.#config.values.sessionTimeoutMs !== rejectedMs;
+    }
+    return hasErrorCode(error, ErrorCode.MEMBER_ID_REQUIRED, ErrorCode.REBALANCE_IN_PROGRESS);
+  }
+
+  async #join(): Promise<void> {
+    const { context, subscription, assignment, rebalancer } = this.parts;
+    const { groupId, groupInstanceId, coordinator, term } = this;
+    const { maxPollIntervalMs, requestTimeoutMs } = context.settings;
+    const { topics } = subscription;
+    const { sessionTimeoutMs } = this.#config.values;
+    const oldGeneration = this.identity?.generationIdOrMemberEpoch ?? -1;
+    // The coordinator waits for the member with the longest timeout, which may not be this one.
+    const timeoutMs = Math.min(
+      Math.max(
+        maxPollIntervalMs + JOIN_MARGIN_MS,
+        sessionTimeoutMs + JOIN_MARGIN_MS,
+        requestTimeoutMs,
+      ),
+      MAX_TIMEOUT_MS,
+    );
+    const joined = await context.call(
+      JoinGroup,
+      {
+        groupId,
+        groupInstanceId,
+        memberId: this.#memberId,
+        sessionTimeoutMs,
+        rebalanceTimeoutMs: maxPollIntervalMs,
+        protocolType: "consumer",
+        protocols: this.#protocols.map((protocol) => ({
+          name: protocol.name,
+          metadata: encodeMetadata(protocol, topics, assignment, oldGeneration),
+        })),
+      },
+      coordinator,
+      timeoutMs,
+    );
+    const { errorCode, memberId, generationId, protocolName } = joined;
+    if (errorCode === ErrorCode.NONE || errorCode === ErrorCode.MEMBER_ID_REQUIRED) {
+      this.#memberId = memberId;
+    }
+    if (term !== this.term) return;
+    throwOnError(joined);
+
+    const assignments = await this.#lead(joined);
+    const sentMs = context.clock.nowMs();
+    const synced = await context.call(
+      SyncGroup,
+      {
+        groupId,
+        groupInstanceId,
+        memberId,
+        generationId,
+        protocolType: "consumer",
+        protocolName,
+        assignments,
+      },
+      coordinator,
+      timeoutMs,
+    );
+    if (term !== this.term) return;
+    const target = flattenPartitions(
+      decodeAssignment(throwOnError(synced).assignment).assignedPartitions,
+    );
+
+    // Another member can get a released partition only in the next rebalance.
+    const kept = new Set(target.map(formatPartition));
+    this.#needsJoin = [...assignment].some(({ key }) => !kept.has(key));
+    this.#isJoining = false;
+    this.#joined = { topics, sessionTimeoutMs };
+    this.setIdentity({ memberId, generation: generationId });
+    this.renewLease(sentMs);
+    rebalancer.setTarget(target);
+    this.handleMetadata();
+  }
+
+  /** Returns the assignments of all members if this one is the leader, and otherwise none. */
+  async #lead(joined: JoinGroupResponse): Promise<ReturnType<typeof assignPartitions>> {
+    const { context, subscription } = this.parts;
+    const isLeader = joined.leader === joined.memberId;
+    const members = isLeader ? decodeMembers(joined.members) : [];
+    const topics = [...new Set(members.flatMap(({ topics }) => topics))].filter(Boolean);
+    subscription.watch(topics);
+    if (isLeader) await context.refreshMetadata();
+    this.#assignedCounts = new Map(topics.map((topic) => [topic, this.#countPartitions(topic)]));
+    // A static leader that has restarted keeps the assignment of the group (KIP-814).
+    if (!isLeader || joined.skipAssignment) return [];
+    const protocol = this.#protocols.find(({ name }) => name === joined.protocolName);
+    if (!protocol) throw createResponseError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+    return assignPartitions(protocol, members, (topic) => this.#assignedCounts.get(topic) ?? 0);
+  }
+
+  #countPartitions(topic: string): number {
+    return this.parts.context.view.partitionsOf(topic).length;
+  }
+}

@@ -1,0 +1,316 @@
+// How the consumer works
+//
+//   Subscription        the topics to read
+//   Membership          joins the group and sends heartbeats, with one subclass for each protocol
+//   Rebalancer          adds and releases partitions, and calls the application's listeners
+//   AssignedPartition   the position, the buffer and the progress of one partition
+//   Committer           reads and writes the group's offsets
+//   Positions           decides where a partition starts, and where it continues after a gap
+//   Fetcher             fills the buffers
+//   Delivery and Loop   hand the records to the application
+//
+// Each part that talks to a broker runs its own task, so a slow handler delays none of them.
+
+import {
+  aFunction,
+  anInteger,
+  required,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
+import { ClientError } from "../client_error.ts";
+import { aTopicName } from "../cluster/validate_input.ts";
+import { Context } from "../common/context.ts";
+import { formatPartition } from "../common/errors.ts";
+import { type CloseOptions, resolveOptions, validateCloseOptions } from "../common/options.ts";
+import { transactionInputs } from "../common/transaction_input.ts";
+import { settingError } from "../machine/settings.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { Assignment, listPartitions } from "./assignment.ts";
+import { ClassicMembership } from "./classic_membership.ts";
+import { Committer } from "./committer.ts";
+import { ConsumerMembership } from "./consumer_membership.ts";
+import type { ConsumerContext } from "./context.ts";
+import { Delivery, type Turn } from "./delivery.ts";
+import { Fetcher } from "./fetcher.ts";
+import { findEnds } from "./leader_requests.ts";
+import { Loop, runLoops } from "./loops.ts";
+import type { Membership } from "./membership.ts";
+import {
+  aPosition,
+  CONSUMER_SETTINGS,
+  type ConsumerOptions,
+  findConsumerConflicts,
+} from "./options.ts";
+import { Positions } from "./positions.ts";
+import { Rebalancer } from "./rebalancer.ts";
+import { FetchedRecord } from "./record.ts";
+import { Subscription } from "./subscription.ts";
+import type {
+  Consumer,
+  ConsumerBatch,
+  ConsumerEvent,
+  ConsumerRecord,
+  PartitionProgress,
+  Position,
+} from "./types.ts";
+
+const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
+/** The time that committing and leaving get, after the wait for the records in progress. */
+const LEAVE_TIMEOUT_MS = 5_000;
+
+/**
+ * Connects a consumer to a cluster. With a `groupId` it joins that group in the background, and
+ * commits each record only after the application has finished it.
+ *
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {ClientError} If it cannot connect, or a topic does not exist or is denied.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { connectConsumer } from "kafka-wire";
+ * import { FakeCluster, memoryDial } from "kafka-wire/testing";
+ *
+ * const cluster = new FakeCluster({ brokers: 3, topics: [{ name: "orders" }] });
+ * cluster.appendRecords("orders", ["created", "paid"]);
+ *
+ * const consumer = await connectConsumer({
+ *   dialer: memoryDial(cluster.brokers),
+ *   bootstrapServers: cluster.bootstrapServers,
+ *   topics: ["orders"],
+ *   until: "end",
+ * });
+ * const values = [];
+ * for await (const record of consumer) values.push(record.text());
+ * assert.deepEqual(values, ["created", "paid"]);
+ * ```
+ */
+export async function connectConsumer(options: ConsumerOptions): Promise<Consumer> {
+  const settings = resolveOptions(options, CONSUMER_SETTINGS, findConsumerConflicts);
+  return await Context.open(settings, async (context: ConsumerContext) => {
+    const { groupId, groupProtocol, autoOffsetReset, until, from, partitions = [] } = settings;
+    if (groupId !== undefined && groupProtocol === "consumer") {
+      await ConsumerMembership.checkSupport(context);
+    }
+    const subscription = new Subscription(context);
+    await subscription.load();
+    const first = subscription.listPartitions();
+    const needsEnds = autoOffsetReset === "latest" || until !== undefined ||
+      [from, ...partitions.map(({ from }) => from)].includes("end");
+    const positions = new Positions(
+      context,
+      first,
+      await findEnds(context, needsEnds ? first : []),
+    );
+    return new ConsumerImpl(context, subscription, positions, first);
+  }) as Omit<Consumer, symbol> as Consumer;
+}
+
+class ConsumerImpl {
+  readonly #context: ConsumerContext;
+  readonly #assignment = new Assignment();
+  readonly #delivery: Delivery;
+  readonly #fetcher: Fetcher;
+  readonly #rebalancer: Rebalancer;
+  readonly #group: { readonly membership: Membership; readonly committer: Committer } | undefined;
+  /** The shutdown, once it has begun. */
+  #closing: Promise<void> | undefined;
+  /** What the loops throw when the consumer has closed. */
+  #failure: { readonly error: unknown } | undefined;
+
+  constructor(
+    context: ConsumerContext,
+    subscription: Subscription,
+    positions: Positions,
+    firstPartitions: readonly TopicPartition[],
+  ) {
+    const { groupId, groupProtocol, until } = context.settings;
+    const assignment = this.#assignment;
+    const delivery = this.#delivery = new Delivery(context, assignment);
+    const fetcher = this.#fetcher = new Fetcher(context, assignment, positions);
+    const rebalancer = this.#rebalancer = new Rebalancer(context, assignment, delivery, {
+      consumer: this as unknown as Consumer,
+      onAdded: (partitions) => {
+        if (!this.#group) { for (const partition of partitions) positions.start(partition); }
+        fetcher.updateLeaders(partitions);
+      },
+      commit: async () => await this.#group?.committer.commitAutomatically(),
+    });
+    this.#context = context;
+    assignment.onChange = () => fetcher.wake();
+    delivery.onDecoded = () => fetcher.handleBufferSpace();
+    context.onFailure = (error) => {
+      this.#failure ??= { error };
+      void this.close();
+    };
+    context.onMetadata = () => {
+      const error = subscription.update();
+      if (error) return context.onFailure(error);
+      fetcher.updateLeaders(assignment);
+      if (this.#group) this.#group.membership.handleMetadata();
+      // A topic that vanishes from the metadata may return, so its positions are kept.
+      else if (!until) rebalancer.setTarget([...assignment, ...subscription.listPartitions()]);
+    };
+
+    if (groupId === undefined) {
+      if (until) delivery.isComplete = () => this.#closeIfComplete();
+      rebalancer.setTarget(firstPartitions);
+    } else {
+      const parts = { context, subscription, assignment, delivery, rebalancer };
+      const membership = groupProtocol === "classic"
+        ? new ClassicMembership(parts)
+        : new ConsumerMembership(parts);
+      const committer = new Committer(context, assignment, membership, positions);
+      this.#group = { membership, committer };
+      membership.start();
+      committer.start();
+      context.spawn(() => this.#enforceMaxPollInterval(membership, committer));
+    }
+    context.onMetadata();
+  }
+
+  [Symbol.asyncIterator](): Loop<FetchedRecord> {
+    return Loop.ofRecords(this.#delivery);
+  }
+
+  batches(options: { readonly maxRecords?: number } = {}): AsyncIterable<ConsumerBatch> {
+    validateOptions(options, { maxRecords: anInteger(1) });
+    const { maxRecords = this.#context.settings.maxPollRecords } = options;
+    return {
+      [Symbol.asyncIterator]: () => new Loop(this.#delivery, maxRecords, (it) => this.#toBatch(it)),
+    };
+  }
+
+  async forEach(
+    handler: (record: ConsumerRecord) => unknown,
+    options: { readonly concurrency?: number } = {},
+  ): Promise<void> {
+    validateOptions({ handler }, { handler: required(aFunction) });
+    validateOptions(options, { concurrency: anInteger(1, 10_000) });
+    const length = options.concurrency ?? 1;
+    await runLoops(Array.from({ length }, () => Loop.ofRecords(this.#delivery)), handler);
+  }
+
+  async commit(finished?: ConsumerRecord | ConsumerBatch): Promise<void> {
+    if (!this.#group) {
+      throw new OptionsError([settingError("REQUIRED", "groupId", "set it to commit offsets")]);
+    }
+    if (this.#context.isClosed) {
+      throw new ClientError("Cannot commit: the consumer is closed.", { reason: "CLOSED" });
+    }
+    if (finished === undefined) return await this.#group.committer.commitFinished();
+    const record = finished instanceof FetchedRecord
+      ? finished
+      : Object(finished).records?.at?.(-1);
+    if (record instanceof FetchedRecord) return await this.#group.committer.commitRecord(record);
+    throw new TypeError(
+      "Cannot commit: pass a record or a batch as the consumer has delivered it.",
+    );
+  }
+
+  pause(partitions?: TopicPartition | readonly TopicPartition[]): void {
+    this.#assignment.setPaused(toPartitionList(partitions), true);
+  }
+
+  resume(partitions?: TopicPartition | readonly TopicPartition[]): void {
+    this.#assignment.setPaused(toPartitionList(partitions), false);
+  }
+
+  seek(target: TopicPartition, position: Position): void {
+    const [{ topic, partition }] = toPartitionList([target]) as [TopicPartition];
+    validateOptions({ position }, { position: required(aPosition) });
+    const assigned = this.#assignment.find(target);
+    if (!assigned) {
+      const message = `Cannot seek in ${formatPartition(target)}: it is not assigned to this ` +
+        "consumer. In a group, seek in onPartitionsAssigned.";
+      throw new ClientError(message, { reason: "NOT_ASSIGNED", topic, partition });
+    }
+    assigned.seek(position);
+    this.#assignment.onChange();
+  }
+
+  assignment(): PartitionProgress[] {
+    return listPartitions(this.#assignment).map((it) => {
+      const assigned = this.#assignment.find(it)!;
+      const { position, committed, endOffset } = assigned;
+      const isKnown = position !== undefined && endOffset !== undefined;
+      const lag = !isKnown ? undefined : endOffset > position ? endOffset - position : 0n;
+      return { ...it, position, committed, lag, isPaused: this.#assignment.isPaused(assigned) };
+    });
+  }
+
+  events(): AsyncIterableIterator<ConsumerEvent> {
+    return this.#context.events();
+  }
+
+  async close(options: CloseOptions = {}): Promise<void> {
+    validateCloseOptions(options);
+    const context = this.#context;
+    const { timeoutMs = DEFAULT_CLOSE_TIMEOUT_MS } = options;
+    const deadlineMs = context.clock.nowMs() + timeoutMs;
+    const graceEndMs = deadlineMs - Math.min(timeoutMs / 2, LEAVE_TIMEOUT_MS);
+    const isFirst = this.#closing === undefined;
+    this.#closing ??= this.#shutDown(graceEndMs, deadlineMs);
+    const closed = context.waitFor(this.#closing, deadlineMs).catch(() => {}).then(() => {
+      const reason = new ClientError("The consumer is closed.", { reason: "CLOSED" });
+      for (const partition of this.#assignment) this.#assignment.remove(partition, reason);
+      return context.close();
+    });
+    if (isFirst) {
+      this.#delivery.stop(closed.then(() => this.#failure && Promise.reject(this.#failure.error)));
+    }
+    await closed;
+  }
+
+  async #shutDown(graceEndMs: number, deadlineMs: number): Promise<void> {
+    this.#fetcher.stop();
+    await this.#context.waitUntil(() => this.#delivery.isIdle, graceEndMs);
+    await this.#rebalancer.close();
+    await this.#group?.membership.leave(deadlineMs);
+  }
+
+  #closeIfComplete(): boolean {
+    const isComplete = this.#rebalancer.isSettled && this.#delivery.isIdle &&
+      [...this.#assignment].every(({ isComplete }) => isComplete);
+    if (isComplete) queueMicrotask(() => void this.close());
+    return isComplete;
+  }
+
+  #toBatch({ partition: assigned, records }: Turn): ConsumerBatch {
+    const { topic, partition, signal } = assigned;
+    const batch = { topic, partition, records, signal };
+    if (this.#group && !this.#context.settings.enableAutoCommit) {
+      transactionInputs.set(batch, this.#group.committer.createTransactionInput(assigned, records));
+    }
+    return batch;
+  }
+
+  /** Leaves the group while the application is stuck, so that other members take its partitions. */
+  async #enforceMaxPollInterval(membership: Membership, committer: Committer): Promise<never> {
+    const context = this.#context;
+    const { clock, settings: { maxPollIntervalMs } } = context;
+    const getRemainingMs = () => this.#delivery.busySinceMs + maxPollIntervalMs - clock.nowMs();
+    for (;;) {
+      await context.sleep(getRemainingMs());
+      if (getRemainingMs() > 0 || this.#closing) continue;
+      await context.waitFor(committer.commitAutomatically(), clock.nowMs() + LEAVE_TIMEOUT_MS);
+      membership.lose(
+        `the application has not requested a record within maxPollIntervalMs (${maxPollIntervalMs} ms)`,
+      );
+      await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
+      await context.waitUntil(() => getRemainingMs() > 0 && !this.#closing);
+      membership.resume();
+    }
+  }
+}
+
+function toPartitionList(
+  partitions: TopicPartition | readonly TopicPartition[] | undefined,
+): TopicPartition[] | undefined {
+  return partitions === undefined ? undefined : [partitions].flat().map((item) => {
+    const { topic, partition } = Object(item);
+    const checks = { topic: required(aTopicName), partition: required(anInteger(0)) };
+    validateOptions({ topic, partition }, checks);
+    return { topic, partition };
+  });
+}

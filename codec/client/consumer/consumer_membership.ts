@@ -1,0 +1,166 @@
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { MemberEpoch } from "../../protocol/enums.ts";
+import { ConsumerGroupHeartbeat } from "../../protocol/messages/consumer-group-heartbeat.ts";
+import { randomUuid } from "../../protocol/uuids.ts";
+import { ClientError } from "../client_error.ts";
+import { createResponseError } from "../common/errors.ts";
+import { throwOnError } from "../toolkit/response_errors.ts";
+import { flattenPartitions } from "./group_leader.ts";
+import { Membership, type MembershipParts } from "./membership.ts";
+
+/** The default of `group.consumer.session.timeout.ms`. The coordinator does not report its value. */
+const SESSION_TIMEOUT_MS = 45_000;
+
+/**
+ * A member of a group with the `consumer` protocol (KIP-848). The coordinator computes the
+ * assignment and returns it in heartbeats, and the member confirms what it has released.
+ *
+ * Every heartbeat has all fields, although the protocol allows leaving out unchanged ones. The
+ * coordinator then always returns the assignment, so a lost response needs no special handling.
+ */
+export class ConsumerMembership extends Membership {
+  #memberId = randomUuid();
+  #memberEpoch: number = MemberEpoch.JOIN_GROUP;
+  #heartbeatIntervalMs = 5_000;
+  /** The coordinator's latest assignment. */
+  #target: readonly { readonly topicId: string; readonly partitions: readonly number[] }[] = [];
+  /** The names of the assigned topics by ID. They outlast a gap in the metadata. */
+  #topicNames: ReadonlyMap<string, string> = new Map();
+  #sentTopics: readonly string[] = [];
+  /** Since when the coordinator has rejected the instance ID as taken. */
+  #unreleasedSinceMs: number | undefined;
+
+  constructor(parts: MembershipParts) {
+    super(parts);
+    parts.rebalancer.onSettled = () => this.requestHeartbeat();
+  }
+
+  /** @throws {ClientError} If the brokers do not have this protocol. */
+  static async checkSupport({ client }: MembershipParts["context"]): Promise<void> {
+    const { versions } = await client.ready("any");
+    if (versions[ApiKey.ConsumerGroupHeartbeat]) return;
+    const message =
+      'Cannot use groupProtocol "consumer": the broker does not support it (KIP-848). ' +
+      'Use "classic", or Kafka 4.0 or later.';
+    throw new ClientError(message, { reason: "UNSUPPORTED_VERSION" });
+  }
+
+  protected override get sessionTimeoutMs(): number {
+    return Math.max(SESSION_TIMEOUT_MS, 3 * this.#heartbeatIntervalMs);
+  }
+
+  protected override get heartbeatIntervalMs(): number {
+    return this.#heartbeatIntervalMs;
+  }
+
+  protected override get isJoining(): boolean {
+    return false;
+  }
+
+  protected override get canSendHeartbeat(): boolean {
+    return true;
+  }
+
+  override handleMetadata(): void {
+    this.#applyTarget();
+    if (this.#sentTopics !== this.parts.subscription.topics) this.requestHeartbeat();
+  }
+
+  protected override handleLoss(): void {
+    this.#target = [];
+  }
+
+  /** The instance ID of a member that has crashed stays taken until its session expires. */
+  protected override isRetriable(error: ClientError): boolean {
+    if (error.errorCode !== ErrorCode.UNRELEASED_INSTANCE_ID) return super.isRetriable(error);
+    const nowMs = this.parts.context.clock.nowMs();
+    this.#unreleasedSinceMs ??= nowMs;
+    return nowMs < this.#unreleasedSinceMs + this.sessionTimeoutMs + 3 * this.#heartbeatIntervalMs;
+  }
+
+  protected override async sendHeartbeat(timeoutMs: number): Promise<boolean> {
+    const { context, subscription } = this.parts;
+    const { maxPollIntervalMs, groupRemoteAssignor = null } = context.settings;
+    const { term } = this;
+    const isMember = this.#memberEpoch !== MemberEpoch.JOIN_GROUP;
+    const response = await context.call(
+      ConsumerGroupHeartbeat,
+      {
+        ...this.#describeMember(this.#memberEpoch),
+        rebalanceTimeoutMs: maxPollIntervalMs,
+        subscribedTopicNames: this.#sentTopics = subscription.topics,
+        serverAssignor: groupRemoteAssignor,
+        topicPartitions: isMember ? this.#listClaims() : [],
+      },
+      this.coordinator,
+      timeoutMs,
+    );
+    if (term !== this.term) return false;
+    const { errorCode, errorMessage, memberId, memberEpoch, assignment } = response;
+    const isFenced = errorCode === ErrorCode.FENCED_MEMBER_EPOCH ||
+      errorCode === ErrorCode.UNKNOWN_MEMBER_ID || errorCode === ErrorCode.GROUP_ID_NOT_FOUND;
+    if (isFenced && isMember) {
+      this.#memberEpoch = MemberEpoch.JOIN_GROUP;
+      this.setIdentity(undefined);
+      this.lose("the group has continued without it", createResponseError(errorCode));
+      this.requestHeartbeat();
+      return false;
+    }
+    if (errorCode !== ErrorCode.NONE) throw createResponseError(errorCode, errorMessage);
+    this.#memberId = memberId ?? this.#memberId;
+    this.#memberEpoch = memberEpoch;
+    this.#heartbeatIntervalMs = Math.max(response.heartbeatIntervalMs, 1);
+    this.#unreleasedSinceMs = undefined;
+    this.#target = assignment?.topicPartitions ?? this.#target;
+    this.setIdentity({ memberId: this.#memberId, generation: memberEpoch });
+    if (!this.#applyTarget()) context.refreshMetadata().catch(() => {});
+    return true;
+  }
+
+  protected override async sendLeave(timeoutMs: number): Promise<void> {
+    const isStatic = this.groupInstanceId !== null;
+    const epoch = isStatic ? MemberEpoch.LEAVE_GROUP_STATIC : MemberEpoch.LEAVE_GROUP;
+    this.#memberEpoch = MemberEpoch.JOIN_GROUP;
+    this.#target = [];
+    const request = this.#describeMember(epoch);
+    const { context } = this.parts;
+    throwOnError(await context.call(ConsumerGroupHeartbeat, request, this.coordinator, timeoutMs));
+  }
+
+  #describeMember(memberEpoch: number) {
+    const { groupId, groupInstanceId: instanceId } = this;
+    return { groupId, instanceId, memberId: this.#memberId, memberEpoch };
+  }
+
+  /**
+   * Returns the partitions that the member owns or is about to. The coordinator takes any other as
+   * released, and could pass it on while this member starts it.
+   */
+  #listClaims(): { topicId: string; partitions: number[] }[] {
+    const claims = new Map(this.#target.map((it) => [it.topicId, new Set(it.partitions)]));
+    const topicIds = new Map([...this.#topicNames].map(([topicId, name]) => [name, topicId]));
+    for (const { topic, partition } of this.parts.assignment) {
+      const topicId = topicIds.get(topic)!;
+      claims.set(topicId, (claims.get(topicId) ?? new Set<number>()).add(partition));
+    }
+    return Array.from(
+      claims,
+      ([topicId, partitions]) => ({ topicId, partitions: [...partitions] }),
+    );
+  }
+
+  /** Passes the topics with known names to the rebalancer, and returns whether that is all of them. */
+  #applyTarget(): boolean {
+    const { context, assignment, rebalancer } = this.parts;
+    const owned = new Set(Array.from(assignment, ({ topic }) => topic));
+    const names = new Map([...this.#topicNames].filter(([, name]) => owned.has(name)));
+    const topics = this.#target.flatMap(({ topicId, partitions }) => {
+      const topic = context.view.topicNameOf(topicId) ?? this.#topicNames.get(topicId);
+      if (topic !== undefined) names.set(topicId, topic);
+      return topic === undefined ? [] : { topic, partitions };
+    });
+    this.#topicNames = names;
+    rebalancer.setTarget(flattenPartitions(topics));
+    return topics.length === this.#target.length;
+  }
+}

@@ -1,0 +1,5 @@
+import type { Context } from "../common/context.ts";
+import type { ConsumerSettings } from "./options.ts";
+import type { ConsumerEvent } from "./types.ts";
+
+export type ConsumerContext = Context<ConsumerSettings, ConsumerEvent>;

@@ -1,0 +1,200 @@
+import { ClientError } from "../client_error.ts";
+import type { Assignment } from "./assignment.ts";
+import type { ConsumerContext } from "./context.ts";
+import { describeReadError } from "./leader_requests.ts";
+import type { AssignedPartition } from "./partition.ts";
+import type { FetchedRecord } from "./record.ts";
+
+/**
+ * How long a partition's turn lasts. Then the event loop runs too, because a loop over buffered
+ * records never waits for I/O, and would hold up the heartbeats.
+ */
+const TURN_MS = 100;
+
+/** Hands the buffered records to the application's loops, each partition to one loop at a time. */
+export class Delivery {
+  /** Until when the consumer is certainly a member of its group. Later, records are held back. */
+  leaseEndMs: number = Infinity;
+  /** Called when decoding has made room in a buffer. */
+  onDecoded: () => void = () => {};
+  /** Checked while a loop waits. If it returns `true`, the consumer is about to stop. */
+  isComplete: () => boolean = () => false;
+  readonly #context: ConsumerContext;
+  readonly #assignment: Assignment;
+  /** By partition key, so that a partition that is lost and assigned again is not processed twice at once. */
+  readonly #inProgress = new Map<string, Turn>();
+  #waitingCount = 0;
+  #lastActiveMs: number;
+  #nextYieldMs = -Infinity;
+  /** Set when the consumer stops. The loops end with it. */
+  #end: Promise<void> | undefined;
+
+  constructor(context: ConsumerContext, assignment: Assignment) {
+    this.#context = context;
+    this.#assignment = assignment;
+    this.#lastActiveMs = context.clock.nowMs();
+  }
+
+  /** When the application received the oldest record in progress, or last waited for one. */
+  get busySinceMs(): number {
+    const isActive = this.#waitingCount > 0 || this.#inProgress.size > 0;
+    let sinceMs = isActive ? this.#context.clock.nowMs() : this.#lastActiveMs;
+    for (const { deliveredMs } of this.#inProgress.values()) {
+      sinceMs = Math.min(sinceMs, deliveredMs);
+    }
+    return sinceMs;
+  }
+
+  get isIdle(): boolean {
+    return this.#inProgress.size === 0;
+  }
+
+  isInProgress({ key }: AssignedPartition): boolean {
+    return this.#inProgress.has(key);
+  }
+
+  /** Makes the waiting loops check whether they are cancelled. */
+  notify(): void {
+    this.#context.notify();
+  }
+
+  /** Stops delivering. Each loop ends, or throws, when `end` does. */
+  stop(end: Promise<void>): void {
+    end.catch(() => {});
+    this.#end ??= end;
+    this.#context.notify();
+  }
+
+  /**
+   * Finishes the previous record of a turn and returns the next, if that needs no waiting. Most
+   * records take this path, which allocates nothing.
+   */
+  continueTurn(turn: Turn): FetchedRecord | undefined {
+    const { partition } = turn;
+    const nowMs = this.#context.clock.nowMs();
+    if (nowMs >= turn.endMs || !partition.buffer?.decodedCount) return undefined;
+    if (!this.#mayDeliver(partition, nowMs)) return undefined;
+    turn.deliveredMs = nowMs;
+    return partition.take(true);
+  }
+
+  /**
+   * Waits for a partition with records, and takes up to `count` of them. Returns `undefined` when
+   * the consumer has closed, or when `isCancelled` holds.
+   *
+   * @throws {ClientError} If the consumer or a partition has failed.
+   */
+  async startTurn(count: number, isCancelled: () => boolean): Promise<Turn | undefined> {
+    const context = this.#context;
+    this.#waitingCount++;
+    context.notify();
+    try {
+      while (!this.#end && !isCancelled()) {
+        if (context.clock.nowMs() >= this.#nextYieldMs) await this.#yield();
+        const partition = this.#findReadable();
+        const turn = partition && await this.#tryTurn(partition, count, isCancelled);
+        if (turn) return turn;
+        if (partition) continue;
+        const hasNews = () =>
+          this.#end !== undefined || isCancelled() || !!this.#findReadable() || this.isComplete();
+        await context.waitUntil(hasNews).catch(() => {});
+        this.#nextYieldMs = context.clock.nowMs() + TURN_MS;
+      }
+    } finally {
+      this.#waitingCount--;
+      this.#lastActiveMs = context.clock.nowMs();
+    }
+    if (!isCancelled()) await this.#end;
+    return undefined;
+  }
+
+  /** Ends a turn. If its last delivery is not finished, those records are delivered again. */
+  endTurn({ partition }: Turn, isFinished: boolean): void {
+    partition.endDelivery(isFinished);
+    this.#inProgress.delete(partition.key);
+    this.#lastActiveMs = this.#context.clock.nowMs();
+    if (!isFinished) this.#assignment.onChange();
+    this.#context.notify();
+  }
+
+  async #yield(): Promise<void> {
+    await this.#context.sleep(1).catch(() => {});
+    this.#nextYieldMs = this.#context.clock.nowMs() + TURN_MS;
+  }
+
+  #mayDeliver(partition: AssignedPartition, nowMs: number): boolean {
+    return partition.status === "active" && nowMs < this.leaseEndMs && !this.#end &&
+      !this.#assignment.isPaused(partition);
+  }
+
+  #findReadable(): AssignedPartition | undefined {
+    const { readable } = this.#assignment;
+    const nowMs = this.#context.clock.nowMs();
+    for (const partition of readable) {
+      const { error, buffer } = partition;
+      if (!error && !buffer?.error && buffer?.isEmpty !== false) readable.delete(partition);
+      else if (!this.isInProgress(partition) && this.#mayDeliver(partition, nowMs)) {
+        return partition;
+      }
+    }
+    return undefined;
+  }
+
+  /** Decodes records and takes them, unless the partition has none or has changed meanwhile. */
+  async #tryTurn(
+    partition: AssignedPartition,
+    count: number,
+    isCancelled: () => boolean,
+  ): Promise<Turn | undefined> {
+    const { clock, settings } = this.#context;
+    const { buffer, pass, stopOffset: endOffset } = partition;
+    this.#assignment.readable.delete(partition);
+    this.#assignment.readable.add(partition);
+    if (!buffer || buffer.isEmpty || partition.error) throw this.#takeError(partition);
+
+    const turn: Turn = { partition, records: [], deliveredMs: clock.nowMs(), endMs: 0 };
+    this.#inProgress.set(partition.key, turn);
+    const wanted = Math.max(count, settings.maxPollRecords);
+    if (buffer.hasBatches && buffer.decodedCount < count) {
+      const limits = { count: wanted, maxBytes: settings.maxPartitionFetchBytes, endOffset };
+      const { decompressors } = settings;
+      await buffer.decode(pass, limits, { decompressors, replaceInvalidUtf8: true });
+      this.onDecoded();
+    }
+    turn.deliveredMs = clock.nowMs();
+    turn.endMs = turn.deliveredMs + TURN_MS;
+    const isUnchanged = partition.buffer === buffer && !isCancelled();
+    if (isUnchanged && this.#mayDeliver(partition, turn.deliveredMs)) {
+      while (turn.records.length < count && buffer.decodedCount > 0) {
+        turn.records.push(partition.take(turn.records.length === 0));
+      }
+    }
+    if (turn.records.length > 0) return turn;
+    this.endTurn(turn, true);
+    return undefined;
+  }
+
+  /** Returns why a partition cannot continue. The next loop tries again, unless the application seeks. */
+  #takeError(partition: AssignedPartition): ClientError {
+    const { buffer } = partition;
+    let { error } = partition;
+    if (!error) {
+      const { cause } = buffer!.error!;
+      const message = `${(cause as Error).message} To skip records, call seek().`;
+      const corrupt = new ClientError(message, { reason: "CORRUPT_BATCH", cause });
+      error = describeReadError(partition, corrupt, buffer!.position);
+    }
+    partition.clearError();
+    this.#assignment.onChange();
+    return error;
+  }
+}
+
+/** The time during which one loop processes the records of one partition. */
+export interface Turn {
+  readonly partition: AssignedPartition;
+  /** The first delivery. */
+  readonly records: FetchedRecord[];
+  deliveredMs: number;
+  endMs: number;
+}

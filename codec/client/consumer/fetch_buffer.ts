@@ -1,0 +1,114 @@
+import type { Batch } from "../../protocol/records/batch.ts";
+import { type FetchedPartition, scanBatches } from "../../protocol/records/fetched_records.ts";
+import { decompressAndRead } from "../../protocol/records/open_batch.ts";
+import type { OpenBatchOptions } from "../../protocol/records/options.ts";
+import { FetchedRecord, type Pass } from "./record.ts";
+
+/** Roughly what a response takes besides its records, so that many small ones are bounded too. */
+const RESPONSE_OVERHEAD = 4096;
+
+/**
+ * The records of one partition that have been fetched and not delivered. Batches stay compressed
+ * until they are needed. A seek replaces the whole buffer, so late responses go to the old one.
+ */
+export class FetchBuffer {
+  /** The offset to fetch next. */
+  fetchOffset: bigint;
+  /** The size of the batches that have not been decoded. */
+  bytes = 0;
+  readonly #batches: { batch: Batch; isVisible: boolean; bytes: number }[] = [];
+  #batchIndex = 0;
+  #records: FetchedRecord[] = [];
+  #recordIndex = 0;
+  /** The offset after the last decoded batch. */
+  #decodedOffset: bigint;
+  /** Why the batch after those in `#batches` cannot be read. */
+  #error: { readonly cause: unknown } | undefined;
+
+  constructor(offset: bigint) {
+    this.fetchOffset = this.#decodedOffset = offset;
+  }
+
+  /** The offset of the next record to deliver. It moves past markers and aborted records. */
+  get position(): bigint {
+    return this.#records[this.#recordIndex]?.offset ?? this.#decodedOffset;
+  }
+
+  /** The number of records that can be taken without `decode`. */
+  get decodedCount(): number {
+    return this.#records.length - this.#recordIndex;
+  }
+
+  get hasBatches(): boolean {
+    return this.#batchIndex < this.#batches.length;
+  }
+
+  get isEmpty(): boolean {
+    return this.decodedCount === 0 && !this.hasBatches;
+  }
+
+  /** Set if the buffer ends at a batch that cannot be read. */
+  get error(): { readonly cause: unknown } | undefined {
+    return this.#error;
+  }
+
+  /** Adds a partition of a Fetch response, and calls `onBatch` for each new batch. */
+  add(fetched: FetchedPartition, onBatch: (batch: Batch) => void): void {
+    let overhead = RESPONSE_OVERHEAD;
+    try {
+      for (const { batch, isVisible } of scanBatches(fetched, {})) {
+        if (batch.lastOffset < this.fetchOffset) continue;
+        const bytes = batch.bytes.length + overhead;
+        this.#batches.push({ batch, isVisible, bytes });
+        this.bytes += bytes;
+        this.fetchOffset = batch.lastOffset + 1n;
+        overhead = 0;
+        onBatch(batch);
+      }
+    } catch (cause) {
+      this.#error = { cause };
+    }
+  }
+
+  /**
+   * Decodes batches until `count` records are available, or until the new ones take `maxBytes`.
+   * Records from `endOffset` on are dropped. Calls must not overlap.
+   */
+  async decode(
+    pass: Pass,
+    limits: { count: number; maxBytes: number; endOffset: bigint | undefined },
+    options: OpenBatchOptions,
+  ): Promise<void> {
+    const { count, maxBytes, endOffset } = limits;
+    this.#records = this.#records.slice(this.#recordIndex);
+    this.#recordIndex = 0;
+    let decodedBytes = 0;
+    try {
+      while (this.hasBatches && this.decodedCount < count && decodedBytes < maxBytes) {
+        const { batch, isVisible, bytes } = this.#batches[this.#batchIndex]!;
+        const records = isVisible ? decompressAndRead(batch, options) : [];
+        for (const record of records instanceof Promise ? await records : records) {
+          if (record.offset < this.#decodedOffset) continue;
+          if (endOffset !== undefined && record.offset >= endOffset) break;
+          this.#records.push(new FetchedRecord(pass, record));
+          decodedBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0);
+        }
+        this.#decodedOffset = batch.lastOffset + 1n;
+        this.#batchIndex++;
+        this.bytes -= bytes;
+      }
+    } catch (cause) {
+      this.#error = { cause };
+      this.#batches.length = this.bytes = 0;
+    }
+    this.#batches.splice(0, this.#batchIndex);
+    this.#batchIndex = 0;
+  }
+
+  /** Removes and returns the next decoded record. */
+  take(): FetchedRecord {
+    const record = this.#records[this.#recordIndex++]!;
+    if (this.decodedCount === 0) this.#records.length = this.#recordIndex = 0;
+    return record;
+  }
+}

@@ -1,0 +1,236 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
+import { ClientError } from "../client_error.ts";
+import { isTransient, toClientError } from "../common/errors.ts";
+import { DeadlineTimer } from "../promises/clock.ts";
+import type { Assignment } from "./assignment.ts";
+import type { ConsumerContext } from "./context.ts";
+import {
+  describeReadError,
+  fetchRecords,
+  findEpochEnds,
+  getResult,
+  listOffsets,
+  type Results,
+} from "./leader_requests.ts";
+import type { AssignedPartition } from "./partition.ts";
+import type { Positions } from "./positions.ts";
+
+/**
+ * Fills the buffers of the assigned partitions, with one request in flight to each leader. A
+ * partition first gets a position, then has it confirmed by any new leader, and is then fetched
+ * while it has room, whatever the application is doing.
+ */
+export class Fetcher {
+  readonly #context: ConsumerContext;
+  readonly #assignment: Assignment;
+  readonly #positions: Positions;
+  readonly #timer: DeadlineTimer;
+  readonly #busyNodes = new Set<number>();
+  readonly #lastFetchMs = new Map<number, number>();
+  #isScheduled = false;
+  #isStopped = false;
+  /** Whether a full buffer has kept a partition from being fetched. */
+  #isHeldBack = false;
+
+  constructor(context: ConsumerContext, assignment: Assignment, positions: Positions) {
+    this.#context = context;
+    this.#assignment = assignment;
+    this.#positions = positions;
+    this.#timer = new DeadlineTimer(context.clock, () => this.#run());
+  }
+
+  /** Looks for work once the current code has finished. */
+  wake(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    queueMicrotask(() => {
+      this.#isScheduled = false;
+      this.#run();
+    });
+  }
+
+  handleBufferSpace(): void {
+    if (this.#isHeldBack) this.wake();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer.set(Infinity);
+  }
+
+  /** Copies the leaders from the metadata to these partitions. */
+  updateLeaders(partitions: Iterable<AssignedPartition>): void {
+    const { view } = this.#context;
+    for (const [topic, ofTopic] of groupBy(partitions, ({ topic }) => topic)) {
+      const topicId = view.topicIdOf(topic) ?? ZERO_UUID;
+      const leaders = new Map(view.partitionsOf(topic).map((it) => [it.partition, it]));
+      for (const partition of ofTopic) {
+        const { leaderId = -1, leaderEpoch = -1 } = leaders.get(partition.partition) ?? {};
+        if (topicId !== ZERO_UUID) {
+          const isNewTopic = topicId !== (partition.topicId ?? topicId);
+          if (isNewTopic && partition.buffer) this.#positions.handleOutOfRange(partition, true);
+          partition.topicId = topicId;
+        }
+        partition.setLeader(leaderId, leaderEpoch);
+      }
+    }
+    this.wake();
+  }
+
+  #run(): void {
+    if (this.#isStopped || this.#context.isClosed) return;
+    const nowMs = this.#context.clock.nowMs();
+    const hasRoom = this.#makeRoom();
+    this.#isHeldBack = !hasRoom;
+    let wakeMs = Infinity;
+    const due = [...this.#assignment].filter((partition) => {
+      if (partition.error || partition.buffer?.error) this.#assignment.readable.add(partition);
+      else if (partition.retryAtMs > nowMs) wakeMs = Math.min(wakeMs, partition.retryAtMs);
+      else return partition.leaderId >= 0 && partition.status !== "revoking";
+    });
+    for (const [nodeId, partitions] of groupBy(due, ({ leaderId }) => leaderId)) {
+      if (this.#busyNodes.has(nodeId)) continue;
+      const unknown = partitions.filter(({ lookup }) => lookup && lookup.type !== "committed");
+      const unconfirmed = partitions.filter(({ needsValidation }) => needsValidation);
+      if (unknown.length > 0) this.#lookUp(nodeId, unknown);
+      else if (unconfirmed.length > 0) this.#validate(nodeId, unconfirmed);
+      else if (hasRoom) wakeMs = Math.min(wakeMs, this.#maybeFetch(nodeId, partitions, nowMs));
+    }
+    this.#timer.set(wakeMs);
+    this.#context.notify();
+  }
+
+  /** Returns whether all buffers together have room, after dropping those of paused partitions. */
+  #makeRoom(): boolean {
+    let bytes = 0;
+    for (const { buffer } of this.#assignment) bytes += buffer?.bytes ?? 0;
+    const { fetchMaxBytes } = this.#context.settings;
+    for (const partition of this.#assignment) {
+      if (bytes < fetchMaxBytes) break;
+      if (!partition.buffer?.bytes || !this.#assignment.isPaused(partition)) continue;
+      bytes -= partition.buffer.bytes;
+      partition.refetch(partition.buffer.position);
+    }
+    return bytes < fetchMaxBytes;
+  }
+
+  /** Sends a Fetch, or returns when to consider one again. */
+  #maybeFetch(nodeId: number, partitions: readonly AssignedPartition[], nowMs: number): number {
+    const { maxPartitionFetchBytes, fetchMaxWaitMs } = this.#context.settings;
+    const wanted = partitions.filter((partition) => {
+      const { buffer, stopOffset } = partition;
+      return buffer && !this.#assignment.isPaused(partition) &&
+        (stopOffset === undefined || buffer.fetchOffset < stopOffset);
+    });
+    const open = wanted.filter(({ buffer }) => buffer!.bytes < maxPartitionFetchBytes);
+    const hasFull = open.length < wanted.length;
+    this.#isHeldBack ||= hasFull;
+    if (open.length === 0) return Infinity;
+    if (hasFull) {
+      // A long poll for the idle partitions would delay the next Fetch for the busy one. They are
+      // polled just as often, but the waiting happens here.
+      const pollMs = (this.#lastFetchMs.get(nodeId) ?? -Infinity) + fetchMaxWaitMs;
+      const isBehind = open.some(({ buffer, endOffset }) =>
+        buffer!.fetchOffset < (endOffset ?? 0n)
+      );
+      if (!isBehind && pollMs > nowMs) return pollMs;
+    }
+    this.#lastFetchMs.set(nodeId, nowMs);
+    this.#fetch(nodeId, open, hasFull ? 0 : fetchMaxWaitMs);
+    return Infinity;
+  }
+
+  #fetch(nodeId: number, partitions: readonly AssignedPartition[], maxWaitMs: number): void {
+    const isCommittedOnly = this.#context.settings.isolationLevel === "read_committed";
+    for (const partition of partitions) partition.validatedEpoch = partition.leaderEpoch;
+    const sending = fetchRecords(this.#context, { node: nodeId }, partitions, maxWaitMs);
+    this.#handleResponse(nodeId, partitions, sending, (partition, result) => {
+      const { highWatermark, lastStableOffset } = result;
+      partition.endOffset = isCommittedOnly && lastStableOffset >= 0n
+        ? lastStableOffset
+        : highWatermark;
+      partition.isSought = false;
+      if (!result.records?.length) return;
+      partition.buffer!.add(result, ({ partitionLeaderEpoch, baseOffset }) => {
+        partition.recordEpoch(partitionLeaderEpoch, baseOffset);
+      });
+      this.#assignment.readable.add(partition);
+      // A broker fills its response in the order of the request.
+      this.#assignment.moveToEnd(partition);
+    });
+  }
+
+  #lookUp(nodeId: number, partitions: readonly AssignedPartition[]): void {
+    const queries = partitions.map(({ topic, partition, leaderEpoch, lookup }) => (
+      { topic, partition, leaderEpoch, timestamp: this.#positions.getTimestamp(lookup!) }
+    ));
+    const sending = listOffsets(this.#context, { node: nodeId }, queries);
+    this.#handleResponse(nodeId, partitions, sending, (partition, result) => {
+      this.#positions.handleLookupResult(partition, result);
+    });
+  }
+
+  #validate(nodeId: number, partitions: readonly AssignedPartition[]): void {
+    const sending = findEpochEnds(this.#context, { node: nodeId }, partitions);
+    this.#handleResponse(nodeId, partitions, sending, (partition, { endOffset, leaderEpoch }) => {
+      this.#positions.handleEpochEnd(partition, { offset: endOffset, leaderEpoch });
+    });
+  }
+
+  /** Passes each partition's result to `apply`, unless it has moved or changed leaders meanwhile. */
+  #handleResponse<Result>(
+    nodeId: number,
+    partitions: readonly AssignedPartition[],
+    sending: Promise<Results<Result>>,
+    apply: (partition: AssignedPartition, result: Result) => void,
+  ): void {
+    const context = this.#context;
+    const states = partitions.map(({ lookup, buffer, leaderEpoch }) => (
+      { lookup, buffer, leaderEpoch }
+    ));
+    this.#busyNodes.add(nodeId);
+    context.spawn(async () => {
+      const results = await sending.catch(toClientError);
+      let retriedError: ClientError | undefined;
+      for (const [i, partition] of partitions.entries()) {
+        const { lookup, buffer, leaderEpoch } = states[i]!;
+        const hasMoved = partition.lookup !== lookup || partition.buffer !== buffer;
+        if (hasMoved || partition.leaderEpoch !== leaderEpoch) continue;
+        const result = results instanceof ClientError ? results : getResult(results, partition);
+        if (result instanceof ClientError) {
+          if (this.#handleError(partition, result)) {
+            retriedError ??= describeReadError(partition, result);
+          }
+        } else {
+          partition.failures = 0;
+          apply(partition, result);
+        }
+      }
+      if (retriedError) context.emit({ type: "retrying", error: retriedError });
+      this.#busyNodes.delete(nodeId);
+      this.wake();
+    });
+  }
+
+  /** Returns whether the request will be repeated. */
+  #handleError(partition: AssignedPartition, error: ClientError): boolean {
+    const context = this.#context;
+    const { buffer } = partition;
+    const isOutOfRange = error.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE && buffer !== undefined;
+    // The records that are buffered already are delivered first.
+    if (isOutOfRange && buffer.isEmpty) {
+      this.#positions.handleOutOfRange(partition);
+      return false;
+    }
+    // Kafka marks CORRUPT_MESSAGE as retriable, but in a Fetch it means that the log is damaged.
+    const isCorrupt = error.errorCode === ErrorCode.CORRUPT_MESSAGE;
+    if (isOutOfRange || isTransient(error) && !isCorrupt || buffer?.isEmpty === false) {
+      partition.retryAtMs = context.clock.nowMs() + context.getBackoffMs(partition.failures++);
+      return true;
+    }
+    partition.error = describeReadError(partition, error, partition.position);
+    return false;
+  }
+}

@@ -1,0 +1,128 @@
+// The assignors of a classic group, and the work of the member that the coordinator makes its leader.
+
+import {
+  decodeSubscription,
+  encodeAssignment,
+  encodeSubscription,
+} from "../../protocol/consumer/consumer_protocol.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import type { JoinGroupResponse } from "../../protocol/messages/join-group.ts";
+import { DecodeError } from "../../protocol/wire/mod.ts";
+import { formatPartition } from "../common/errors.ts";
+import { nestByTopic } from "../common/topics.ts";
+import {
+  type Assignor,
+  assignRange,
+  assignRoundRobin,
+  type GroupMember,
+  type MemberAssignment,
+} from "../toolkit/assignors.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { assignSticky } from "../toolkit/sticky_assignor.ts";
+import type { ConsumerSettings } from "./options.ts";
+
+/** An assignor with the name under which it is offered in JoinGroup. */
+export interface Protocol {
+  readonly name: string;
+  readonly assign: Assignor;
+  readonly isCooperative: boolean;
+}
+
+type Strategy = ConsumerSettings["partitionAssignmentStrategy"][number];
+
+const BUILT_IN: { readonly [Name in Extract<Strategy, string>]: Assignor } = {
+  "range": assignRange,
+  "roundrobin": assignRoundRobin,
+  "RoundRobinAssigner": assignRoundRobin,
+  "cooperative-sticky": assignSticky,
+};
+
+export function toProtocol(strategy: Strategy): Protocol {
+  return typeof strategy === "string"
+    ? {
+      name: strategy,
+      assign: BUILT_IN[strategy],
+      isCooperative: strategy === "cooperative-sticky",
+    }
+    : { name: strategy.name, assign: strategy, isCooperative: strategy.isCooperative === true };
+}
+
+/** Returns the `metadata` of a protocol in JoinGroup. */
+export function encodeMetadata(
+  { name, assign }: Protocol,
+  topics: readonly string[],
+  owned: Iterable<TopicPartition>,
+  generationId: number,
+): Uint8Array {
+  let userData = assign.userData ?? null;
+  if (name === "cooperative-sticky") {
+    // Java leaders before Kafka 3.4 read the generation only from here.
+    userData = new Uint8Array(4);
+    new DataView(userData.buffer).setInt32(0, generationId);
+  }
+  const ownedPartitions = nestByTopic(
+    owned,
+    ({ partition }) => partition,
+    (topic, partitions) => ({ topic, partitions }),
+  );
+  return encodeSubscription({ topics, userData, ownedPartitions, generationId });
+}
+
+/** Decodes the members. One with a malformed subscription gets nothing, so that the others can work. */
+export function decodeMembers(members: JoinGroupResponse["members"]): GroupMember[] {
+  return members.map(({ memberId, groupInstanceId, metadata }) => {
+    try {
+      return { ...decodeSubscription(metadata), memberId, groupInstanceId };
+    } catch (error) {
+      if (error instanceof DecodeError) return { memberId, groupInstanceId, topics: [] };
+      throw error;
+    }
+  });
+}
+
+/** Returns the `assignments` of the leader's SyncGroup request. */
+export function assignPartitions(
+  { assign, isCooperative }: Protocol,
+  members: readonly GroupMember[],
+  countPartitions: (topic: string) => number,
+): { memberId: string; assignment: Uint8Array }[] {
+  const target = assign(members, countPartitions);
+  return (isCooperative ? withholdOwned(target, members) : target).map((
+    { memberId, assignedPartitions },
+  ) => ({ memberId, assignment: encodeAssignment({ assignedPartitions }) }));
+}
+
+/**
+ * Leaves out the partitions that another member still owns. That member releases them and joins
+ * again, and the next rebalance assigns them (KIP-429).
+ */
+function withholdOwned(
+  target: readonly MemberAssignment[],
+  members: readonly GroupMember[],
+): MemberAssignment[] {
+  const claims = groupBy(
+    members.flatMap(({ memberId, generationId = -1, ownedPartitions = [] }) =>
+      flattenPartitions(ownedPartitions).map((it) => ({ ...it, memberId, generationId }))
+    ),
+    formatPartition,
+  );
+  return target.map(({ memberId, assignedPartitions }) => ({
+    memberId,
+    assignedPartitions: assignedPartitions.map(({ topic, partitions }) => ({
+      topic,
+      partitions: partitions.filter((partition) => {
+        const all = claims.get(formatPartition({ topic, partition })) ?? [];
+        const own = all.find((claim) => claim.memberId === memberId)?.generationId ?? -Infinity;
+        return all.every((claim) => claim.memberId === memberId || claim.generationId < own);
+      }),
+    })).filter(({ partitions }) => partitions.length > 0),
+  }));
+}
+
+export function flattenPartitions(
+  topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
+): TopicPartition[] {
+  return topics.flatMap(({ topic, partitions }) =>
+    partitions.map((partition) => ({ topic, partition }))
+  );
+}

@@ -1,0 +1,160 @@
+// The requests that a consumer sends to partition leaders. Each function makes one attempt, and
+// returns the response's entries by `formatPartition`.
+
+import { IsolationLevel, OffsetSpec } from "../../protocol/enums.ts";
+import { Fetch, type FetchResponse } from "../../protocol/messages/fetch.ts";
+import { ListOffsets } from "../../protocol/messages/list-offsets.ts";
+import { OffsetForLeaderEpoch } from "../../protocol/messages/offset-for-leader-epoch.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ClientError } from "../client_error.ts";
+import type { Route } from "../cluster/inputs.ts";
+import { addContext, createResponseError, formatPartition } from "../common/errors.ts";
+import { nestByTopic } from "../common/topics.ts";
+import { groupByLeader, type TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { ConsumerContext } from "./context.ts";
+import type { AssignedPartition, EpochOffset } from "./partition.ts";
+
+export type Results<Result> = ReadonlyMap<string, Result & { readonly errorCode: number }>;
+export type FetchResult = FetchResponse["responses"][number]["partitions"][number];
+
+const CONSUMER_REPLICA_ID = -1;
+
+export async function fetchRecords(
+  context: ConsumerContext,
+  route: Route,
+  partitions: readonly AssignedPartition[],
+  maxWaitMs: number,
+): Promise<Results<FetchResult>> {
+  const { fetchMinBytes, fetchMaxBytes, maxPartitionFetchBytes, requestTimeoutMs } =
+    context.settings;
+  const topics = nestByTopic(partitions, ({ partition, leaderEpoch, buffer }) => ({
+    partition,
+    currentLeaderEpoch: leaderEpoch,
+    fetchOffset: buffer!.fetchOffset,
+    partitionMaxBytes: maxPartitionFetchBytes,
+  }), (topic, partitions) => ({
+    topic,
+    topicId: context.view.topicIdOf(topic) ?? ZERO_UUID,
+    partitions,
+  }));
+  const request = {
+    maxWaitMs,
+    minBytes: fetchMinBytes,
+    maxBytes: fetchMaxBytes,
+    isolationLevel: getIsolationLevel(context),
+    topics,
+  };
+  const response = await context.call(Fetch, request, route, requestTimeoutMs + maxWaitMs);
+  if (response.errorCode !== ErrorCode.NONE) throw createResponseError(response.errorCode);
+  return new Map(
+    response.responses.flatMap(({ topic, partitions }) =>
+      partitions.map((it) => [formatPartition({ topic, partition: it.partitionIndex }), it])
+    ),
+  );
+}
+
+export async function listOffsets(
+  context: ConsumerContext,
+  route: Route,
+  queries: readonly (TopicPartition & { leaderEpoch: number; timestamp: bigint })[],
+  timeoutMs?: number,
+): Promise<Results<EpochOffset>> {
+  const request = {
+    replicaId: CONSUMER_REPLICA_ID,
+    isolationLevel: getIsolationLevel(context),
+    timeoutMs: context.settings.requestTimeoutMs,
+    topics: nestByTopic(queries, ({ partition, leaderEpoch, timestamp }) => (
+      { partitionIndex: partition, currentLeaderEpoch: leaderEpoch, timestamp }
+    ), (name, partitions) => ({ name, partitions })),
+  };
+  const { topics } = await context.call(ListOffsets, request, route, timeoutMs);
+  return new Map(
+    topics.flatMap(({ name: topic, partitions }) =>
+      partitions.map((it) => [formatPartition({ topic, partition: it.partitionIndex }), it])
+    ),
+  );
+}
+
+/** Requests where the leader's log leaves the epoch of each partition's last record. */
+export async function findEpochEnds(
+  context: ConsumerContext,
+  route: Route,
+  partitions: readonly AssignedPartition[],
+): Promise<Results<{ readonly leaderEpoch: number; readonly endOffset: bigint }>> {
+  const request = {
+    replicaId: CONSUMER_REPLICA_ID,
+    topics: nestByTopic(partitions, (it) => ({
+      partition: it.partition,
+      currentLeaderEpoch: it.leaderEpoch,
+      leaderEpoch: it.describeOffset(it.buffer!.fetchOffset).leaderEpoch,
+    }), (topic, partitions) => ({ topic, partitions })),
+  };
+  const { topics } = await context.call(OffsetForLeaderEpoch, request, route);
+  return new Map(
+    topics.flatMap(({ topic, partitions }) =>
+      partitions.map((it) => [formatPartition({ topic, partition: it.partition }), it])
+    ),
+  );
+}
+
+/** Returns the current end of each partition. It retries until `defaultApiTimeoutMs`. */
+export async function findEnds(
+  context: ConsumerContext,
+  partitions: readonly TopicPartition[],
+): Promise<ReadonlyMap<string, EpochOffset>> {
+  const ends = new Map<string, EpochOffset>();
+  const queries = partitions.map((it) => ({
+    ...it,
+    leaderEpoch: -1,
+    timestamp: OffsetSpec.LATEST,
+  }));
+  await context.retry(async (timeoutMs) => {
+    const remaining = queries.filter((query) => !ends.has(formatPartition(query)));
+    await Promise.all(
+      groupByLeader(context.view, remaining).map(async ({ route, topics }) => {
+        const ofLeader = topics.flatMap(({ partitions }) => partitions);
+        const results = await listOffsets(context, route, ofLeader, timeoutMs);
+        for (const query of ofLeader) {
+          const result = getResult(results, query);
+          if (result instanceof ClientError) throw describeReadError(query, result);
+          ends.set(formatPartition(query), {
+            offset: result.offset,
+            leaderEpoch: result.leaderEpoch,
+          });
+        }
+      }),
+    );
+  }, context.clock.nowMs() + context.settings.defaultApiTimeoutMs);
+  return ends;
+}
+
+/** Returns the entry of a partition, or its error. */
+export function getResult<Result>(
+  results: Results<Result>,
+  partition: TopicPartition,
+): Result | ClientError {
+  const result = results.get(formatPartition(partition));
+  if (result) {
+    return result.errorCode === ErrorCode.NONE ? result : createResponseError(result.errorCode);
+  }
+  const message = "The broker's response does not mention the partition.";
+  return new ClientError(message, { reason: "PROTOCOL_ERROR" });
+}
+
+/** Returns a copy of an error that names the partition. */
+export function describeReadError(
+  { topic, partition }: TopicPartition,
+  error: ClientError,
+  offset?: bigint,
+): ClientError {
+  const action = `read topic ${JSON.stringify(topic)}, partition ${partition}` +
+    (offset === undefined ? "" : ` at offset ${offset}`);
+  return addContext(action, error, { topic, partition, offset });
+}
+
+function getIsolationLevel({ settings }: ConsumerContext): 0 | 1 {
+  return settings.isolationLevel === "read_committed"
+    ? IsolationLevel.READ_COMMITTED
+    : IsolationLevel.READ_UNCOMMITTED;
+}

@@ -1,0 +1,227 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ClientError } from "../client_error.ts";
+import type { Route } from "../cluster/inputs.ts";
+import { addContext, hasErrorCode, isTransient, toClientError } from "../common/errors.ts";
+import type { CommitAuthority, MemberIdentity } from "../common/transaction_input.ts";
+import type { Assignment } from "./assignment.ts";
+import type { ConsumerContext } from "./context.ts";
+import type { Delivery } from "./delivery.ts";
+import type { Rebalancer } from "./rebalancer.ts";
+import type { Subscription } from "./subscription.ts";
+
+/** The parts of a consumer that a group protocol uses. */
+export interface MembershipParts {
+  readonly context: ConsumerContext;
+  readonly subscription: Subscription;
+  readonly assignment: Assignment;
+  readonly delivery: Delivery;
+  readonly rebalancer: Rebalancer;
+}
+
+/** A heartbeat gets at least this long, even if the session is about to expire. */
+const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
+
+/**
+ * What both group protocols share: heartbeats, the session, and the identity for commits.
+ *
+ * The coordinator keeps a member for one session timeout after each heartbeat that it receives. So
+ * until then, counted from when that was sent, nobody else can own the member's partitions. After
+ * this lease, records are held back, and the partitions are lost as soon as a heartbeat fails.
+ */
+export abstract class Membership implements CommitAuthority {
+  protected readonly parts: MembershipParts;
+  protected readonly groupId: string;
+  protected readonly groupInstanceId: string | null;
+  protected readonly coordinator: Route;
+  /** Changes when the member leaves, which makes the responses to earlier requests irrelevant. */
+  protected term = 0;
+  #isActive = false;
+  #identity: MemberIdentity | undefined;
+  #heartbeatDueMs = -Infinity;
+  #sentCount = 0;
+  /** The number of the last heartbeat that the coordinator has responded to. */
+  #answeredCount = 0;
+
+  constructor(parts: MembershipParts) {
+    const { groupId, groupInstanceId = null } = parts.context.settings;
+    this.parts = parts;
+    this.groupId = groupId!;
+    this.groupInstanceId = groupInstanceId;
+    this.coordinator = { coordinator: "group", key: groupId! };
+  }
+
+  protected abstract get sessionTimeoutMs(): number;
+  protected abstract get heartbeatIntervalMs(): number;
+  /** Whether a rebalance is about to change the identity. */
+  protected abstract get isJoining(): boolean;
+  protected abstract get canSendHeartbeat(): boolean;
+  /** Sends a heartbeat and applies its response. Returns whether it has renewed the session. */
+  protected abstract sendHeartbeat(timeoutMs: number): Promise<boolean>;
+  /** Leaves the group, and prepares to join it anew. */
+  protected abstract sendLeave(timeoutMs: number): Promise<void>;
+  /** Called when the partitions are lost, so that the protocol requests new ones. */
+  protected abstract handleLoss(): void;
+  /** Called when the subscription or the metadata has changed. */
+  abstract handleMetadata(): void;
+
+  /** Whether it is, or is trying to become, a member. */
+  protected get isActive(): boolean {
+    return this.#isActive;
+  }
+
+  protected get identity(): MemberIdentity | undefined {
+    return this.#identity;
+  }
+
+  /** Starts the background tasks, and joins the group. */
+  start(): void {
+    this.parts.context.spawn(() => this.#sendHeartbeats());
+    this.resume();
+  }
+
+  /** Joins the group again after `leave`. */
+  resume(): void {
+    this.#isActive = true;
+    this.requestHeartbeat();
+  }
+
+  /** Leaves the group. If the coordinator does not learn of that, the session expires instead. */
+  async leave(deadlineMs: number): Promise<void> {
+    const { context } = this.parts;
+    if (!this.#isActive) return;
+    this.#isActive = false;
+    this.term++;
+    this.setIdentity(undefined);
+    await context.retry((timeoutMs) => this.sendLeave(timeoutMs), deadlineMs).catch(() => {});
+  }
+
+  /** Drops the partitions without a commit. */
+  lose(why: string, cause?: ClientError): void {
+    const message =
+      `The consumer has lost its partitions in group ${JSON.stringify(this.groupId)}: ` +
+      `${why}.${cause ? ` ${cause.message}` : ""}`;
+    const details = { reason: "NOT_ASSIGNED", errorCode: cause?.errorCode, cause } as const;
+    this.handleLoss();
+    this.parts.rebalancer.lose(new ClientError(message, details));
+  }
+
+  /** Returns the route for a request to the coordinator. */
+  findRoute(_timeoutMs: number): Route | Promise<Route> {
+    return this.coordinator;
+  }
+
+  async commitAsMember(
+    commit: (member: MemberIdentity, timeoutMs: number) => Promise<unknown>,
+    deadlineMs: number,
+  ): Promise<void> {
+    for (;;) {
+      let used: MemberIdentity | undefined;
+      try {
+        return void await this.parts.context.retry((timeoutMs) => {
+          if ((used = this.#identity)) return commit(used, timeoutMs);
+          const message = "The consumer is no longer a member of its group.";
+          throw new ClientError(message, { reason: "NOT_ASSIGNED" });
+        }, deadlineMs);
+      } catch (error) {
+        if (!isIdentityError(error) || !await this.#hasNewIdentity(used, deadlineMs)) throw error;
+      }
+    }
+  }
+
+  protected requestHeartbeat(): void {
+    this.#heartbeatDueMs = -Infinity;
+    this.parts.context.notify();
+  }
+
+  protected setIdentity(member: { memberId: string; generation: number } | undefined): void {
+    const { memberId, generation } = member ?? {};
+    const old = this.#identity;
+    if (memberId === old?.memberId && generation === old?.generationIdOrMemberEpoch) return;
+    const { groupId, groupInstanceId } = this;
+    this.#identity = member &&
+      { groupId, groupInstanceId, memberId: memberId!, generationIdOrMemberEpoch: generation! };
+    this.parts.context.notify();
+  }
+
+  protected renewLease(sentMs: number): void {
+    this.parts.delivery.leaseEndMs = sentMs + this.sessionTimeoutMs;
+    this.parts.context.notify();
+  }
+
+  /** Reports a failed request and waits before the next. It throws if a retry cannot help. */
+  protected async backOff(thrown: unknown, failures: number): Promise<void> {
+    const { context } = this.parts;
+    const error = addContext(
+      `consume in group ${JSON.stringify(this.groupId)}`,
+      toClientError(thrown),
+    );
+    if (!this.isRetriable(error)) throw error;
+    context.emit({ type: "retrying", error });
+    await context.sleep(context.getBackoffMs(failures));
+  }
+
+  protected isRetriable(error: ClientError): boolean {
+    return isTransient(error);
+  }
+
+  async #sendHeartbeats(): Promise<never> {
+    const { context, delivery, assignment } = this.parts;
+    const { clock } = context;
+    for (let failures = 0;;) {
+      const dueMs = this.#heartbeatDueMs;
+      await context.waitUntil(() => this.#heartbeatDueMs < dueMs, dueMs);
+      await context.waitUntil(() => this.#isActive && this.canSendHeartbeat);
+      const sentMs = clock.nowMs();
+      const number = ++this.#sentCount;
+      const { term } = this;
+      this.#heartbeatDueMs = Infinity;
+      // A frozen coordinator must leave time to find its successor within the session.
+      const remainingMs = assignment.size > 0 ? delivery.leaseEndMs - sentMs : Infinity;
+      const limitMs = Math.min(
+        this.sessionTimeoutMs / 3,
+        remainingMs,
+        context.settings.requestTimeoutMs,
+      );
+      try {
+        if (await this.sendHeartbeat(Math.max(limitMs, MIN_HEARTBEAT_TIMEOUT_MS))) {
+          this.renewLease(sentMs);
+        }
+        failures = 0;
+        this.#answeredCount = number;
+        this.#heartbeatDueMs = Math.min(this.#heartbeatDueMs, sentMs + this.heartbeatIntervalMs);
+        context.notify();
+      } catch (error) {
+        this.#heartbeatDueMs = -Infinity;
+        if (term !== this.term) continue;
+        if (assignment.size > 0 && !isTransient(error)) {
+          this.lose("the coordinator has rejected it", toClientError(error));
+        } else if (assignment.size > 0 && clock.nowMs() >= delivery.leaseEndMs) {
+          this.lose("no heartbeat has succeeded within the session timeout", toClientError(error));
+        }
+        await this.backOff(error, failures++);
+      }
+    }
+  }
+
+  /** After a commit was rejected, finds out whether a rebalance has just overtaken it. */
+  async #hasNewIdentity(used: MemberIdentity | undefined, deadlineMs: number): Promise<boolean> {
+    const sentCount = this.#sentCount;
+    if (this.#identity === used) this.requestHeartbeat();
+    await this.parts.context.waitUntil(
+      () => this.#identity !== used || !this.isJoining && this.#answeredCount > sentCount,
+      deadlineMs,
+    );
+    return this.#identity !== used && this.#identity !== undefined;
+  }
+}
+
+function isIdentityError(error: unknown): boolean {
+  return hasErrorCode(
+    error,
+    ErrorCode.ILLEGAL_GENERATION,
+    ErrorCode.REBALANCE_IN_PROGRESS,
+    ErrorCode.UNKNOWN_MEMBER_ID,
+    ErrorCode.STALE_MEMBER_EPOCH,
+    ErrorCode.FENCED_MEMBER_EPOCH,
+  );
+}

@@ -1,0 +1,215 @@
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import {
+  aBoolean,
+  aFunction,
+  anArrayOf,
+  anInteger,
+  anObject,
+  type Check,
+  either,
+  invalidOption,
+  oneOf,
+  required,
+} from "../../protocol/options/validate.ts";
+import type { Codec, Decompress } from "../../protocol/records/batch.ts";
+import { codecFunctions } from "../../protocol/records/options.ts";
+import { aTopicName } from "../cluster/validate_input.ts";
+import type { CommonOptions, CommonSettings, OwnSettings } from "../common/options.ts";
+import { anId, setting, settingError, withDefault } from "../machine/settings.ts";
+import type { Assignor } from "../toolkit/assignors.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { Consumer, Position } from "./types.ts";
+
+/** Is called when the assignment changes, and is awaited. If it throws, so does the loop. */
+export type RebalanceListener = (
+  partitions: readonly TopicPartition[],
+  consumer: Consumer,
+) => unknown;
+
+/** The options of `connectConsumer`: the Java consumer's properties in camel case, and a few more. */
+export interface ConsumerOptions extends CommonOptions {
+  /** The topics to read, by name or by pattern. A pattern also matches topics that appear later. */
+  readonly topics?: readonly (string | RegExp)[];
+  /** Without a group: the partitions to read instead of `topics`, each from its own position. */
+  readonly partitions?: readonly (TopicPartition & { readonly from?: Position })[];
+  /** Without a group: where to start. By default, `autoOffsetReset` decides. */
+  readonly from?: Position;
+  /** Without a group: closes the consumer at the end that the partitions had when it connected. */
+  readonly until?: "end";
+  /** The consumer group. Without one, the consumer reads all partitions and commits nothing. */
+  readonly groupId?: string;
+  /** `"classic"` (the default), or `"consumer"` for the protocol of Kafka 4.0 (KIP-848). */
+  readonly groupProtocol?: "classic" | "consumer";
+  /** Makes the consumer a static member, which can restart without a rebalance (KIP-345). */
+  readonly groupInstanceId?: string;
+  /** With the `"consumer"` protocol, the broker's assignor, such as `"uniform"` or `"range"`. */
+  readonly groupRemoteAssignor?: string;
+  /**
+   * With the classic protocol, the assignors in order of preference. The default is
+   * `["range", "cooperative-sticky"]`. Rebalances are cooperative if all of them are (KIP-429).
+   * `"RoundRobinAssigner"` is the name that kafkajs uses.
+   */
+  readonly partitionAssignmentStrategy?: readonly (
+    | "range"
+    | "roundrobin"
+    | "cooperative-sticky"
+    | "RoundRobinAssigner"
+    | Assignor
+  )[];
+  /** With the classic protocol, how long a silent member keeps its partitions. Default 45000 ms. */
+  readonly sessionTimeoutMs?: number;
+  /** With the classic protocol, the time between heartbeats. Default 3000 ms. */
+  readonly heartbeatIntervalMs?: number;
+  /** How long one record or batch may take before the partitions are lost. Default 300000 ms. */
+  readonly maxPollIntervalMs?: number;
+  /** The default size limit of `batches()`. Default 500. */
+  readonly maxPollRecords?: number;
+  /** Commits finished records periodically, at a rebalance and in `close()`. Default `true`. */
+  readonly enableAutoCommit?: boolean;
+  /** The time between automatic commits. Default 5000 ms. */
+  readonly autoCommitIntervalMs?: number;
+  /**
+   * Where to read a partition that has no valid offset: from its start (`"earliest"`, the default,
+   * unlike Java's), from the end that it had when the consumer connected (`"latest"`), or not at all
+   * (`"none"`), which makes the loop throw.
+   */
+  readonly autoOffsetReset?: "earliest" | "latest" | "none";
+  /** Whether to hide open and aborted transactions. The default, unlike Java's, is to do so. */
+  readonly isolationLevel?: "read_committed" | "read_uncommitted";
+  /** The bytes that a broker collects before it responds to a Fetch. Default 1. */
+  readonly fetchMinBytes?: number;
+  /** How long a broker waits for `fetchMinBytes`. Default 500 ms. */
+  readonly fetchMaxWaitMs?: number;
+  /** The size of a response, and the buffered bytes at which fetching stops. Default 50 MiB. */
+  readonly fetchMaxBytes?: number;
+  /** The same limit for one partition. A larger batch is still returned. Default 1 MiB. */
+  readonly maxPartitionFetchBytes?: number;
+  /** Adds to or replaces the default decompressors. zstd has one only if the runtime does. */
+  readonly decompressors?: { readonly [codec in Codec]?: Decompress };
+  /** Is called with new partitions, before any of their records is delivered. */
+  readonly onPartitionsAssigned?: RebalanceListener;
+  /** Is called before partitions are released, after their last record and before the commit. */
+  readonly onPartitionsRevoked?: RebalanceListener;
+  /** Is called after partitions were lost. Other consumers may own them already. */
+  readonly onPartitionsLost?: RebalanceListener;
+}
+
+type Optional =
+  | "partitions"
+  | "from"
+  | "until"
+  | "groupId"
+  | "groupInstanceId"
+  | "groupRemoteAssignor"
+  | "decompressors"
+  | `onPartitions${"Assigned" | "Revoked" | "Lost"}`;
+
+export interface ConsumerSettings
+  extends
+    CommonSettings,
+    Required<Omit<ConsumerOptions, keyof CommonOptions | Optional>>,
+    Pick<ConsumerOptions, Optional> {}
+
+export const aPosition: Check = {
+  expected: '"start", "end", an offset as a bigint, or a Date from 1970 on',
+  test: (value) =>
+    value === "start" || value === "end" ||
+    typeof value === "bigint" && value >= 0n && value < 2n ** 63n ||
+    typeof Object(value).getTime === "function" && (value as Date).getTime() >= 0,
+};
+
+export const CONSUMER_SETTINGS: OwnSettings<ConsumerOptions> = /* @__PURE__ */ (() => {
+  const aPattern = {
+    expected: "a RegExp",
+    test: (value: unknown) => Object.prototype.toString.call(value) === "[object RegExp]",
+  };
+  const anAssignor = either(
+    oneOf("range", "roundrobin", "cooperative-sticky", "RoundRobinAssigner"),
+    {
+      expected: "a function with a name",
+      test: (value) => aFunction.test(value) && anId.test(Object(value).name),
+    },
+  );
+  const aPartition = anObject({
+    topic: required(aTopicName),
+    partition: required(anInteger(0)),
+    from: aPosition,
+  });
+  return {
+    topics: withDefault(anArrayOf(either(aTopicName, aPattern)), []),
+    partitions: anArrayOf(aPartition),
+    from: aPosition,
+    until: oneOf("end"),
+    groupId: setting("group.id", anId),
+    groupProtocol: setting("group.protocol", oneOf("classic", "consumer"), "classic"),
+    groupInstanceId: setting("group.instance.id", anId),
+    groupRemoteAssignor: setting("group.remote.assignor", anId),
+    partitionAssignmentStrategy: withDefault(anArrayOf(anAssignor), [
+      "range",
+      "cooperative-sticky",
+    ]),
+    sessionTimeoutMs: setting("session.timeout.ms", anInteger(2), 45_000),
+    heartbeatIntervalMs: setting(
+      "heartbeat.interval.ms",
+      anInteger(1),
+      ({ sessionTimeoutMs }: ConsumerSettings) => Math.min(3_000, Math.ceil(sessionTimeoutMs / 3)),
+    ),
+    maxPollIntervalMs: setting("max.poll.interval.ms", anInteger(1), 300_000),
+    maxPollRecords: setting("max.poll.records", anInteger(1), 500),
+    enableAutoCommit: setting("enable.auto.commit", aBoolean, true),
+    autoCommitIntervalMs: setting("auto.commit.interval.ms", anInteger(0), 5_000),
+    autoOffsetReset: setting("auto.offset.reset", oneOf("earliest", "latest", "none"), "earliest"),
+    isolationLevel: setting(
+      "isolation.level",
+      oneOf("read_committed", "read_uncommitted"),
+      "read_committed",
+    ),
+    fetchMinBytes: setting("fetch.min.bytes", anInteger(1), 1),
+    fetchMaxWaitMs: setting("fetch.max.wait.ms", anInteger(1), 500),
+    fetchMaxBytes: setting("fetch.max.bytes", anInteger(1), 50 << 20),
+    maxPartitionFetchBytes: setting("max.partition.fetch.bytes", anInteger(1), 1 << 20),
+    decompressors: codecFunctions,
+    onPartitionsAssigned: aFunction,
+    onPartitionsRevoked: aFunction,
+    onPartitionsLost: aFunction,
+  };
+})();
+
+/** An option that would have no effect is an error, because its user expects that effect. */
+export function findConsumerConflicts(
+  settings: ConsumerSettings,
+  options: ConsumerOptions,
+): OptionIssue[] {
+  const { topics, partitions = [], groupId, groupProtocol, heartbeatIntervalMs } = settings;
+  const issues: OptionIssue[] = [];
+  const forbid = (why: string, ...names: (keyof ConsumerOptions)[]) => {
+    for (const name of names) {
+      if (options[name] !== undefined) issues.push(settingError("UNSUPPORTED", name, why));
+    }
+  };
+  if (topics.length > 0) forbid("it cannot be combined with topics", "partitions");
+  else if (partitions.length === 0) {
+    issues.push(settingError("REQUIRED", "topics", "list at least one topic or pattern"));
+  }
+  if (groupId === undefined) {
+    if (options.enableAutoCommit) forbid("it requires groupId", "enableAutoCommit");
+    forbid("it requires groupId", "groupInstanceId");
+  } else {
+    const why = "it cannot be combined with groupId, because a group continues at its committed " +
+      "offsets. Use autoOffsetReset, or call seek() in onPartitionsAssigned";
+    forbid(why, "from");
+    forbid("it cannot be combined with groupId", "partitions", "until");
+  }
+  if (groupProtocol === "consumer") {
+    const why = 'the broker decides this when groupProtocol is "consumer"';
+    forbid(why, "partitionAssignmentStrategy", "sessionTimeoutMs", "heartbeatIntervalMs");
+  } else forbid('it requires groupProtocol "consumer"', "groupRemoteAssignor");
+  if (settings.partitionAssignmentStrategy.length === 0) {
+    forbid("list at least one assignor", "partitionAssignmentStrategy");
+  }
+  if (heartbeatIntervalMs >= settings.sessionTimeoutMs) {
+    const expected = "less than sessionTimeoutMs";
+    issues.push(invalidOption("heartbeatIntervalMs", expected, heartbeatIntervalMs));
+  }
+  return issues;
+}

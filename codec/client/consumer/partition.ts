@@ -1,0 +1,232 @@
+// Where a consumer is in one partition
+//
+//   committed <= finishedOffset <= position <= buffer.fetchOffset <= endOffset
+//
+// A partition has at most one record or batch in progress. `finishedOffset` is where that starts, or
+// else `position`, so it never passes a record that the application has not finished.
+
+import type { ClientError } from "../client_error.ts";
+import { formatPartition } from "../common/errors.ts";
+import type { PartitionOffset } from "../common/transaction_input.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { FetchBuffer } from "./fetch_buffer.ts";
+import type { FetchedRecord, Pass } from "./record.ts";
+import type { Position } from "./types.ts";
+
+/** An offset with the leader epoch of the record before it, or -1. */
+export type EpochOffset = Pick<PartitionOffset, "offset" | "leaderEpoch">;
+
+/** What has to be requested before a partition has a position. */
+export type Lookup =
+  /** The group's offset. Without one, it continues at `fallback` or by `autoOffsetReset`. */
+  | { readonly type: "committed"; readonly fallback?: EpochOffset }
+  /** An offset from the leader. A time needs `end` first, in case no record is that recent. */
+  | {
+    readonly type: "start" | "end" | "time";
+    readonly timestamp?: bigint;
+    readonly end?: EpochOffset;
+    /** The position that has turned out to be out of range. */
+    readonly invalidOffset?: bigint | undefined;
+    /** Whether the application chose `invalidOffset`. */
+    readonly wasSought?: boolean;
+  };
+
+/** Elections are rare, so this many epochs cover the records that a new leader can lose. */
+const MAX_EPOCHS = 100;
+
+export class AssignedPartition implements TopicPartition {
+  readonly topic: string;
+  readonly partition: number;
+  readonly key: string;
+  /** Only an `active` partition delivers records. `starting` waits for `onPartitionsAssigned`. */
+  status: "starting" | "active" | "revoking" | "removed" = "starting";
+  /** Until it is removed, it has either a `lookup` or a `buffer`. */
+  lookup: Lookup | undefined = { type: "committed" };
+  buffer: FetchBuffer | undefined;
+  /** Why it cannot continue. It makes no requests until a loop has thrown this. */
+  error: ClientError | undefined;
+  /** Whether the application chose the offset, and no Fetch has succeeded there yet. */
+  isSought = false;
+
+  topicId: string | undefined;
+  leaderId = -1;
+  leaderEpoch = -1;
+  /** The epoch of the leader that is known to have the same records up to `position` (KIP-320). */
+  validatedEpoch = -1;
+  failures = 0;
+  retryAtMs: number = -Infinity;
+
+  /** The end of what can be read, as of the last response. */
+  endOffset: bigint | undefined;
+  /** For `until: "end"`, the offset at which it is complete. */
+  stopOffset: bigint | undefined;
+  committed: bigint | undefined;
+  /** The offsets up to here need no commit, because that would go back. A seek resets it. */
+  commitFloor = -1n;
+  /** The offset after the last record that was passed to `commit`. */
+  markedOffset = -1n;
+
+  readonly #controller = new AbortController();
+  #pass: Pass = { owner: this };
+  #unfinishedOffset: bigint | undefined;
+  /** The leader epochs of the records that have been fetched, and where each starts. */
+  #epochs: { readonly leaderEpoch: number; readonly startOffset: bigint }[] = [];
+
+  constructor({ topic, partition }: TopicPartition) {
+    this.topic = topic;
+    this.partition = partition;
+    this.key = formatPartition(this);
+  }
+
+  get signal(): AbortSignal {
+    return this.#controller.signal;
+  }
+
+  get pass(): Pass {
+    return this.#pass;
+  }
+
+  get position(): bigint | undefined {
+    return this.buffer?.position;
+  }
+
+  get finishedOffset(): bigint | undefined {
+    return this.#unfinishedOffset ?? this.position;
+  }
+
+  get isComplete(): boolean {
+    return this.stopOffset !== undefined && (this.position ?? -1n) >= this.stopOffset;
+  }
+
+  /** Whether a new leader has to confirm the position before the next Fetch. */
+  get needsValidation(): boolean {
+    return this.buffer !== undefined && this.leaderEpoch > this.validatedEpoch &&
+      this.describeOffset(this.buffer.fetchOffset).leaderEpoch >= 0;
+  }
+
+  /** Returns an offset with the leader epoch of the record before it. */
+  describeOffset(offset: bigint): PartitionOffset {
+    const earlier = this.#epochs.filter(({ startOffset }) => startOffset < offset).at(-1);
+    const { topic, partition } = this;
+    return { topic, partition, offset, leaderEpoch: earlier?.leaderEpoch ?? -1 };
+  }
+
+  recordEpoch(leaderEpoch: number, startOffset: bigint): void {
+    if (leaderEpoch < 0 || leaderEpoch === this.#epochs.at(-1)?.leaderEpoch) return;
+    if (this.#epochs.push({ leaderEpoch, startOffset }) > MAX_EPOCHS) this.#epochs.shift();
+  }
+
+  /** Returns where the fetched records stop matching a log whose epoch `end.leaderEpoch` ends at `end.offset`. */
+  findDivergence(end: EpochOffset): bigint {
+    const unknown = this.#epochs.find(({ leaderEpoch }) => leaderEpoch > end.leaderEpoch);
+    return unknown && unknown.startOffset < end.offset ? unknown.startOffset : end.offset;
+  }
+
+  setLeader(leaderId: number, leaderEpoch: number): void {
+    if (leaderId === this.leaderId && leaderEpoch === this.leaderEpoch) return;
+    this.leaderId = leaderId;
+    this.leaderEpoch = leaderEpoch;
+    this.retryAtMs = -Infinity;
+  }
+
+  // Moving
+
+  /** Continues at the application's choice. */
+  seek(position: Position): void {
+    if (typeof position === "bigint") this.restart({ offset: position, leaderEpoch: -1 }, position);
+    else if (typeof position === "string") this.restart({ type: position });
+    else this.restart({ type: "time", timestamp: BigInt(position.getTime()) });
+    this.isSought = typeof position === "bigint";
+  }
+
+  /** Continues elsewhere. Delivered records from `validBefore` on can no longer be committed. */
+  restart(target: EpochOffset | Lookup, validBefore: bigint = -1n): void {
+    this.#endPass(validBefore);
+    this.#unfinishedOffset = undefined;
+    this.commitFloor = this.markedOffset = -1n;
+    this.continueWith(target);
+  }
+
+  /** Goes back to deliver the records from `offset` again. Earlier ones keep their state. */
+  rewind(offset: bigint): void {
+    this.#endPass(offset);
+    if (offset < (this.#unfinishedOffset ?? offset)) this.#unfinishedOffset = offset;
+    if (offset < this.commitFloor) this.commitFloor = -1n;
+    if (offset < this.markedOffset) this.markedOffset = -1n;
+    const { position = offset } = this;
+    this.refetch(position < offset ? position : offset);
+  }
+
+  #endPass(offset: bigint): void {
+    const next = { owner: this };
+    this.#pass.end = { offset, next };
+    this.#pass = next;
+  }
+
+  /** Continues at an offset, or with a lookup that finds one. */
+  continueWith(target: EpochOffset | Lookup): void {
+    this.error = this.lookup = this.buffer = undefined;
+    this.#epochs = [];
+    this.isSought = false;
+    this.validatedEpoch = -1;
+    this.retryAtMs = -Infinity;
+    if ("type" in target) this.lookup = target;
+    else {
+      this.buffer = new FetchBuffer(target.offset);
+      this.recordEpoch(target.leaderEpoch, target.offset - 1n);
+    }
+  }
+
+  /** Makes it repeat the request that has failed. */
+  clearError(): void {
+    this.error = undefined;
+    if (this.buffer) this.refetch(this.buffer.position);
+  }
+
+  /** Drops the buffered records, and fetches again from `offset`. */
+  refetch(offset: bigint): void {
+    this.lookup = undefined;
+    this.buffer = new FetchBuffer(offset);
+    this.#epochs = this.#epochs.filter(({ startOffset }) => startOffset < offset);
+  }
+
+  // Progress
+
+  /** Takes the next decoded record. Unless it continues a batch, the earlier ones are finished. */
+  take(startsDelivery: boolean): FetchedRecord {
+    const record = this.buffer!.take();
+    if (startsDelivery) this.#unfinishedOffset = record.offset;
+    return record;
+  }
+
+  /** Ends the delivery in progress. If it is not finished, its records are delivered again. */
+  endDelivery(isFinished: boolean): void {
+    const offset = this.#unfinishedOffset;
+    this.#unfinishedOffset = undefined;
+    if (!isFinished && offset !== undefined && offset < (this.position ?? -1n)) {
+      this.refetch(offset);
+    }
+  }
+
+  /** Marks the records before `offset` as finished, even if a loop has put them back. */
+  markFinished(offset: bigint): void {
+    if (offset > this.markedOffset) this.markedOffset = offset;
+    if (offset > (this.#unfinishedOffset ?? offset)) this.#unfinishedOffset = offset;
+    if (offset > (this.position ?? offset)) this.refetch(offset);
+  }
+
+  recordCommit(offset: bigint, pass: Pass): void {
+    this.committed = offset;
+    if (pass === this.#pass && offset > this.commitFloor) this.commitFloor = offset;
+  }
+
+  remove(reason: ClientError): void {
+    this.status = "removed";
+    this.#unfinishedOffset =
+      this.lookup =
+      this.buffer =
+      this.error =
+        undefined;
+    this.#controller.abort(reason);
+  }
+}

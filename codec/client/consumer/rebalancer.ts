@@ -1,0 +1,138 @@
+import { ClientError } from "../client_error.ts";
+import { formatPartition } from "../common/errors.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { type Assignment, listPartitions } from "./assignment.ts";
+import type { ConsumerContext } from "./context.ts";
+import type { Delivery } from "./delivery.ts";
+import type { AssignedPartition } from "./partition.ts";
+import type { Consumer } from "./types.ts";
+
+/** What the other parts of a consumer do when its assignment changes. */
+export interface RebalanceHooks {
+  readonly consumer: Consumer;
+  onAdded(partitions: readonly AssignedPartition[]): void;
+  /** Commits automatically, if that is enabled. It does not throw if the commit fails. */
+  commit(): Promise<void>;
+}
+
+type Listener = "onPartitionsAssigned" | "onPartitionsRevoked" | "onPartitionsLost";
+
+/**
+ * Moves the assignment to a target that the group protocol sets, one step at a time: it releases
+ * partitions before it adds any, and never runs two of the application's listeners at once.
+ */
+export class Rebalancer {
+  /** Called when the assignment has reached its target. */
+  onSettled: () => void = () => {};
+  readonly #context: ConsumerContext;
+  readonly #assignment: Assignment;
+  readonly #delivery: Delivery;
+  readonly #hooks: RebalanceHooks;
+  #target: ReadonlyMap<string, TopicPartition> = new Map();
+  /** The lost partitions that the application's listener has not been called with yet. */
+  readonly #lost: TopicPartition[] = [];
+  #isRunning = false;
+  #isClosing = false;
+
+  constructor(
+    context: ConsumerContext,
+    assignment: Assignment,
+    delivery: Delivery,
+    hooks: RebalanceHooks,
+  ) {
+    this.#context = context;
+    this.#assignment = assignment;
+    this.#delivery = delivery;
+    this.#hooks = hooks;
+  }
+
+  get isSettled(): boolean {
+    return !this.#isRunning;
+  }
+
+  setTarget(partitions: readonly TopicPartition[]): void {
+    if (this.#isClosing) return;
+    this.#target = new Map(partitions.map((partition) => [formatPartition(partition), partition]));
+    this.#start();
+  }
+
+  /** Drops all partitions at once, without a commit. Other members may own them already. */
+  lose(error: ClientError): void {
+    const owned = [...this.#assignment];
+    this.#target = new Map();
+    if (owned.length === 0) return;
+    const partitions = listPartitions(owned);
+    this.#lost.push(...partitions);
+    this.#context.emit({ type: "lost", partitions, error });
+    for (const partition of owned) this.#assignment.remove(partition, error);
+    this.#context.notify();
+    this.#start();
+  }
+
+  /** Releases all partitions for good, without waiting for the records in progress. */
+  async close(): Promise<void> {
+    this.setTarget([]);
+    this.#isClosing = true;
+    this.#context.notify();
+    await this.#context.waitUntil(() => this.isSettled);
+  }
+
+  #start(): void {
+    if (this.#isRunning || !this.#findStep()) return;
+    this.#isRunning = true;
+    this.#context.spawn(async () => {
+      try {
+        for (let step; (step = this.#findStep());) await step();
+      } finally {
+        this.#isRunning = false;
+        this.onSettled();
+        this.#context.notify();
+      }
+    });
+  }
+
+  #findStep(): (() => Promise<void>) | undefined {
+    if (this.#lost.length > 0) return () => this.#call("onPartitionsLost", this.#lost.splice(0));
+    const revoked = [...this.#assignment].filter(({ key }) => !this.#target.has(key));
+    if (revoked.length > 0) return () => this.#revoke(revoked);
+    const added = [...this.#target.values()].filter((it) => !this.#assignment.find(it));
+    return added.length > 0 ? () => this.#assign(listPartitions(added)) : undefined;
+  }
+
+  async #assign(partitions: readonly TopicPartition[]): Promise<void> {
+    const added = partitions.map((partition) => this.#assignment.add(partition));
+    this.#hooks.onAdded(added);
+    this.#context.emit({ type: "assigned", partitions });
+    await this.#call("onPartitionsAssigned", partitions);
+    for (const partition of added) if (partition.status === "starting") partition.status = "active";
+    this.#assignment.onChange();
+  }
+
+  async #revoke(revoked: readonly AssignedPartition[]): Promise<void> {
+    const partitions = listPartitions(revoked);
+    const isLost = () => revoked[0]!.status === "removed";
+    for (const partition of revoked) partition.status = "revoking";
+    await this.#context.waitUntil(() =>
+      this.#isClosing || isLost() || !revoked.some((it) => this.#delivery.isInProgress(it))
+    );
+    // The listener comes first, because it may still have to store the results of finished records.
+    if (!isLost()) await this.#call("onPartitionsRevoked", partitions);
+    if (!isLost()) await this.#hooks.commit();
+    if (isLost()) return;
+    const reason = new ClientError("The partition was revoked.", { reason: "NOT_ASSIGNED" });
+    for (const partition of revoked) this.#assignment.remove(partition, reason);
+    this.#context.emit({ type: "revoked", partitions });
+    this.#assignment.onChange();
+  }
+
+  /** If a listener throws, the consumer fails and commits nothing more. */
+  async #call(listener: Listener, partitions: readonly TopicPartition[]): Promise<void> {
+    try {
+      await this.#context.settings[listener]?.(partitions, this.#hooks.consumer);
+    } catch (cause) {
+      this.#context.onFailure(cause);
+      this.#isClosing = true;
+      this.lose(new ClientError(`${listener} has failed.`, { reason: "NOT_ASSIGNED", cause }));
+    }
+  }
+}

@@ -1,0 +1,116 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { ClientError } from "../client_error.ts";
+import { isFatalLookupError } from "../cluster/error_codes.ts";
+import { addContext, createResponseError } from "../common/errors.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import type { ConsumerContext } from "./context.ts";
+
+/** As in the Java consumer, patterns do not match these. */
+const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
+/** A topic that has just been created can take a moment to reach the metadata of every broker. */
+const MISSING_TOPIC_WAIT_MS = 2_000;
+
+/** The topics that a consumer reads, and those whose metadata it needs. */
+export class Subscription {
+  readonly #context: ConsumerContext;
+  readonly #names: readonly string[];
+  readonly #patterns: readonly RegExp[];
+  #topics: readonly string[] = [];
+  /** The named topics that were missing at the last update. */
+  #missing: readonly string[] = [];
+
+  constructor(context: ConsumerContext) {
+    const { topics, partitions = [] } = context.settings;
+    const names = topics.filter((topic) => typeof topic === "string");
+    this.#context = context;
+    this.#names = [...new Set([...names, ...partitions.map(({ topic }) => topic)])];
+    this.#patterns = topics.filter((topic) => typeof topic !== "string");
+  }
+
+  /** The sorted names. It is the same array as long as they do not change. */
+  get topics(): readonly string[] {
+    return this.#topics;
+  }
+
+  /** Returns the partitions that a consumer without a group reads. */
+  listPartitions(): readonly TopicPartition[] {
+    const { view, settings } = this.#context;
+    return settings.partitions ??
+      this.#topics.flatMap((topic) =>
+        view.partitionsOf(topic).map(({ partition }) => ({ topic, partition }))
+      );
+  }
+
+  /** Also keeps the metadata of these topics up to date, as the leader of a group must. */
+  watch(otherTopics: readonly string[]): void {
+    const topics = this.#patterns.length > 0 ? null : [...this.#names, ...otherTopics];
+    this.#context.client.useTopics(topics);
+  }
+
+  /**
+   * Fetches the first metadata.
+   *
+   * @throws {ClientError} If a topic or partition that is listed by name is missing or denied.
+   */
+  async load(): Promise<void> {
+    const context = this.#context;
+    const { clock, client, settings } = context;
+    // A request for all topics leaves out those that are denied, so the names come first.
+    if (this.#names.length > 0) {
+      client.useTopics(this.#names);
+      const hasResult = (topic: string) =>
+        context.view.errorCodeOf(topic) !== undefined ||
+        context.view.partitionsOf(topic).length > 0;
+      const deadlineMs = clock.nowMs() + settings.defaultApiTimeoutMs;
+      await context.waitUntil(() => this.#names.every(hasResult), deadlineMs);
+      const isFinal = () => {
+        const error = this.#findError();
+        return !error || isFatalLookupError(error.errorCode!);
+      };
+      await context.waitUntil(isFinal, clock.nowMs() + MISSING_TOPIC_WAIT_MS);
+      const error = this.#findError();
+      if (error) throw error;
+    }
+    this.watch([]);
+    if (this.#patterns.length > 0) await context.refreshMetadata();
+    this.update();
+  }
+
+  /**
+   * Applies new metadata, and returns the error of a named topic that is denied. A deleted one is
+   * only reported, because it may be created again.
+   */
+  update(): ClientError | undefined {
+    const { view } = this.#context;
+    const missing = this.#names.filter((topic) => view.partitionsOf(topic).length === 0);
+    for (const topic of missing) {
+      const error = this.#createError(topic);
+      if (isFatalLookupError(error.errorCode!)) return error;
+      if (!this.#missing.includes(topic)) this.#context.emit({ type: "retrying", error });
+    }
+    this.#missing = missing;
+    // Unlike `test`, `search` ignores the position that a global pattern remembers.
+    const matches = view.topics.filter((topic) =>
+      !INTERNAL_TOPICS.includes(topic) &&
+      this.#patterns.some((pattern) => topic.search(pattern) >= 0)
+    );
+    const topics = [...new Set([...this.#names, ...matches])].sort();
+    if (topics.join() !== this.#topics.join()) this.#topics = topics;
+    return undefined;
+  }
+
+  #findError(): ClientError | undefined {
+    const { view, settings: { partitions = [] } } = this.#context;
+    const topic = this.#names.find((topic) => view.partitionsOf(topic).length === 0);
+    if (topic !== undefined) return this.#createError(topic);
+    const missing = partitions.find((it) => it.partition >= view.partitionsOf(it.topic).length);
+    return missing && this.#createError(missing.topic, missing.partition);
+  }
+
+  #createError(topic: string, partition?: number): ClientError {
+    const errorCode = this.#context.view.errorCodeOf(topic) ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    const suffix = partition === undefined ? "" : `, partition ${partition}`;
+    const action = `read topic ${JSON.stringify(topic)}${suffix}`;
+    return addContext(action, createResponseError(errorCode), { topic, partition, sent: "no" });
+  }
+}

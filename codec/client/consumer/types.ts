@@ -1,0 +1,145 @@
+// The consumer's public interface.
+
+import type { ClientError } from "../client_error.ts";
+import type { CommonEvent } from "../common/events.ts";
+import type { CloseOptions } from "../common/options.ts";
+import type { AsyncDisposal } from "../promises/client.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+
+/** A consumed record. Its bytes are views of a whole response, so copy those that you keep. */
+export interface ConsumerRecord extends TopicPartition {
+  /** The offset in the partition. */
+  readonly offset: bigint;
+  /** The time in epoch milliseconds, or -1. */
+  readonly timestamp: number;
+  /** The key. */
+  readonly key: Uint8Array | null;
+  /** The value, or `null` for a tombstone. */
+  readonly value: Uint8Array | null;
+  /** The headers, in order. A key can occur more than once. */
+  readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
+  /** Aborts when this consumer no longer owns the partition. Another may then get the record. */
+  readonly signal: AbortSignal;
+  /** Returns the value as UTF-8 text. As on a `Response`, a missing value is `""`. */
+  text(): string;
+  /**
+   * Parses the value as JSON, or returns `null` for a tombstone.
+   *
+   * @throws {SyntaxError} If it is not JSON. The message names the record, and does not quote it.
+   */
+  // deno-lint-ignore no-explicit-any
+  json(): any;
+  /** Returns the last header with this key as UTF-8 text, or `undefined` if it has no value. */
+  header(key: string): string | undefined;
+}
+
+/** Consecutive records of one partition. */
+export interface ConsumerBatch extends TopicPartition {
+  /** At least one record. */
+  readonly records: readonly ConsumerRecord[];
+  /** The `signal` of the records. */
+  readonly signal: AbortSignal;
+}
+
+/** A place in a partition: either end, an offset, or the first record at or after a time. */
+export type Position = "start" | "end" | bigint | Date;
+
+/** The progress in an assigned partition. A value that is not known yet is `undefined`. */
+export interface PartitionProgress extends TopicPartition {
+  /** The offset of the next record to deliver. */
+  readonly position: bigint | undefined;
+  /** The group's committed offset. */
+  readonly committed: bigint | undefined;
+  /** The number of offsets from `position` to the end of what this consumer can read. */
+  readonly lag: bigint | undefined;
+  /** Whether `pause` applies to it. */
+  readonly isPaused: boolean;
+}
+
+/** An event of a consumer. */
+export type ConsumerEvent =
+  | CommonEvent
+  | (
+    & { readonly seq: number }
+    & (
+      /** The consumer has received partitions, or has finished with them and released them. */
+      | { readonly type: "assigned" | "revoked"; readonly partitions: readonly TopicPartition[] }
+      /** Partitions were taken away before their offsets could be committed. */
+      | {
+        readonly type: "lost";
+        readonly partitions: readonly TopicPartition[];
+        readonly error: ClientError;
+      }
+      /** An automatic commit has failed. Unless a later one succeeds, records are delivered again. */
+      | { readonly type: "commitFailed"; readonly error: ClientError }
+      /**
+       * The position was no longer in the log, and has moved: `truncated` after a new leader dropped
+       * records (KIP-320), and `offsetReset` after they were deleted.
+       */
+      | TopicPartition & {
+        readonly type: "truncated" | "offsetReset";
+        readonly from: bigint;
+        readonly to: bigint;
+      }
+    )
+  );
+
+/**
+ * Reads records from Kafka. Create one with `connectConsumer`, and iterate over it.
+ *
+ * A record is finished when the loop requests the next one, and only finished records are committed.
+ * After `break` or an exception, the current record is unfinished and will be delivered again. The
+ * loop ends when the consumer is closed, and throws if it cannot continue.
+ */
+export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
+  /**
+   * Returns the records in batches. A batch is finished when the loop requests the next one.
+   *
+   * @param options `maxRecords` limits the size of a batch. It defaults to `maxPollRecords`.
+   */
+  batches(options?: { readonly maxRecords?: number }): AsyncIterable<ConsumerBatch>;
+  /**
+   * Calls `handler` for each record, until the consumer is closed. A record is finished when its
+   * handler resolves. If one throws, `forEach` waits for the others and rejects with that error,
+   * unless the partition was lost meanwhile.
+   *
+   * @param options `concurrency` is how many partitions are processed at a time, each in order.
+   *   Default 1.
+   */
+  forEach(
+    handler: (record: ConsumerRecord) => unknown,
+    options?: { readonly concurrency?: number },
+  ): Promise<void>;
+  /**
+   * Marks a record or a batch as finished, with everything before it in its partition, and commits
+   * that. Without an argument, it commits the finished records of all partitions.
+   *
+   * @throws {ClientError} If the broker rejects the commit or does not respond within
+   *   `defaultApiTimeoutMs`, or if the partition is no longer assigned.
+   */
+  commit(finished?: ConsumerRecord | ConsumerBatch): Promise<void>;
+  /**
+   * Stops delivering the records of these partitions, or of all, until `resume`. That outlasts a
+   * rebalance. A record or a batch stands for its partition.
+   */
+  pause(partitions?: TopicPartition | readonly TopicPartition[]): void;
+  /** Undoes `pause` for these partitions, or for all. */
+  resume(partitions?: TopicPartition | readonly TopicPartition[]): void;
+  /**
+   * Continues a partition at another position. In a group, call it from `onPartitionsAssigned` or
+   * from the loop.
+   *
+   * @throws {ClientError} If the partition is not assigned.
+   */
+  seek(partition: TopicPartition, position: Position): void;
+  /** Returns the assigned partitions, with the position and the lag of each. */
+  assignment(): PartitionProgress[];
+  /** Returns the events from now until the consumer is closed, as `Client.events` does. */
+  events(): AsyncIterableIterator<ConsumerEvent>;
+  /**
+   * Ends the loop, commits the finished records, leaves the group and closes the connections, all
+   * within `timeoutMs` (default 10000). It first waits for the records in progress, for half of that
+   * time or until 5 seconds are left. Inside the loop, use `break` instead.
+   */
+  close(options?: CloseOptions): Promise<void>;
+}

@@ -1,0 +1,285 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { Metadata } from "../../protocol/messages/metadata.ts";
+import { estimateBatchSize } from "../../protocol/records/batch_builder.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
+import { ClientError } from "../client_error.ts";
+import { isFatalLookupError } from "../cluster/error_codes.ts";
+import { addContext, createResponseError, isTransient, toClientError } from "../common/errors.ts";
+import { RECEIPT_BYTES } from "./batch.ts";
+import type { ProducerContext } from "./context.ts";
+import { PartitionQueue, type QueueOwner } from "./partition_queue.ts";
+import { TopicPartitioner } from "./partitioner.ts";
+import type { ProducerEpochs } from "./producer_id.ts";
+import {
+  copyRecord,
+  createRecordError,
+  describeDestination,
+  type OutgoingRecord,
+  type Receipt,
+} from "./record.ts";
+import type { RecordMetadata } from "./types.ts";
+
+/** A record that waits for the metadata of its topic. */
+interface WaitingRecord {
+  readonly record: OutgoingRecord;
+  readonly receipt: Receipt;
+  readonly memory: number;
+  readonly deadlineMs: number;
+}
+
+interface Topic {
+  readonly name: string;
+  readonly partitioner: TopicPartitioner;
+  /** Every queue that it has had. They keep their sequence numbers while the topic is not in use. */
+  readonly allQueues: PartitionQueue[];
+  /** One queue for each partition. It is empty while the producer has no metadata for the topic. */
+  queues: readonly PartitionQueue[];
+  topicId: string | undefined;
+  /** While records wait here, later ones do too, so that they keep their order. */
+  waiting: WaitingRecord[];
+  lastUsedMs: number;
+}
+
+/** Holds the records that have not been acknowledged, by topic and partition. */
+export class Accumulator implements QueueOwner {
+  readonly epochs: ProducerEpochs;
+  readonly maxRetries: number;
+  readonly activeQueues: Set<PartitionQueue> = new Set();
+  usedMemory = 0;
+  /** Called when a batch may have become ready to send. */
+  onBatch: () => void = () => {};
+  readonly #context: ProducerContext;
+  readonly #topics = new Map<string, Topic>();
+  /** The topics whose metadata the cluster client keeps up to date. */
+  readonly #topicsInUse = new Set<Topic>();
+  readonly #topicsBeingLookedUp = new Set<Topic>();
+  #lastId = 0;
+  /** Records up to this ID do not linger. */
+  #flushedId = 0;
+
+  constructor(context: ProducerContext, epochs: ProducerEpochs) {
+    this.#context = context;
+    this.epochs = epochs;
+    this.maxRetries = context.settings.retries;
+  }
+
+  get isFull(): boolean {
+    return this.usedMemory >= this.#context.settings.bufferMemory;
+  }
+
+  get flushedId(): number {
+    return this.#flushedId;
+  }
+
+  getBackoffMs(failures: number, errorCode: number | undefined): number {
+    return this.#context.getBackoffMs(failures, errorCode);
+  }
+
+  /** Copies a record, and returns the promise of its delivery. */
+  append(record: OutgoingRecord): Promise<RecordMetadata> {
+    return new Promise((resolve, reject) => {
+      const { settings, clock } = this.#context;
+      const size = this.#checkSize(record);
+      const nowMs = clock.nowMs();
+      const deadlineMs = nowMs + settings.deliveryTimeoutMs;
+      const receipt = {
+        id: ++this.#lastId,
+        deadlineMs,
+        timestamp: record.timestamp,
+        resolve,
+        reject,
+      };
+      const topic = this.#topics.get(record.topic) ?? this.#addTopic(record.topic);
+      topic.lastUsedMs = nowMs;
+      // A partition that seems not to exist may have been added since the last refresh.
+      if (topic.waiting.length === 0 && (record.partition ?? 0) < topic.queues.length) {
+        return this.#enqueue(topic, record, receipt, nowMs);
+      }
+      const memory = size + RECEIPT_BYTES;
+      this.usedMemory += memory;
+      topic.waiting.push({
+        record: copyRecord(record),
+        receipt,
+        memory,
+        deadlineMs: Math.min(deadlineMs, nowMs + settings.maxBlockMs),
+      });
+      if (!this.#topicsBeingLookedUp.has(topic)) this.#context.spawn(() => this.#lookUp(topic));
+    });
+  }
+
+  /** Sends the records so far without lingering, and resolves when all of them have settled. */
+  async flush(): Promise<void> {
+    const id = this.#flushedId = this.#lastId;
+    this.onBatch();
+    await this.#context.waitUntil(() => {
+      for (const { batches } of this.activeQueues) if (batches[0]!.first.id <= id) return false;
+      for (const { waiting } of this.#topicsBeingLookedUp) {
+        if (waiting[0] && waiting[0].receipt.id <= id) return false;
+      }
+      return true;
+    });
+  }
+
+  /** Rejects every record that has not been acknowledged. */
+  failAll(error: ClientError): void {
+    for (const topic of this.#topicsBeingLookedUp) this.#failWaiting(topic, error, Infinity);
+    for (const queue of this.activeQueues) queue.failAll(error);
+    this.#context.notify();
+  }
+
+  /** Applies new metadata to the topics in use. */
+  updateTopics(): void {
+    for (const topic of this.#topicsInUse) this.#updateTopic(topic);
+    this.onBatch();
+  }
+
+  /** Stops refreshing the topics that have no records and are idle or missing. */
+  releaseUnusedTopics(): void {
+    const { view, clock, settings, client } = this.#context;
+    const idleSinceMs = clock.nowMs() - settings.metadataMaxIdleMs;
+    const countBefore = this.#topicsInUse.size;
+    for (const topic of this.#topicsInUse) {
+      const isWanted = topic.lastUsedMs > idleSinceMs && view.partitionsOf(topic.name).length > 0;
+      if (isWanted || topic.waiting.length > 0) continue;
+      if (topic.allQueues.some(({ batches }) => batches.length > 0)) continue;
+      this.#topicsInUse.delete(topic);
+      topic.queues = [];
+      if (topic.allQueues.length === 0) this.#topics.delete(topic.name);
+    }
+    if (this.#topicsInUse.size < countBefore) {
+      client.useTopics(Array.from(this.#topicsInUse, ({ name }) => name));
+    }
+  }
+
+  #checkSize(record: OutgoingRecord): number {
+    const { maxRequestSize, bufferMemory } = this.#context.settings;
+    const size = estimateBatchSize(record);
+    if (size > Math.min(maxRequestSize, bufferMemory)) {
+      const limit = size > maxRequestSize
+        ? `maxRequestSize (${maxRequestSize})`
+        : `bufferMemory (${bufferMemory})`;
+      const problem = `the record takes ${size} bytes, which is more than ${limit}`;
+      throw createRecordError(record, problem, "RECORD_TOO_LARGE");
+    }
+    if (!this.isFull) return size;
+    const problem = `unacknowledged records fill bufferMemory (${bufferMemory} bytes). ` +
+      "Await producer.ready() before each send";
+    throw createRecordError(record, problem, "QUEUE_FULL");
+  }
+
+  #enqueue(topic: Topic, record: OutgoingRecord, receipt: Receipt, nowMs: number): void {
+    const { batchSize, maxRequestSize } = this.#context.settings;
+    const queue = topic.partitioner.choose(record, topic.queues, nowMs);
+    const isNewBatch = queue.append(record, receipt, Math.min(batchSize, maxRequestSize), nowMs);
+    if (isNewBatch || this.isFull) this.onBatch();
+  }
+
+  #addTopic(name: string): Topic {
+    const topic: Topic = {
+      name,
+      partitioner: new TopicPartitioner(this.#context.settings, this.#context.random),
+      allQueues: [],
+      queues: [],
+      topicId: undefined,
+      waiting: [],
+      lastUsedMs: 0,
+    };
+    this.#topics.set(name, topic);
+    return topic;
+  }
+
+  #updateTopic(topic: Topic): void {
+    const { view } = this.#context;
+    const { name, allQueues } = topic;
+    const partitions = view.partitionsOf(name);
+    if (partitions.length > 0) {
+      // A topic never loses partitions. A broker that lags behind must not move keys back.
+      const topicId = view.topicIdOf(name);
+      const minCount = topicId === topic.topicId && topicId !== ZERO_UUID ? topic.queues.length : 0;
+      const count = Math.max(partitions.length, minCount);
+      while (allQueues.length < count) {
+        allQueues.push(new PartitionQueue(name, allQueues.length, this));
+      }
+      topic.queues = allQueues.slice(0, count);
+      topic.topicId = topicId;
+    }
+    const leaderIds = new Map(partitions.map(({ partition, leaderId }) => [partition, leaderId]));
+    for (const queue of allQueues) queue.setLeader(leaderIds.get(queue.partition) ?? -1);
+    const errorCode = view.errorCodeOf(name);
+    if (errorCode === undefined || !isFatalLookupError(errorCode)) return;
+    for (const queue of allQueues) queue.failAll(createResponseError(errorCode));
+    topic.queues = [];
+  }
+
+  /** Fetches a topic's metadata until its waiting records have been queued or have failed. */
+  async #lookUp(topic: Topic): Promise<void> {
+    const context = this.#context;
+    this.#topicsBeingLookedUp.add(topic);
+    if (!this.#topicsInUse.has(topic)) {
+      this.#topicsInUse.add(topic);
+      context.client.useTopics(Array.from(this.#topicsInUse, ({ name }) => name));
+    }
+    for (let failures = 0; topic.waiting.length > 0; failures++) {
+      try {
+        await this.#loadMetadata(topic);
+        this.#enqueueWaiting(topic);
+      } catch (thrown) {
+        const error = toClientError(thrown);
+        const delayMs = context.getBackoffMs(failures);
+        const expiryMs = isTransient(error) ? context.clock.nowMs() + delayMs : Infinity;
+        this.#failWaiting(topic, error, expiryMs);
+        context.notify();
+        if (topic.waiting.length === 0) break;
+        context.emit({ type: "retrying", error });
+        await context.sleep(delayMs);
+      }
+    }
+    this.#topicsBeingLookedUp.delete(topic);
+    this.releaseUnusedTopics();
+    context.notify();
+  }
+
+  /** The cluster client never creates a topic, so the producer sends its own Metadata request. */
+  async #loadMetadata(topic: Topic): Promise<void> {
+    const context = this.#context;
+    const { name, waiting } = topic;
+    const deadlineMs = Math.min(
+      waiting[0]!.deadlineMs,
+      context.clock.nowMs() + context.settings.requestTimeoutMs,
+    );
+    const timeoutMs = Math.max(deadlineMs - context.clock.nowMs(), 1);
+    const request = { topics: [{ name }], allowAutoTopicCreation: true };
+    const { topics: [found] } = await context.call(Metadata, request, "any", timeoutMs);
+    if (found?.errorCode !== ErrorCode.NONE || found.partitions.length === 0) {
+      throw createResponseError(found?.errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
+    }
+    const isLoaded = () => context.view.partitionsOf(name).length >= found.partitions.length;
+    if (!isLoaded()) context.refreshMetadata().catch(() => {});
+    if (await context.waitUntil(isLoaded, deadlineMs)) return this.#updateTopic(topic);
+    throw new ClientError("Its metadata has not arrived.", { reason: "CALL_TIMEOUT" });
+  }
+
+  #enqueueWaiting(topic: Topic): void {
+    if (topic.queues.length === 0) throw createResponseError(ErrorCode.LEADER_NOT_AVAILABLE);
+    const nowMs = this.#context.clock.nowMs();
+    for (const { record, receipt, memory } of topic.waiting.splice(0)) {
+      this.usedMemory -= memory;
+      try {
+        this.#enqueue(topic, record, receipt, nowMs);
+      } catch (error) {
+        receipt.reject(error);
+      }
+    }
+  }
+
+  /** Rejects the waiting records whose deadline is not after `expiryMs`. */
+  #failWaiting(topic: Topic, cause: ClientError, expiryMs: number): void {
+    topic.waiting = topic.waiting.filter(({ record, receipt, memory, deadlineMs }) => {
+      if (deadlineMs > expiryMs) return true;
+      this.usedMemory -= memory;
+      const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
+      receipt.reject(addContext(`send to ${describeDestination(record)}`, cause, details));
+      return false;
+    });
+  }
+}

@@ -1,0 +1,129 @@
+import type { Codec, Compress } from "../../protocol/records/batch.ts";
+import {
+  BatchBuilder,
+  type ProducerFields,
+  type SerializedRecord,
+  setProducerFields,
+} from "../../protocol/records/batch_builder.ts";
+import { appendCompressed } from "../../protocol/records/encode_batch.ts";
+import { CODECS, V2_HEADER_SIZE } from "../../protocol/records/layout.ts";
+import { readBatches } from "../../protocol/records/read_batches.ts";
+import { readRecords } from "../../protocol/records/read_records.ts";
+import type { ClientError } from "../client_error.ts";
+import type { Receipt } from "./record.ts";
+
+export interface Compression {
+  readonly codec: Codec;
+  readonly compress: Compress;
+}
+
+/** What a broker reports about a batch that it has written. Either value can be -1. */
+export interface Acknowledgement {
+  readonly baseOffset: bigint;
+  readonly logAppendTimeMs: bigint;
+}
+
+/** Roughly what a record's promise and receipt take, so that tiny records are bounded too. */
+export const RECEIPT_BYTES = 200;
+
+const SEQUENCE_MODULUS = 2 ** 31;
+
+/** The records that are sent to one partition together. Its `PartitionQueue` changes its state. */
+export class ProducerBatch {
+  readonly receipts: Receipt[] = [];
+  /** `done` means that it has left its queue, though a request may still be in flight. */
+  state: "queued" | "inFlight" | "acknowledged" | "done" = "queued";
+  /** Set when it is first sent. It accepts no more records then. */
+  producer: ProducerFields | undefined;
+  /** Whether an attempt that has ended may have written it. */
+  mayBeWritten = false;
+  attempts = 0;
+  lastError: ClientError | undefined;
+  acknowledgement: Acknowledgement | undefined;
+  readonly createdMs: number;
+  readonly #builder = new BatchBuilder();
+  #compressed: Uint8Array | undefined;
+  #isSealed = false;
+
+  constructor(createdMs: number) {
+    this.createdMs = createdMs;
+  }
+
+  /** The size before compression, in bytes. */
+  get size(): number {
+    return this.#builder.size;
+  }
+
+  /** What it counts against `bufferMemory`. */
+  get memory(): number {
+    return this.size + this.receipts.length * RECEIPT_BYTES;
+  }
+
+  /** The oldest record's receipt. The whole batch fails at its deadline. */
+  get first(): Receipt {
+    return this.receipts[0]!;
+  }
+
+  get isSealed(): boolean {
+    return this.#isSealed;
+  }
+
+  /** The sequence number of the batch that follows it. */
+  get nextSequence(): number {
+    return (this.producer!.baseSequence + this.receipts.length) % SEQUENCE_MODULUS;
+  }
+
+  tryAppend(record: SerializedRecord, receipt: Receipt, maxSize: number): boolean {
+    if (this.#isSealed || !this.#builder.tryAppend(record, maxSize)) return false;
+    this.receipts.push(receipt);
+    return true;
+  }
+
+  seal(): void {
+    this.#isSealed = true;
+  }
+
+  /** Compresses the records once, so that every attempt has the same bytes. */
+  async compress({ codec, compress }: Compression): Promise<void> {
+    if (this.#compressed) return;
+    const plain = this.#builder.build();
+    // The compressor gets a copy, because it may transfer its input to a worker.
+    const [header, payload] = [plain.subarray(0, V2_HEADER_SIZE), plain.slice(V2_HEADER_SIZE)];
+    this.#compressed = await appendCompressed(header, payload, codec, compress);
+  }
+
+  /** Returns the bytes to send. With a codec, `compress` must have finished. */
+  encode(codec: Codec | "none"): Uint8Array {
+    const bytes = this.#compressed ?? this.#builder.build();
+    setProducerFields(bytes, this.producer!, CODECS.indexOf(codec));
+    return bytes;
+  }
+
+  /** Returns two halves that take over its records, and its range of sequence numbers. */
+  split(): ProducerBatch[] {
+    const [plain] = readBatches(this.#builder.build(), { crc: "skip" });
+    const halves = [new ProducerBatch(this.createdMs), new ProducerBatch(this.createdMs)] as const;
+    const encoder = new TextEncoder();
+    const records = readRecords(plain!, { limits: { budget: Infinity, elements: Infinity } });
+    for (const [i, { key, value, headers }] of records.entries()) {
+      const receipt = this.receipts[i]!;
+      halves[i < records.length / 2 ? 0 : 1].tryAppend(
+        {
+          timestamp: receipt.timestamp,
+          key,
+          value,
+          headers: headers.map(({ key, value }) => ({ key: encoder.encode(key), value })),
+        },
+        receipt,
+        Infinity,
+      );
+    }
+    const [first, second] = halves;
+    first.producer = this.producer!;
+    second.producer = first.producer.baseSequence < 0
+      ? first.producer
+      : { ...first.producer, baseSequence: first.nextSequence };
+    for (const half of halves) half.seal();
+    return [first, second];
+  }
+}

@@ -1,0 +1,5 @@
+import type { Context } from "../common/context.ts";
+import type { ProducerSettings } from "./options.ts";
+import type { ProducerEvent } from "./types.ts";
+
+export type ProducerContext = Context<ProducerSettings, ProducerEvent>;

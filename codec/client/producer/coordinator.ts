@@ -1,0 +1,180 @@
+// The requests of a transactional producer to its coordinator
+//
+// In version 1 of the protocol, the producer registers each partition before it writes to it, and
+// keeps its epoch from one transaction to the next. In version 2 (KIP-890), a write registers its
+// partition, and each transaction ends with a new epoch. The version of a request tells the broker
+// which protocol is meant.
+
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { AddOffsetsToTxn } from "../../protocol/messages/add-offsets-to-txn.ts";
+import { AddPartitionsToTxn } from "../../protocol/messages/add-partitions-to-txn.ts";
+import { ApiVersions } from "../../protocol/messages/api-versions.ts";
+import { EndTxn } from "../../protocol/messages/end-txn.ts";
+import { InitProducerId } from "../../protocol/messages/init-producer-id.ts";
+import { Produce } from "../../protocol/messages/produce.ts";
+import { TxnOffsetCommit } from "../../protocol/messages/txn-offset-commit.ts";
+import type { Api } from "../../protocol/wire/mod.ts";
+import { ClientError } from "../client_error.ts";
+import type { Route } from "../cluster/inputs.ts";
+import { createResponseError, isTransient } from "../common/errors.ts";
+import { nestByTopic, toCommitTopics } from "../common/topics.ts";
+import type { MemberIdentity, PartitionOffset } from "../common/transaction_input.ts";
+import type { TopicPartition } from "../toolkit/group_by_leader.ts";
+import { findFailures, throwOnError } from "../toolkit/response_errors.ts";
+import type { ProducerContext } from "./context.ts";
+import { NO_PRODUCER_ID, type ProducerId } from "./producer_id.ts";
+
+/** The first version of each API that means version 2 of the protocol. */
+const FIRST_V2_VERSIONS: { readonly [apiKey: number]: number } = /* @__PURE__ */ (() => ({
+  [ApiKey.Produce]: 12,
+  [ApiKey.EndTxn]: 5,
+  [ApiKey.TxnOffsetCommit]: 5,
+}))();
+/** The first version of InitProducerId that raises an epoch without fencing a successor (KIP-360). */
+const FIRST_RENEWAL_VERSION = 3;
+/** Later versions of AddPartitionsToTxn are for brokers. */
+const LAST_CLIENT_VERSION = 3;
+
+/** Sends the requests of one transactional ID, and keeps its producer ID and epoch. */
+export class TransactionCoordinator {
+  readonly #context: ProducerContext;
+  readonly #transactionalId: string;
+  readonly #route: Route;
+  #id = NO_PRODUCER_ID;
+  #version: 1 | 2 = 1;
+  #canRenewEpoch = false;
+
+  constructor(context: ProducerContext, transactionalId: string) {
+    this.#context = context;
+    this.#transactionalId = transactionalId;
+    this.#route = { coordinator: "transaction", key: transactionalId };
+  }
+
+  get id(): ProducerId {
+    return this.#id;
+  }
+
+  get version(): 1 | 2 {
+    return this.#version;
+  }
+
+  /** Whether `init` can be called again. */
+  get canRenewEpoch(): boolean {
+    return this.#canRenewEpoch;
+  }
+
+  get produceApi(): typeof Produce {
+    return this.#limit(Produce);
+  }
+
+  /** Requests a new epoch. The coordinator first ends the transaction of any earlier one. */
+  async init(deadlineMs: number): Promise<void> {
+    const context = this.#context;
+    const { transactionTimeoutMs } = context.settings;
+    await context.retry(async (timeoutMs) => {
+      const { apiKeys, finalizedFeatures } = await this.#call(ApiVersions, {
+        clientSoftwareName: "kafka-wire",
+        clientSoftwareVersion: "0",
+      }, timeoutMs);
+      const getMaxVersion = (key: number) =>
+        apiKeys.find(({ apiKey }) => apiKey === key)?.maxVersion ?? 0;
+      const feature = finalizedFeatures.find(({ name }) => name === "transaction.version");
+      const hasV2 = (feature?.maxVersionLevel ?? 0) >= 2 &&
+        Object.entries(FIRST_V2_VERSIONS).every(([key, first]) => getMaxVersion(+key) >= first);
+      this.#version = hasV2 ? 2 : 1;
+      this.#canRenewEpoch = getMaxVersion(ApiKey.InitProducerId) >= FIRST_RENEWAL_VERSION;
+    }, deadlineMs);
+    const request = { ...this.#fields, transactionTimeoutMs };
+    const { producerId, producerEpoch } = await context.retry(
+      (timeoutMs) => this.#call(InitProducerId, request, timeoutMs),
+      deadlineMs,
+    );
+    this.#id = { producerId, producerEpoch };
+  }
+
+  /** Registers partitions in version 1. It makes one attempt. */
+  async addPartitions(partitions: readonly TopicPartition[], timeoutMs: number): Promise<void> {
+    const api = { ...AddPartitionsToTxn, maxVersion: LAST_CLIENT_VERSION };
+    const response = await this.#context.call(
+      api,
+      {
+        v3AndBelowTransactionalId: this.#transactionalId,
+        v3AndBelowProducerId: this.#id.producerId,
+        v3AndBelowProducerEpoch: this.#id.producerEpoch,
+        v3AndBelowTopics: nestByTopic(
+          partitions,
+          ({ partition }) => partition,
+          (name, partitions) => ({ name, partitions }),
+        ),
+      },
+      this.#route,
+      timeoutMs,
+    );
+    // If one partition fails, the others have OPERATION_NOT_ATTEMPTED.
+    const failures = findFailures(response);
+    const cause = failures.find(({ code }) => code !== ErrorCode.OPERATION_NOT_ATTEMPTED);
+    if (failures.length === 0) return;
+    const { code, topic, partition } = cause ?? failures[0]!;
+    const error = createResponseError(code, `for ${topic}-${partition}`);
+    throw Object.assign(error, { topic, partition });
+  }
+
+  /** Adds a group's offsets to the transaction. It makes one attempt. */
+  async commitOffsets(
+    member: MemberIdentity,
+    offsets: readonly PartitionOffset[],
+    timeoutMs: number,
+  ): Promise<void> {
+    const { groupId } = member;
+    if (this.#version === 1) {
+      await this.#call(AddOffsetsToTxn, { ...this.#fields, groupId }, timeoutMs);
+    }
+    const request = { ...this.#fields, ...member, topics: toCommitTopics(offsets) };
+    const route = { coordinator: "group", key: groupId } as const;
+    throwOnError(await this.#context.call(this.#limit(TxnOffsetCommit), request, route, timeoutMs));
+  }
+
+  /**
+   * Commits or aborts, for as long as that takes.
+   *
+   * @returns Whether an earlier attempt may still reach the coordinator.
+   * @throws {ClientError} If the coordinator rejects it. `sent` is whether an earlier attempt may
+   *   have succeeded.
+   */
+  async end(committed: boolean): Promise<{ wasRepeated: boolean }> {
+    const request = { ...this.#fields, committed };
+    let wasRepeated = false;
+    const { producerId, producerEpoch } = await this.#context.retry(async (timeoutMs) => {
+      try {
+        return await this.#call(this.#limit(EndTxn), request, timeoutMs);
+      } catch (error) {
+        if (!(error instanceof ClientError)) throw error;
+        if (error.reason === "ERROR_RESPONSE" && !isTransient(error)) {
+          throw Object.assign(error, { sent: wasRepeated ? "maybe" : "no" });
+        }
+        wasRepeated ||= error.sent === "maybe" &&
+          error.errorCode !== ErrorCode.CONCURRENT_TRANSACTIONS;
+        throw wasRepeated ? Object.assign(error, { sent: "maybe" }) : error;
+      }
+    });
+    if (this.#version === 2) this.#id = { producerId, producerEpoch };
+    return { wasRepeated };
+  }
+
+  get #fields(): ProducerId & { readonly transactionalId: string } {
+    return { transactionalId: this.#transactionalId, ...this.#id };
+  }
+
+  #limit<Req, Res>(api: Api<Req, Res>): Api<Req, Res> {
+    const first = FIRST_V2_VERSIONS[api.key]!;
+    return this.#version === 2 ? { ...api, minVersion: first } : { ...api, maxVersion: first - 1 };
+  }
+
+  async #call<Req, Res extends object>(
+    api: Api<Req, Res>,
+    request: Req,
+    timeoutMs: number,
+  ): Promise<Res> {
+    return throwOnError(await this.#context.call(api, request, this.#route, timeoutMs));
+  }
+}

@@ -1,0 +1,102 @@
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
+import {
+  aBoolean,
+  aFunction,
+  anInteger,
+  invalidOption,
+  oneOf,
+} from "../../protocol/options/validate.ts";
+import type { Codec, Compress } from "../../protocol/records/batch.ts";
+import { codecFunctions } from "../../protocol/records/options.ts";
+import type { CommonOptions, CommonSettings, OwnSettings } from "../common/options.ts";
+import { anId, setting } from "../machine/settings.ts";
+import type { Partitioner } from "../toolkit/partitioner.ts";
+
+/** The options of `connectProducer`: the Java producer's properties in camel case. */
+export interface ProducerOptions extends CommonOptions {
+  /**
+   * When a record counts as written: `"all"` (or -1, the default) once all in-sync replicas have it,
+   * 1 once the leader has it, and 0 once the socket has it. The last two can lose records, and turn
+   * idempotence off.
+   */
+  readonly acks?: "all" | -1 | 0 | 1;
+  /** Keeps retries from duplicating records. Default `true`, unless `acks` or `retries` rule it out. */
+  readonly enableIdempotence?: boolean;
+  /** How long a batch waits for more records, in milliseconds. Default 5. */
+  readonly lingerMs?: number;
+  /** The size at which a batch is full, in bytes before compression. Default 16384. */
+  readonly batchSize?: number;
+  /** How batches are compressed. Default `"none"`. */
+  readonly compressionType?: Codec | "none";
+  /** Adds to or replaces the default compressors. zstd has one only if the runtime does. */
+  readonly compressors?: { readonly [codec in Codec]?: Compress };
+  /** The time from `send` until a record fails, including retries, in milliseconds. Default 120000. */
+  readonly deliveryTimeoutMs?: number;
+  /** How often a batch is sent again. By default, only `deliveryTimeoutMs` limits that. */
+  readonly retries?: number;
+  /** The bytes of unacknowledged records at which `send` fails and `ready` waits. Default 32 MiB. */
+  readonly bufferMemory?: number;
+  /** The limit for the records of one request, and so for one record, in bytes. Default 1 MiB. */
+  readonly maxRequestSize?: number;
+  /** How long to wait for a topic or a transaction coordinator, in milliseconds. Default 60000. */
+  readonly maxBlockMs?: number;
+  /** Chooses the partition of records that have none. By default it depends on the key. */
+  readonly partitioner?: Partitioner;
+  /** Enables transactions. Connecting fences any other producer that has the same ID. */
+  readonly transactionalId?: string;
+  /** The time after which an open transaction is aborted, in milliseconds. Default 60000. */
+  readonly transactionTimeoutMs?: number;
+}
+
+type Optional = "compressors" | "partitioner" | "transactionalId";
+
+export interface ProducerSettings
+  extends
+    CommonSettings,
+    Required<Omit<ProducerOptions, keyof CommonOptions | Optional>>,
+    Pick<ProducerOptions, Optional> {}
+
+/** A broker remembers this many batches of each producer and partition, to detect duplicates. */
+export const MAX_IN_FLIGHT_BATCHES = 5;
+
+export const PRODUCER_SETTINGS: OwnSettings<ProducerOptions> = /* @__PURE__ */ (() => ({
+  acks: setting("acks", oneOf("all", -1, 0, 1), "all"),
+  retries: setting("retries", anInteger(0), 2_147_483_647),
+  enableIdempotence: setting(
+    "enable.idempotence",
+    aBoolean,
+    ({ acks, retries }: ProducerSettings) => (acks === "all" || acks === -1) && retries > 0,
+  ),
+  lingerMs: setting("linger.ms", anInteger(0), 5),
+  batchSize: setting("batch.size", anInteger(0), 16_384),
+  compressionType: setting(
+    "compression.type",
+    oneOf("none", "gzip", "snappy", "lz4", "zstd"),
+    "none",
+  ),
+  compressors: codecFunctions,
+  deliveryTimeoutMs: setting("delivery.timeout.ms", anInteger(1), 120_000),
+  bufferMemory: setting("buffer.memory", anInteger(1, Number.MAX_SAFE_INTEGER), 32 << 20),
+  maxRequestSize: setting("max.request.size", anInteger(1), 1 << 20),
+  maxBlockMs: setting("max.block.ms", anInteger(1), 60_000),
+  partitioner: aFunction,
+  transactionalId: setting("transactional.id", anId),
+  transactionTimeoutMs: setting("transaction.timeout.ms", anInteger(1), 60_000),
+}))();
+
+export function findProducerConflicts(settings: ProducerSettings): OptionIssue[] {
+  const { acks, retries, enableIdempotence, transactionalId, lingerMs } = settings;
+  const issues: OptionIssue[] = [];
+  if (enableIdempotence || transactionalId !== undefined) {
+    const why = `because ${enableIdempotence ? "enableIdempotence" : "transactionalId"} is set`;
+    if (acks === 0 || acks === 1) issues.push(invalidOption("acks", `"all" ${why}`, acks));
+    else if (retries === 0) issues.push(invalidOption("retries", `at least 1 ${why}`, retries));
+    else if (!enableIdempotence) {
+      issues.push(invalidOption("enableIdempotence", `true ${why}`, false));
+    }
+  }
+  if (lingerMs >= settings.deliveryTimeoutMs) {
+    issues.push(invalidOption("lingerMs", "less than deliveryTimeoutMs", lingerMs));
+  }
+  return issues;
+}

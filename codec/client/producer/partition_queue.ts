@@ -1,0 +1,241 @@
+// How a partition's records are written once and in order
+//
+// A broker accepts a batch only if its sequence number follows that of the previous one, and
+// recognizes the last five batches as duplicates. So the producer may resend any of its five oldest
+// batches, as long as it keeps their producer ID, epoch and sequence number. The rules:
+//
+// 1. Only the oldest batch completes. A later one that is acknowledged waits for it.
+// 2. After any failure, the queue waits for its requests in flight, and then sends the oldest batch
+//    alone until that succeeds. It starts in the same way, because a broker that does not know the
+//    producer accepts any sequence number, and would let the second batch overtake the first.
+// 3. A batch that fails for good leaves a gap, or may still arrive late. Its epoch is abandoned, and
+//    the queue starts again at sequence number 0 in a new one, which makes the broker reject the old.
+// 4. The queue moves to a new epoch only when none of its batches may be in the log, because the
+//    broker would not recognize them there. Such batches are resent in their own epoch, where they
+//    either succeed or fail with `sent: "maybe"`.
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
+import type { ClientError } from "../client_error.ts";
+import { addContext, hasErrorCode, isTransient } from "../common/errors.ts";
+import { type Acknowledgement, ProducerBatch } from "./batch.ts";
+import { MAX_IN_FLIGHT_BATCHES } from "./options.ts";
+import type { ProducerEpochs, ProducerId } from "./producer_id.ts";
+import { describeDestination, type Receipt } from "./record.ts";
+
+/** What the queues of one producer share. */
+export interface QueueOwner {
+  readonly epochs: ProducerEpochs;
+  readonly maxRetries: number;
+  /** The queues that have batches. */
+  readonly activeQueues: Set<PartitionQueue>;
+  /** The bytes that count against `bufferMemory`. */
+  usedMemory: number;
+  getBackoffMs(failures: number, errorCode: number | undefined): number;
+}
+
+/** A broker can forget an idle producer, so rule 2 applies again after this long. */
+const MAX_IDLE_MS = 10_000;
+
+/** The batches of one partition, oldest first, and their sequence numbers. */
+export class PartitionQueue {
+  readonly topic: string;
+  readonly partition: number;
+  readonly #owner: QueueOwner;
+  readonly #batches: ProducerBatch[] = [];
+  #leaderId = -1;
+  #producerId: ProducerId | undefined;
+  #nextSequence = 0;
+  /** It includes batches that have left the queue while they were in flight. */
+  #inFlightCount = 0;
+  /** Until when more than one batch may be in flight. Each success extends it. */
+  #pipelineUntilMs = -Infinity;
+  /** Whether the oldest batch has been the only one in flight since it was sent. */
+  #isAlone = false;
+  #failures = 0;
+  #retryAtMs = -Infinity;
+
+  constructor(topic: string, partition: number, owner: QueueOwner) {
+    this.topic = topic;
+    this.partition = partition;
+    this.#owner = owner;
+  }
+
+  get batches(): readonly ProducerBatch[] {
+    return this.#batches;
+  }
+
+  /** When the backoff after a failure ends. */
+  get retryAtMs(): number {
+    return this.#retryAtMs;
+  }
+
+  /** The node ID of the leader, or -1. */
+  get leaderId(): number {
+    return this.#leaderId;
+  }
+
+  setLeader(leaderId: number): void {
+    if (leaderId === this.#leaderId) return;
+    this.#leaderId = leaderId;
+    this.#pipelineUntilMs = this.#retryAtMs = -Infinity;
+  }
+
+  /** Adds a record to the newest batch or to a new one. Returns whether it started a new one. */
+  append(record: SerializedRecord, receipt: Receipt, batchSize: number, nowMs: number): boolean {
+    const last = this.#batches.at(-1);
+    const memoryBefore = last?.memory ?? 0;
+    if (last?.tryAppend(record, receipt, batchSize)) {
+      this.#owner.usedMemory += last.memory - memoryBefore;
+      return false;
+    }
+    last?.seal();
+    const batch = new ProducerBatch(nowMs);
+    batch.tryAppend(record, receipt, batchSize);
+    if (batch.size >= batchSize) batch.seal();
+    this.#batches.push(batch);
+    this.#owner.usedMemory += batch.memory;
+    this.#owner.activeQueues.add(this);
+    return true;
+  }
+
+  /** Returns the batch that the rules allow to be sent next, if any. It ignores the backoff. */
+  peek(nowMs: number): ProducerBatch | undefined {
+    const { current } = this.#owner.epochs;
+    if (current === undefined) return undefined;
+    if (this.#inFlightCount === 0) return this.#batches[0];
+    if (nowMs >= this.#pipelineUntilMs || this.#producerId !== current) return undefined;
+    const count = Math.min(this.#batches.length, MAX_IN_FLIGHT_BATCHES);
+    for (let i = 0; i < count; i++) {
+      if (this.#batches[i]!.state === "queued") return this.#batches[i];
+    }
+    return undefined;
+  }
+
+  /** Marks the batch from `peek` as in flight, and assigns its sequence number if it has none. */
+  start(batch: ProducerBatch): void {
+    const { current, mode } = this.#owner.epochs;
+    if (this.#producerId !== current && !this.#batches.some(({ mayBeWritten }) => mayBeWritten)) {
+      this.#producerId = current;
+      this.#nextSequence = 0;
+      this.#pipelineUntilMs = -Infinity;
+      for (const queued of this.#batches) queued.producer = undefined;
+    }
+    if (!batch.producer) {
+      batch.seal();
+      batch.producer = {
+        ...this.#producerId!,
+        baseSequence: mode === "plain" ? -1 : this.#nextSequence,
+        isTransactional: mode === "transactional",
+      };
+      this.#nextSequence = batch.nextSequence;
+    }
+    batch.state = "inFlight";
+    batch.attempts++;
+    this.#isAlone = this.#inFlightCount++ === 0;
+  }
+
+  handleSuccess(batch: ProducerBatch, acknowledgement: Acknowledgement, nowMs: number): void {
+    this.#inFlightCount--;
+    if (batch.state === "done") return;
+    batch.state = "acknowledged";
+    batch.mayBeWritten = true;
+    batch.acknowledgement = acknowledgement;
+    // Without sequence numbers, only one batch at a time keeps the order.
+    const canPipeline = this.#inFlightCount === 0 || nowMs < this.#pipelineUntilMs;
+    if (canPipeline && this.#owner.epochs.mode !== "plain") {
+      this.#pipelineUntilMs = nowMs + MAX_IDLE_MS;
+    }
+    this.#failures = 0;
+    this.#completeAcknowledged();
+  }
+
+  /** Handles a failed attempt. `error.sent` is whether that attempt may have written the batch. */
+  handleFailure(batch: ProducerBatch, error: ClientError, nowMs: number): void {
+    this.#inFlightCount--;
+    this.#pipelineUntilMs = -Infinity;
+    if (batch.state === "done") return;
+    batch.state = "queued";
+    batch.mayBeWritten ||= error.sent === "maybe";
+    batch.lastError = error;
+    // The error of a later batch may only be a consequence. It gets its turn as the oldest.
+    if (batch !== this.#batches[0]) return void batch.attempts--;
+    if (isSequenceError(error)) {
+      if (!this.#isAlone) return void batch.attempts--;
+      this.#handleSequenceError(error);
+    } else if (isTooLarge(error) && batch.receipts.length > 1 && !batch.mayBeWritten) {
+      return this.#split(batch);
+    } else if (!isTransient(error) || batch.attempts > this.#owner.maxRetries) {
+      return this.failOldest(error);
+    }
+    this.#retryAtMs = nowMs + this.#owner.getBackoffMs(this.#failures++, error.errorCode);
+  }
+
+  /** The broker has lost the end of the log, has forgotten the producer, or has seen a gap. */
+  #handleSequenceError(error: ClientError): void {
+    if (this.#owner.epochs.mode !== "idempotent") return this.failOldest(error);
+    this.#owner.epochs.abandon(this.#producerId);
+    while (this.#batches.some(({ mayBeWritten }) => mayBeWritten)) this.failOldest(error);
+  }
+
+  #split(batch: ProducerBatch): void {
+    const halves = batch.split();
+    this.#batches.splice(0, 1, ...halves);
+    this.#owner.usedMemory += halves[0]!.memory + halves[1]!.memory - batch.memory;
+  }
+
+  /** Rejects the records of the oldest batch. */
+  failOldest(cause: ClientError): void {
+    const { topic, partition } = this;
+    const { mayBeWritten, state, producer, receipts } = this.#batches[0]!;
+    const sent = mayBeWritten || state === "inFlight" ? "maybe" : "no";
+    const error = addContext(`send to ${describeDestination(this)}`, cause, {
+      topic,
+      partition,
+      sent,
+    });
+    error.message += sent === "no" ? " The record was not written." : " It may have been written.";
+    if (producer) this.#owner.epochs.abandon(this.#producerId);
+    this.#removeOldest();
+    for (const receipt of receipts) receipt.reject(error);
+    this.#completeAcknowledged();
+  }
+
+  failAll(cause: ClientError): void {
+    while (this.#batches.length > 0) this.failOldest(cause);
+  }
+
+  #completeAcknowledged(): void {
+    const { topic, partition } = this;
+    while (this.#batches[0]?.state === "acknowledged") {
+      const { receipts, acknowledgement } = this.#removeOldest();
+      const appendTime = Number(acknowledgement!.logAppendTimeMs);
+      let offset = acknowledgement!.baseOffset;
+      for (const { resolve, timestamp } of receipts) {
+        resolve({ topic, partition, offset, timestamp: appendTime < 0 ? timestamp : appendTime });
+        if (offset >= 0n) offset++;
+      }
+    }
+  }
+
+  #removeOldest(): ProducerBatch {
+    const batch = this.#batches.shift()!;
+    batch.state = "done";
+    this.#owner.usedMemory -= batch.memory;
+    if (this.#batches.length === 0) this.#owner.activeQueues.delete(this);
+    return batch;
+  }
+}
+
+function isSequenceError(error: ClientError): boolean {
+  return hasErrorCode(
+    error,
+    ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
+    ErrorCode.UNKNOWN_PRODUCER_ID,
+    ErrorCode.INVALID_PRODUCER_EPOCH,
+  );
+}
+
+function isTooLarge(error: ClientError): boolean {
+  return hasErrorCode(error, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.RECORD_LIST_TOO_LARGE);
+}

@@ -1,0 +1,262 @@
+// How the producer works
+//
+//   Accumulator          takes a record from `send` to a batch of its partition
+//   TopicPartitioner     chooses that partition
+//   PartitionQueue       orders a partition's batches, and decides what happens after a failure
+//   Sender               builds the requests for each broker, and enforces the delivery timeout
+//   TransactionManager   runs a transaction's callback, and commits or aborts
+//
+// The producer alone owns order and retries. It sends each request to a node, with the retries of
+// the cluster client turned off.
+
+import { trackRequest } from "../../platform/workers.ts";
+import { InitProducerId } from "../../protocol/messages/init-producer-id.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
+import { aFunction, anyValue, required, validateOptions } from "../../protocol/options/validate.ts";
+import { ZSTD_RUNTIMES } from "../../protocol/records/compression/native.ts";
+import { findCompressor } from "../../protocol/records/encode_batch.ts";
+import { ClientError } from "../client_error.ts";
+import { Context } from "../common/context.ts";
+import { addContext } from "../common/errors.ts";
+import { type CloseOptions, resolveOptions, validateCloseOptions } from "../common/options.ts";
+import { type TransactionInput, transactionInputs } from "../common/transaction_input.ts";
+import { settingError } from "../machine/settings.ts";
+import { throwOnError } from "../toolkit/response_errors.ts";
+import { Accumulator } from "./accumulator.ts";
+import type { Compression } from "./batch.ts";
+import type { ProducerContext } from "./context.ts";
+import { TransactionCoordinator } from "./coordinator.ts";
+import {
+  findProducerConflicts,
+  PRODUCER_SETTINGS,
+  type ProducerOptions,
+  type ProducerSettings,
+} from "./options.ts";
+import { ProducerEpochs } from "./producer_id.ts";
+import { serializeRecord } from "./record.ts";
+import { Sender } from "./sender.ts";
+import { TransactionManager } from "./transactions.ts";
+import type {
+  Producer,
+  ProducerEvent,
+  ProducerRecord,
+  RecordMetadata,
+  Transaction,
+  TransactionOptions,
+} from "./types.ts";
+
+const TOPIC_CHECK_INTERVAL_MS = 10_000;
+
+/**
+ * Connects a producer to a cluster. By default it is idempotent and waits for all in-sync replicas,
+ * so an acknowledged record is in the log exactly once.
+ *
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {ClientError} If it cannot connect, or cannot get a producer ID within `maxBlockMs`.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { connectProducer } from "kafka-wire";
+ * import { FakeCluster, memoryDial } from "kafka-wire/testing";
+ *
+ * const { brokers, bootstrapServers } = new FakeCluster({ brokers: 3, topics: [{ name: "orders" }] });
+ * const producer = await connectProducer({ dialer: memoryDial(brokers), bootstrapServers });
+ * const { offset } = await producer.send({ topic: "orders", key: "42", value: "paid" });
+ * assert.equal(offset, 0n);
+ * await producer.close();
+ * ```
+ */
+export async function connectProducer(options: ProducerOptions): Promise<Producer> {
+  const settings = resolveOptions(options, PRODUCER_SETTINGS, findProducerConflicts);
+  const compression = selectCompression(settings);
+  return await Context.open(settings, async (context: ProducerContext) => {
+    const producer = new ProducerImpl(context, compression);
+    await producer.start();
+    return producer;
+  }) as Omit<Producer, symbol> as Producer;
+}
+
+function selectCompression(settings: ProducerSettings): Compression | undefined {
+  const { compressionType: codec, compressors } = settings;
+  if (codec === "none") return undefined;
+  const compress = findCompressor(codec, compressors);
+  if (compress) return { codec, compress };
+  const message = `this runtime has no ${codec}. Use ${ZSTD_RUNTIMES}, or set compressors.${codec}`;
+  throw new OptionsError([settingError("UNSUPPORTED", "compressionType", message)]);
+}
+
+class ProducerImpl {
+  readonly #context: ProducerContext;
+  readonly #epochs: ProducerEpochs;
+  readonly #accumulator: Accumulator;
+  readonly #sender: Sender;
+  readonly #isOtherRequest = trackRequest();
+  #transactions: TransactionManager | undefined;
+  /** Why the producer accepts no more records. */
+  #failure: ClientError | undefined;
+  /** The last call of `ready`. */
+  #lastReady: Promise<unknown> = Promise.resolve();
+
+  constructor(context: ProducerContext, compression: Compression | undefined) {
+    const { acks, enableIdempotence, transactionalId } = context.settings;
+    const config = context.followConfig({
+      role: "producer",
+      config: { acks: acks === "all" ? -1 : acks, acksLocked: enableIdempotence },
+    });
+    this.#context = context;
+    this.#epochs = new ProducerEpochs(
+      transactionalId !== undefined ? "transactional" : enableIdempotence ? "idempotent" : "plain",
+    );
+    this.#accumulator = new Accumulator(context, this.#epochs);
+    this.#sender = new Sender(context, this.#accumulator, compression, () => config.values.acks);
+    this.#accumulator.onBatch = () => this.#sender.wake();
+    context.onMetadata = () => this.#accumulator.updateTopics();
+    context.onFailure = (error) => this.#fail(error);
+  }
+
+  async start(): Promise<void> {
+    const context = this.#context;
+    const { transactionalId, maxBlockMs } = context.settings;
+    const deadlineMs = context.clock.nowMs() + maxBlockMs;
+    try {
+      if (transactionalId !== undefined) {
+        const coordinator = new TransactionCoordinator(context, transactionalId);
+        await coordinator.init(deadlineMs);
+        this.#epochs.current = coordinator.id;
+        const parts = {
+          context,
+          coordinator,
+          accumulator: this.#accumulator,
+          sender: this.#sender,
+        };
+        this.#transactions = new TransactionManager(parts);
+      } else if (this.#epochs.mode === "idempotent") {
+        await this.#requestProducerId(deadlineMs);
+        context.spawn(() => this.#replaceExhaustedIds());
+      }
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error;
+      const action = transactionalId === undefined
+        ? "get the producer ID that enableIdempotence needs"
+        : `initialize the transactional ID ${JSON.stringify(transactionalId)}`;
+      throw addContext(action, error, { sent: "no" });
+    }
+    context.spawn(() => this.#releaseUnusedTopics());
+  }
+
+  send(record: ProducerRecord): Promise<RecordMetadata> {
+    try {
+      this.#checkUsable();
+      if (this.#transactions) {
+        const message = "Cannot send: a producer with a transactionalId sends only in a " +
+          "transaction. Use producer.transaction((transaction) => transaction.send(record)).";
+        throw new ClientError(message, { reason: "INVALID_RECORD" });
+      }
+      return this.#accumulator.append(serializeRecord(record));
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  /** Callers resume one at a time, so that each has sent its record before the next is checked. */
+  ready(): Promise<void> {
+    const wait = async () => {
+      while (this.#accumulator.isFull) {
+        await this.#context.waitUntil(() => !this.#accumulator.isFull);
+      }
+      // A transaction that was running when `close` was called may still send.
+      if (!this.#transactions || this.#context.isClosed) this.#checkUsable();
+    };
+    return this.#lastReady = this.#lastReady.then(wait, wait);
+  }
+
+  async flush(): Promise<void> {
+    // Closing settles all records too.
+    await this.#accumulator.flush().catch(() => {});
+  }
+
+  async transaction<Result>(
+    callback: (transaction: Transaction) => Result | Promise<Result>,
+    options: TransactionOptions = {},
+  ): Promise<Result> {
+    validateOptions({ callback, ...options }, { callback: required(aFunction), input: anyValue });
+    if (!this.#transactions) {
+      const message = "set it in connectProducer() to use transactions";
+      throw new OptionsError([settingError("REQUIRED", "transactionalId", message)]);
+    }
+    const inputs = [options.input ?? []].flat().map(toTransactionInput);
+    try {
+      this.#checkUsable();
+    } catch (error) {
+      for (const input of inputs) input.end("aborted");
+      throw error;
+    }
+    return await this.#transactions.run(callback, inputs);
+  }
+
+  events(): AsyncIterableIterator<ProducerEvent> {
+    return this.#context.events();
+  }
+
+  async close(options: CloseOptions = {}): Promise<void> {
+    validateCloseOptions(options);
+    const context = this.#context;
+    const { timeoutMs = context.settings.deliveryTimeoutMs } = options;
+    const closed = new ClientError("The producer is closed.", { reason: "CLOSED" });
+    this.#failure ??= closed;
+    const draining = this.#transactions?.drain() ?? this.flush();
+    await context.waitFor(draining, context.clock.nowMs() + timeoutMs).catch(() => {});
+    this.#accumulator.failAll(closed);
+    this.#sender.stop();
+    await context.close();
+  }
+
+  #checkUsable(): void {
+    if (this.#failure) throw addContext("send", this.#failure, { sent: "no" });
+    if (!this.#isOtherRequest()) return;
+    const message = "Cannot send: the producer was connected while the Worker handled another " +
+      "request. Connect and close a producer in each request, or keep one in a Durable Object.";
+    throw new ClientError(message, { reason: "OTHER_REQUEST" });
+  }
+
+  #fail(error: unknown): void {
+    this.#failure = error instanceof ClientError
+      ? error
+      : new ClientError(`The producer has failed: ${error}`, { reason: "CLOSED", cause: error });
+    this.#accumulator.failAll(this.#failure);
+  }
+
+  async #requestProducerId(deadlineMs: number): Promise<void> {
+    const context = this.#context;
+    const request = { transactionalId: null, transactionTimeoutMs: 0 };
+    const { producerId, producerEpoch } = await context.retry(
+      async (timeoutMs) =>
+        throwOnError(await context.call(InitProducerId, request, "any", timeoutMs)),
+      deadlineMs,
+    );
+    this.#epochs.current = { producerId, producerEpoch };
+    this.#sender.wake();
+  }
+
+  async #replaceExhaustedIds(): Promise<never> {
+    for (;;) {
+      await this.#context.waitUntil(() => this.#epochs.current === undefined);
+      await this.#requestProducerId(Infinity);
+    }
+  }
+
+  async #releaseUnusedTopics(): Promise<never> {
+    for (;;) {
+      await this.#context.sleep(TOPIC_CHECK_INTERVAL_MS);
+      this.#accumulator.releaseUnusedTopics();
+    }
+  }
+}
+
+function toTransactionInput(batch: object): TransactionInput {
+  const input = transactionInputs.get(batch);
+  if (input) return input;
+  const message = "expected batches from consumer.batches(). The consumer needs a groupId and " +
+    "enableAutoCommit: false, or it would also commit the input of a transaction that aborts";
+  throw new OptionsError([settingError("UNSUPPORTED", "input", message)]);
+}

@@ -1,0 +1,31 @@
+/** A producer ID with one of its epochs. Each epoch has its own sequence numbers (KIP-98). */
+export interface ProducerId {
+  readonly producerId: bigint;
+  readonly producerEpoch: number;
+}
+
+export const NO_PRODUCER_ID: ProducerId = { producerId: -1n, producerEpoch: -1 };
+
+const MAX_EPOCH = 32_767;
+
+/** The producer ID and epoch for new batches. */
+export class ProducerEpochs {
+  readonly mode: "plain" | "idempotent" | "transactional";
+  /** It is `undefined` while a new one has to be requested. Nothing is sent meanwhile. */
+  current: ProducerId | undefined;
+
+  constructor(mode: ProducerEpochs["mode"]) {
+    this.mode = mode;
+    this.current = mode === "plain" ? NO_PRODUCER_ID : undefined;
+  }
+
+  /**
+   * Stops using an epoch in which a partition's sequence has a gap. An idempotent producer chooses
+   * the next one itself (KIP-360). A transactional one must abort, and get it from its coordinator.
+   */
+  abandon(id: ProducerId | undefined): void {
+    if (id !== this.current || id === undefined || this.mode === "plain") return;
+    const canIncrement = this.mode === "idempotent" && id.producerEpoch < MAX_EPOCH;
+    this.current = canIncrement ? { ...id, producerEpoch: id.producerEpoch + 1 } : undefined;
+  }
+}

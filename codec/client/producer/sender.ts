@@ -1,0 +1,318 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { Produce, type ProduceResponse } from "../../protocol/messages/produce.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
+import { ClientError } from "../client_error.ts";
+import {
+  createResponseError,
+  formatPartition,
+  isTransient,
+  toClientError,
+} from "../common/errors.ts";
+import { nestByTopic } from "../common/topics.ts";
+import { DeadlineTimer } from "../promises/clock.ts";
+import { getGraceMs } from "../promises/driver.ts";
+import type { Accumulator } from "./accumulator.ts";
+import type { Acknowledgement, Compression, ProducerBatch } from "./batch.ts";
+import type { ProducerContext } from "./context.ts";
+import type { PartitionQueue } from "./partition_queue.ts";
+
+/** What a transaction adds to sending. */
+export interface SendPolicy {
+  /** The API, limited to the versions that the transaction protocol allows. */
+  readonly produceApi: typeof Produce;
+  /** Returns whether a partition may be written to now. */
+  maySend(queue: PartitionQueue): boolean;
+}
+
+/** A batch in a request. */
+interface Entry {
+  readonly topic: string;
+  readonly partition: number;
+  readonly queue: PartitionQueue;
+  readonly batch: ProducerBatch;
+}
+
+type PartitionResponse = ProduceResponse["responses"][number]["partitionResponses"][number];
+
+/**
+ * The errors that a broker returns only before it appends a batch. After any other, including
+ * NOT_LEADER_OR_FOLLOWER, the batch may be in the log.
+ */
+const REJECTIONS: readonly number[] = /* @__PURE__ */ (() => [
+  ErrorCode.CORRUPT_MESSAGE,
+  ErrorCode.MESSAGE_TOO_LARGE,
+  ErrorCode.INVALID_TOPIC_EXCEPTION,
+  ErrorCode.RECORD_LIST_TOO_LARGE,
+  ErrorCode.NOT_ENOUGH_REPLICAS,
+  ErrorCode.INVALID_REQUIRED_ACKS,
+  ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+  ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+  ErrorCode.INVALID_TIMESTAMP,
+  ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT,
+  ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
+  ErrorCode.INVALID_PRODUCER_EPOCH,
+  ErrorCode.INVALID_TXN_STATE,
+  ErrorCode.INVALID_PRODUCER_ID_MAPPING,
+  ErrorCode.CONCURRENT_TRANSACTIONS,
+  ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+  ErrorCode.UNKNOWN_PRODUCER_ID,
+  ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
+  ErrorCode.INVALID_RECORD,
+  ErrorCode.PRODUCER_FENCED,
+  ErrorCode.UNKNOWN_TOPIC_ID,
+  ErrorCode.TRANSACTION_ABORTABLE,
+])();
+
+const NO_OFFSET: Acknowledgement = { baseOffset: -1n, logAppendTimeMs: -1n };
+/** A timer that is later than this shows that the process was paused. */
+const MAX_TIMER_DELAY_MS = 100;
+
+/**
+ * Takes batches from the accumulator to their leaders, and expires those that take too long.
+ *
+ * Each broker with ready batches has a task that waits until its connection can take a request, and
+ * only then builds one. Until that moment batches keep growing, and can still follow a new leader.
+ */
+export class Sender {
+  policy: SendPolicy = { produceApi: Produce, maySend: () => true };
+  readonly #context: ProducerContext;
+  readonly #accumulator: Accumulator;
+  readonly #compression: Compression | undefined;
+  readonly #getAcks: () => number;
+  readonly #timer: DeadlineTimer;
+  /** The brokers that have a task. */
+  readonly #busyNodes = new Set<number>();
+  /** Why brokers cannot be reached, to explain a delivery timeout. */
+  readonly #nodeErrors = new Map<number, ClientError>();
+  #inFlightCount = 0;
+  #isScheduled = false;
+  #wakeMs = Infinity;
+  #graceEndMs = -Infinity;
+
+  constructor(
+    context: ProducerContext,
+    accumulator: Accumulator,
+    compression: Compression | undefined,
+    getAcks: () => number,
+  ) {
+    this.#context = context;
+    this.#accumulator = accumulator;
+    this.#compression = compression;
+    this.#getAcks = getAcks;
+    this.#timer = new DeadlineTimer(context.clock, () => this.#run());
+  }
+
+  /** Whether no request is in flight. */
+  get isIdle(): boolean {
+    return this.#inFlightCount === 0;
+  }
+
+  /** Looks for work once the current code has finished, so that its records share batches. */
+  wake(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    queueMicrotask(() => {
+      this.#isScheduled = false;
+      this.#run();
+    });
+  }
+
+  stop(): void {
+    this.#timer.set(Infinity);
+  }
+
+  #run(): void {
+    const context = this.#context;
+    if (context.isClosed) return;
+    const nowMs = context.clock.nowMs();
+    // After a pause, timers fire before sockets are read. The responses may have arrived long ago.
+    if (nowMs > this.#wakeMs + MAX_TIMER_DELAY_MS && this.#wakeMs > this.#graceEndMs) {
+      this.#graceEndMs = nowMs + getGraceMs(nowMs - this.#wakeMs);
+    }
+    let wakeMs = Infinity;
+    for (const queue of this.#accumulator.activeQueues) {
+      if (nowMs >= this.#graceEndMs) this.#expire(queue, nowMs);
+      const [oldest] = queue.batches;
+      if (!oldest) continue;
+      wakeMs = Math.min(wakeMs, Math.max(oldest.first.deadlineMs, this.#graceEndMs));
+      const readyMs = this.#getReadyMs(queue, nowMs);
+      if (readyMs > nowMs) wakeMs = Math.min(wakeMs, readyMs);
+      else if (!this.#busyNodes.has(queue.leaderId)) {
+        context.spawn(() => this.#serve(queue.leaderId));
+      }
+    }
+    this.#timer.set(this.#wakeMs = wakeMs);
+    context.notify();
+  }
+
+  /** Returns when a queue's next batch is due, or `Infinity` if it waits for something else. */
+  #getReadyMs(queue: PartitionQueue, nowMs: number): number {
+    const batch = queue.peek(nowMs);
+    if (!batch || queue.leaderId < 0 || !this.policy.maySend(queue)) return Infinity;
+    const { isFull, flushedId } = this.#accumulator;
+    const lingers = !batch.isSealed && !isFull && batch.first.id > flushedId;
+    const lingerMs = lingers ? this.#context.settings.lingerMs : 0;
+    return Math.max(batch.createdMs + lingerMs, queue.retryAtMs);
+  }
+
+  #expire(queue: PartitionQueue, nowMs: number): void {
+    const { view, settings } = this.#context;
+    for (let batch; (batch = queue.batches[0]) && batch.first.deadlineMs <= nowMs;) {
+      const topicError = view.errorCodeOf(queue.topic);
+      const cause = topicError !== undefined
+        ? createResponseError(topicError)
+        : this.#nodeErrors.get(queue.leaderId) ?? batch.lastError;
+      const why = cause?.message ??
+        (queue.leaderId < 0
+          ? "The partition has no leader."
+          : `Its leader, node ${queue.leaderId}, is unreachable or too slow.`);
+      const message = `It was not acknowledged within deliveryTimeoutMs ` +
+        `(${settings.deliveryTimeoutMs} ms). ${why}`;
+      const { errorCode, lastFailure } = cause ?? {};
+      queue.failOldest(
+        new ClientError(message, { reason: "DELIVERY_TIMEOUT", errorCode, lastFailure, cause }),
+      );
+    }
+  }
+
+  /** Sends one request to a broker, as soon as its connection can take it. */
+  async #serve(nodeId: number): Promise<void> {
+    const context = this.#context;
+    this.#busyNodes.add(nodeId);
+    try {
+      await context.client.ready({ node: nodeId }, {
+        timeoutMs: context.settings.requestTimeoutMs,
+      });
+      this.#nodeErrors.delete(nodeId);
+      let entries = this.#drain(nodeId);
+      if (entries.length > 0) {
+        this.#inFlightCount++;
+        if (this.#compression) entries = await this.#compress(entries, this.#compression);
+        context.spawn(() => this.#send(nodeId, entries));
+      }
+    } catch (thrown) {
+      const error = toClientError(thrown);
+      this.#nodeErrors.set(nodeId, error);
+      if (isTransient(error)) {
+        context.emit({ type: "retrying", error });
+        await context.sleep(context.getBackoffMs(0));
+      } else {
+        for (const queue of this.#accumulator.activeQueues) {
+          if (queue.leaderId === nodeId) queue.failAll(error);
+        }
+      }
+    }
+    this.#busyNodes.delete(nodeId);
+    this.wake();
+  }
+
+  /** Starts the next batch of each partition that the broker leads, including those that linger. */
+  #drain(nodeId: number): Entry[] {
+    const { clock, settings } = this.#context;
+    const { activeQueues } = this.#accumulator;
+    const nowMs = clock.nowMs();
+    const entries: Entry[] = [];
+    let size = 0;
+    for (const queue of activeQueues) {
+      if (queue.leaderId !== nodeId || queue.retryAtMs > nowMs) continue;
+      const batch = queue.peek(nowMs);
+      if (!batch || batch.first.deadlineMs <= nowMs || !this.policy.maySend(queue)) continue;
+      size += batch.size;
+      if (size > settings.maxRequestSize && entries.length > 0) break;
+      queue.start(batch);
+      entries.push({ topic: queue.topic, partition: queue.partition, queue, batch });
+    }
+    // The partitions that did not fit come first next time.
+    for (const { queue } of entries) {
+      activeQueues.delete(queue);
+      activeQueues.add(queue);
+    }
+    return entries;
+  }
+
+  /** Compresses the batches, and returns those for which that succeeded. */
+  async #compress(entries: readonly Entry[], compression: Compression): Promise<Entry[]> {
+    const results = await Promise.allSettled(
+      entries.map(({ batch }) => batch.compress(compression)),
+    );
+    return entries.filter(({ queue, batch }, i) => {
+      const result = results[i]!;
+      if (result.status === "fulfilled") return true;
+      const message = `The ${compression.codec} compressor threw the cause of this error.`;
+      const error = new ClientError(message, { reason: "INVALID_RECORD", cause: result.reason });
+      queue.handleFailure(batch, error, this.#context.clock.nowMs());
+      return false;
+    });
+  }
+
+  async #send(nodeId: number, entries: readonly Entry[]): Promise<void> {
+    const context = this.#context;
+    let getResult: (entry: Entry) => Acknowledgement | ClientError;
+    try {
+      const response = entries.length > 0 ? await this.#request(nodeId, entries) : undefined;
+      getResult = response ? indexResults(response) : () => NO_OFFSET;
+    } catch (thrown) {
+      const error = toClientError(thrown);
+      getResult = () => error;
+    }
+    const nowMs = context.clock.nowMs();
+    let retriedError: ClientError | undefined;
+    for (const entry of entries) {
+      const { queue, batch } = entry;
+      const result = getResult(entry);
+      if (result instanceof ClientError) {
+        queue.handleFailure(batch, result, nowMs);
+        if (batch.state === "queued") retriedError ??= result;
+      } else queue.handleSuccess(batch, result, nowMs);
+    }
+    if (retriedError) context.emit({ type: "retrying", error: retriedError });
+    this.#inFlightCount--;
+    this.wake();
+  }
+
+  async #request(nodeId: number, entries: readonly Entry[]): Promise<ProduceResponse | void> {
+    const { client, view, settings } = this.#context;
+    const { compressionType, transactionalId = null, requestTimeoutMs: timeoutMs } = settings;
+    const acks = this.#getAcks();
+    const topicData = nestByTopic(
+      entries,
+      ({ partition, batch }) => ({ index: partition, records: batch.encode(compressionType) }),
+      // Without a response, a stale ID would go unnoticed.
+      (name, partitionData) => ({
+        name,
+        topicId: acks === 0 ? ZERO_UUID : view.topicIdOf(name) ?? ZERO_UUID,
+        partitionData,
+      }),
+    );
+    const request = { transactionalId, acks, timeoutMs, topicData };
+    const route = { node: nodeId };
+    return acks === 0
+      ? await client.send(Produce, request, { route, retries: 0, timeoutMs })
+      : await this.#context.call(this.policy.produceApi, request, route);
+  }
+}
+
+function indexResults(response: ProduceResponse): (entry: Entry) => Acknowledgement | ClientError {
+  const results = new Map<string, PartitionResponse>();
+  for (const { name: topic, partitionResponses } of response.responses) {
+    for (const result of partitionResponses) {
+      results.set(formatPartition({ topic, partition: result.index }), result);
+    }
+  }
+  return (entry) => {
+    const result = results.get(formatPartition(entry));
+    if (!result) {
+      const message = "The broker's response does not mention the partition.";
+      return new ClientError(message, { reason: "PROTOCOL_ERROR", sent: "maybe" });
+    }
+    const { errorCode, errorMessage, recordErrors } = result;
+    if (errorCode === ErrorCode.NONE) return result;
+    if (errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) return NO_OFFSET;
+    const explanation = recordErrors[0]?.batchIndexErrorMessage ?? errorMessage;
+    return createResponseError(
+      errorCode,
+      explanation,
+      REJECTIONS.includes(errorCode) ? "no" : "maybe",
+    );
+  };
+}

@@ -1,0 +1,320 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import { ClientError } from "../client_error.ts";
+import { addContext, formatPartition, hasErrorCode } from "../common/errors.ts";
+import type { TransactionInput, TransactionOutcome } from "../common/transaction_input.ts";
+import type { Accumulator } from "./accumulator.ts";
+import type { ProducerContext } from "./context.ts";
+import type { TransactionCoordinator } from "./coordinator.ts";
+import type { PartitionQueue } from "./partition_queue.ts";
+import { serializeRecord } from "./record.ts";
+import type { Sender, SendPolicy } from "./sender.ts";
+import type { ProducerRecord, RecordMetadata, Transaction } from "./types.ts";
+
+/** The parts of a producer that a transaction uses. */
+export interface TransactionParts {
+  readonly context: ProducerContext;
+  readonly accumulator: Accumulator;
+  readonly sender: Sender;
+  readonly coordinator: TransactionCoordinator;
+}
+
+/**
+ * Runs a producer's transactions one after another.
+ *
+ * Ending a transaction continues in the background if its caller has stopped waiting, because the
+ * consumers of its partitions are blocked until then. The next transaction waits for that.
+ */
+export class TransactionManager {
+  readonly #parts: TransactionParts;
+  /** Settles when the last transaction so far has returned to its caller. */
+  #queue: Promise<unknown> = Promise.resolve();
+  /** Resolves when the last transaction has ended, and the epoch is ready for the next. */
+  #cleanup: Promise<unknown> = Promise.resolve();
+
+  constructor(parts: TransactionParts) {
+    this.#parts = parts;
+  }
+
+  run<Result>(
+    callback: (transaction: Transaction) => Result | Promise<Result>,
+    inputs: readonly TransactionInput[],
+  ): Promise<Result> {
+    const result = this.#queue.then(() => this.#run(callback, inputs));
+    this.#queue = result.catch(() => {});
+    return result;
+  }
+
+  /** Resolves when all transactions so far have ended. */
+  async drain(): Promise<void> {
+    await this.#queue;
+    await this.#cleanup.catch(() => {});
+  }
+
+  async #run<Result>(
+    callback: (transaction: Transaction) => Result | Promise<Result>,
+    inputs: readonly TransactionInput[],
+  ): Promise<Result> {
+    const { context } = this.#parts;
+    let outcome: TransactionOutcome = "aborted";
+    try {
+      if (!await this.#waitFor(this.#cleanup)) {
+        const message =
+          "Cannot start a transaction: the previous one has not ended within maxBlockMs.";
+        throw new ClientError(message, { reason: "CALL_TIMEOUT" });
+      }
+      for (const input of inputs) input.checkCurrent();
+      const transaction = new OpenTransaction(this.#parts);
+      let result: Result;
+      try {
+        result = await transaction.prepare(callback, inputs);
+      } catch (error) {
+        this.#setCleanup(this.#abort(transaction));
+        // If that fails, the producer is fenced. The caller's own error still comes first.
+        await this.#waitFor(this.#cleanup).catch((fatal) => {
+          if (error instanceof ClientError && !context.isClosed) throw fatal;
+        });
+        throw error;
+      }
+      outcome = "unknown";
+      try {
+        await this.#commit(transaction);
+      } catch (error) {
+        if ((error as ClientError).sent === "no") outcome = "aborted";
+        throw error;
+      }
+      outcome = "committed";
+      return result;
+    } finally {
+      for (const input of inputs) input.end(outcome);
+    }
+  }
+
+  async #commit(transaction: OpenTransaction): Promise<void> {
+    const { context, coordinator } = this.#parts;
+    if (!transaction.hasStarted) return;
+    const commit = coordinator.end(true);
+    this.#setCleanup(commit.then(
+      // In version 1, a late copy of the request would commit the next transaction half-way.
+      ({ wasRepeated }) => this.#renewEpoch(wasRepeated && coordinator.version === 1),
+      () => this.#abort(transaction),
+    ));
+    const unknown = "The transaction may or may not be committed.";
+    let hasEnded: boolean;
+    try {
+      hasEnded = await this.#waitFor(commit);
+    } catch (thrown) {
+      const isRejected = !context.isClosed && (thrown as ClientError).sent === "no";
+      const cause = await this.#waitFor(this.#cleanup).then(() => thrown, (fatal) => fatal);
+      const error = addContext("commit", cause, { sent: isRejected ? "no" : "maybe" });
+      if (!isRejected) error.message += ` ${unknown}`;
+      throw error;
+    }
+    if (hasEnded) return;
+    const message = `The coordinator has not confirmed the commit within maxBlockMs. ${unknown}`;
+    throw new ClientError(message, { reason: "OUTCOME_UNKNOWN", sent: "maybe" });
+  }
+
+  async #abort(transaction: OpenTransaction): Promise<void> {
+    const { coordinator } = this.#parts;
+    await transaction.discard();
+    if (!transaction.hasStarted) return;
+    try {
+      await coordinator.end(false);
+      // In version 1, late requests of this transaction could become part of the next.
+      await this.#renewEpoch(coordinator.version === 1);
+    } catch (error) {
+      // The coordinator may have aborted by itself, or may never have seen the transaction start.
+      // The request for a new epoch shows whether the producer can continue.
+      if (!(error instanceof ClientError) || error.reason === "PRODUCER_FENCED") throw error;
+      const isFenced = hasErrorCode(error, ErrorCode.INVALID_PRODUCER_EPOCH);
+      if (isFenced && !coordinator.canRenewEpoch) throw this.#createFatalError(error);
+      await this.#renewEpoch(true);
+    }
+  }
+
+  /** Makes the coordinator's epoch the current one, after requesting a new one if `isNeeded`. */
+  async #renewEpoch(isNeeded: boolean): Promise<void> {
+    const { coordinator, accumulator: { epochs } } = this.#parts;
+    if (isNeeded && coordinator.canRenewEpoch) {
+      await coordinator.init(Infinity).catch((error) => {
+        throw this.#createFatalError(error);
+      });
+    } else if (isNeeded && epochs.current === undefined) {
+      const message = "Brokers before Kafka 2.5 cannot continue after a failed write (KIP-360).";
+      throw this.#createFatalError(new ClientError(message, { reason: "UNSUPPORTED_VERSION" }));
+    }
+    epochs.current = coordinator.id;
+  }
+
+  #createFatalError(cause: ClientError): ClientError {
+    const { settings, isClosed } = this.#parts.context;
+    if (isClosed) return cause;
+    const id = JSON.stringify(settings.transactionalId);
+    const error = addContext(`use the transactional ID ${id} any longer`, cause, {
+      reason: "PRODUCER_FENCED",
+      sent: "no",
+    });
+    error.message += " Another producer may have that ID, or a transaction has timed out. " +
+      "Close this producer.";
+    return error;
+  }
+
+  #setCleanup(cleanup: Promise<void>): void {
+    this.#cleanup = cleanup;
+    this.#parts.context.spawn(() => cleanup);
+  }
+
+  #waitFor(promise: Promise<unknown>): Promise<boolean> {
+    const { context } = this.#parts;
+    return context.waitFor(promise, context.clock.nowMs() + context.settings.maxBlockMs);
+  }
+}
+
+/** One transaction, from its callback until it is ready to commit or to abort. */
+class OpenTransaction implements SendPolicy {
+  readonly produceApi: SendPolicy["produceApi"];
+  readonly #parts: TransactionParts;
+  /** The coordinator's timeout starts later, so the producer normally aborts before it is fenced. */
+  readonly #deadlineMs: number;
+  /** For version 1: the partitions that have records, and whether the coordinator knows them. */
+  readonly #partitions = new Map<PartitionQueue, "new" | "added">();
+  #state: "open" | "flushing" | "ended" = "open";
+  #hasStarted = false;
+  #isAddingPartitions = false;
+  #pendingCount = 0;
+  /** The first failure of a send. */
+  #failure: ClientError | undefined;
+
+  constructor(parts: TransactionParts) {
+    const { clock, settings } = parts.context;
+    this.#parts = parts;
+    this.#deadlineMs = clock.nowMs() + settings.transactionTimeoutMs;
+    this.produceApi = parts.coordinator.produceApi;
+    parts.sender.policy = this;
+  }
+
+  /** Whether a broker may know of it. */
+  get hasStarted(): boolean {
+    return this.#hasStarted;
+  }
+
+  /** Runs the callback, and writes the records and the offsets. Throws if it has to abort. */
+  async prepare<Result>(
+    callback: (transaction: Transaction) => Result | Promise<Result>,
+    inputs: readonly TransactionInput[],
+  ): Promise<Result> {
+    const { context, accumulator } = this.#parts;
+    const running = (async () => await callback({ send: (record) => this.#send(record) }))();
+    if (!await context.waitFor(running, this.#deadlineMs)) throw this.#createTimeoutError();
+    this.#state = "flushing";
+    accumulator.flush().catch(() => {});
+    const isDone = () => this.#pendingCount === 0 || this.#failure !== undefined;
+    if (!await context.waitUntil(isDone, this.#deadlineMs)) throw this.#createTimeoutError();
+    try {
+      if (this.#failure) throw this.#failure;
+      await this.#commitOffsets(inputs);
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error;
+      throw addContext("commit the transaction, so it is aborted", error, { sent: "no" });
+    }
+    this.#state = "ended";
+    return await running;
+  }
+
+  /** Stops sending, waits for the requests in flight, and fails the remaining records. */
+  async discard(): Promise<void> {
+    const { context, accumulator, sender } = this.#parts;
+    this.#state = "ended";
+    await context.waitUntil(() => sender.isIdle && !this.#isAddingPartitions);
+    accumulator.failAll(this.#createAbortError());
+  }
+
+  maySend(queue: PartitionQueue): boolean {
+    const { coordinator, context } = this.#parts;
+    if (this.#state === "ended" || this.#failure) return false;
+    this.#hasStarted = true;
+    if (coordinator.version === 2) return true;
+    if (!this.#partitions.has(queue)) this.#partitions.set(queue, "new");
+    if (this.#partitions.get(queue) === "added") return true;
+    if (!this.#isAddingPartitions) context.spawn(() => this.#addPartitions());
+    return false;
+  }
+
+  #send(record: ProducerRecord): Promise<RecordMetadata> {
+    const sending = (async () => {
+      if (this.#failure) throw this.#createAbortError();
+      if (this.#state === "open") {
+        return await this.#parts.accumulator.append(serializeRecord(record));
+      }
+      const message =
+        "Cannot send: the transaction has ended. Make its callback wait for all work.";
+      throw new ClientError(message, { reason: "TRANSACTION_ABORTED" });
+    })();
+    // A record that comes too late cannot abort the transaction, so its failure must not be hidden.
+    if (this.#state !== "open" && !this.#failure) return sending;
+    this.#pendingCount++;
+    sending.catch((error) => this.#fail(error)).then(() => {
+      if (--this.#pendingCount === 0) this.#parts.context.notify();
+    });
+    return sending;
+  }
+
+  /** Ends the other sends too, because the callback may be waiting for them. */
+  #fail(error: ClientError): void {
+    if (this.#failure) return;
+    this.#failure = error;
+    const { context, sender, accumulator } = this.#parts;
+    context.notify();
+    context.spawn(async () => {
+      await context.waitUntil(() => sender.isIdle);
+      if (this.#state !== "ended") accumulator.failAll(this.#createAbortError());
+    });
+  }
+
+  async #addPartitions(): Promise<void> {
+    const { context, coordinator, sender } = this.#parts;
+    this.#isAddingPartitions = true;
+    await undefined; // The sender may find more partitions in this turn.
+    const queues = [...this.#partitions].filter(([, state]) => state === "new").map(([it]) => it);
+    try {
+      await context.retry(async (timeoutMs) => {
+        if (this.#state !== "ended") await coordinator.addPartitions(queues, timeoutMs);
+      }, this.#deadlineMs);
+      for (const queue of queues) this.#partitions.set(queue, "added");
+    } catch (error) {
+      this.#fail(error as ClientError);
+    }
+    this.#isAddingPartitions = false;
+    sender.wake();
+  }
+
+  async #commitOffsets(inputs: readonly TransactionInput[]): Promise<void> {
+    for (const [group, ofGroup] of groupBy(inputs, ({ group }) => group)) {
+      const offsets = Array.from(
+        groupBy(ofGroup.map(({ offset }) => offset), formatPartition).values(),
+        (ofPartition) => ofPartition.reduce((a, b) => a.offset > b.offset ? a : b),
+      );
+      await group.commitAsMember((member, timeoutMs) => {
+        for (const input of inputs) input.checkCurrent();
+        this.#hasStarted = true;
+        return this.#parts.coordinator.commitOffsets(member, offsets, timeoutMs);
+      }, this.#deadlineMs);
+    }
+    for (const input of inputs) input.checkCurrent();
+  }
+
+  #createAbortError(): ClientError {
+    const message = `The transaction is aborted.${
+      this.#failure ? ` ${this.#failure.message}` : ""
+    }`;
+    return new ClientError(message, { reason: "TRANSACTION_ABORTED", cause: this.#failure });
+  }
+
+  #createTimeoutError(): ClientError {
+    const { transactionTimeoutMs } = this.#parts.context.settings;
+    const message = "The transaction is aborted, because it has not finished within " +
+      `transactionTimeoutMs (${transactionTimeoutMs} ms).`;
+    return this.#failure ??= new ClientError(message, { reason: "TRANSACTION_ABORTED" });
+  }
+}

@@ -1,0 +1,109 @@
+// The producer's public interface.
+
+import type { CommonEvent } from "../common/events.ts";
+import type { CloseOptions } from "../common/options.ts";
+import type { ConsumerBatch } from "../consumer/types.ts";
+import type { AsyncDisposal } from "../promises/client.ts";
+
+/** A key, a value or a header value. A string is encoded as UTF-8. */
+export type RecordData = string | Uint8Array | null;
+
+/** A record to send. Its bytes are copied before `send` returns, so they can be reused at once. */
+export interface ProducerRecord {
+  /** The name of the topic. */
+  readonly topic: string;
+  /** Records with the same key go to the same partition, as with the Java producer. */
+  readonly key?: RecordData | undefined;
+  /** The value, or `null` for a tombstone. */
+  readonly value: RecordData;
+  /** The headers, as an object or as a list such as the `headers` of a consumed record. */
+  readonly headers?:
+    | { readonly [key: string]: RecordData }
+    | readonly { readonly key: string; readonly value: RecordData }[]
+    | undefined;
+  /** The partition. By default the partitioner chooses one. */
+  readonly partition?: number | undefined;
+  /** The time in epoch milliseconds. Defaults to now. */
+  readonly timestamp?: number | bigint | undefined;
+}
+
+/** Where a record was written. */
+export interface RecordMetadata {
+  /** The name of the topic. */
+  readonly topic: string;
+  /** The partition. */
+  readonly partition: number;
+  /** The offset, or -1 if the broker does not report it, as with `acks: 0`. */
+  readonly offset: bigint;
+  /** The record's time in epoch milliseconds, or the broker's if the topic has `LogAppendTime`. */
+  readonly timestamp: number;
+}
+
+/** A transaction in progress. It can be used until its callback has finished. */
+export interface Transaction {
+  /**
+   * Sends a record as part of the transaction. The promise can be ignored: the commit waits for it,
+   * and a failure aborts the transaction.
+   */
+  send(record: ProducerRecord): Promise<RecordMetadata>;
+}
+
+/** The options of `Producer.transaction`. */
+export interface TransactionOptions {
+  /**
+   * The consumed batches whose offsets are committed with the transaction. If it does not commit,
+   * their consumer delivers the records again. It must have a `groupId` and
+   * `enableAutoCommit: false`.
+   */
+  readonly input?: ConsumerBatch | readonly ConsumerBatch[];
+}
+
+/** An event of a producer. */
+export type ProducerEvent = CommonEvent;
+
+/** Sends records to Kafka. Create one with `connectProducer`, and share it within the process. */
+export interface Producer extends AsyncDisposal {
+  /**
+   * Adds a record to a batch, and resolves when the broker has acknowledged it. Records for one
+   * partition are written in the order of the calls. The producer retries by itself until
+   * `deliveryTimeoutMs`.
+   *
+   * @throws {ClientError} With the `topic` and, once it is chosen, the `partition`. `sent` is `"no"`
+   *   only if the record is certainly not in the log. The `reason` is `QUEUE_FULL` if `bufferMemory`
+   *   is used up; see {@linkcode Producer.ready}.
+   */
+  send(record: ProducerRecord): Promise<RecordMetadata>;
+  /**
+   * Resolves when the buffer has room for another record. Await it before each `send` that you do
+   * not await.
+   *
+   * @throws {ClientError} If the producer is closed or has failed.
+   */
+  ready(): Promise<void>;
+  /**
+   * Sends the buffered records without waiting for `lingerMs`, and resolves when every earlier
+   * `send` has settled. A record that fails rejects its own promise, and not this one.
+   */
+  flush(): Promise<void>;
+  /**
+   * Runs `callback` in a transaction, commits it and returns the callback's result. It aborts if
+   * the callback throws, a send fails, or an `input` partition is no longer assigned. Concurrent
+   * transactions run one after another. It requires the `transactionalId` option.
+   *
+   * @throws What the callback throws.
+   * @throws {ClientError} With `sent: "no"` if the transaction will not commit, or `"maybe"` if the
+   *   outcome is unknown. After the reason `PRODUCER_FENCED`, the producer is no longer usable.
+   */
+  transaction<Result>(
+    callback: (transaction: Transaction) => Result | Promise<Result>,
+    options?: TransactionOptions,
+  ): Promise<Result>;
+  /** Returns the events from now until the producer is closed, as `Client.events` does. */
+  events(): AsyncIterableIterator<ProducerEvent>;
+  /**
+   * Rejects new records, waits for the buffered ones and for running transactions, and closes the
+   * connections. What is unfinished after `timeoutMs` fails with `CLOSED`. That limit defaults to
+   * `deliveryTimeoutMs`. It can be called again with a shorter one.
+   */
+  close(options?: CloseOptions): Promise<void>;
+}

@@ -1,0 +1,144 @@
+// Builds a batch of magic 2 one record at a time, as a producer needs to. Unlike `encodeBatch`, it
+// does not validate its input.
+
+import { LOG_OVERHEAD, MAGIC_OFFSET, toDataView, TRANSACTIONAL, V2_HEADER_SIZE } from "./layout.ts";
+import { finishBatch } from "./write_batch.ts";
+
+/** A record whose strings have been encoded. */
+export interface SerializedRecord {
+  /** A safe integer. */
+  readonly timestamp: number;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly { readonly key: Uint8Array; readonly value: Uint8Array | null }[];
+}
+
+/** The fields of a batch that identify its place in a producer's sequence (KIP-98). */
+export interface ProducerFields {
+  readonly producerId: bigint;
+  readonly producerEpoch: number;
+  readonly baseSequence: number;
+  readonly isTransactional: boolean;
+}
+
+/** The most that a record's length, attributes, timestamp delta and offset delta can take. */
+const MAX_RECORD_OVERHEAD = 5 + 1 + 10 + 5;
+
+// The positions of the header's fields.
+const ATTRIBUTES = 21;
+const LAST_OFFSET_DELTA = 23;
+const BASE_TIMESTAMP = 27;
+const MAX_TIMESTAMP = 35;
+const PRODUCER_ID = 43;
+const PRODUCER_EPOCH = 51;
+const BASE_SEQUENCE = 53;
+const RECORD_COUNT = 57;
+
+/** Returns an upper bound for the size of a batch that has only this record. */
+export function estimateBatchSize(record: SerializedRecord): number {
+  return V2_HEADER_SIZE + MAX_RECORD_OVERHEAD + sizeOfContent(record);
+}
+
+export class BatchBuilder {
+  /** It grows as needed, because most batches of a producer with many partitions stay small. */
+  #bytes = new Uint8Array(0);
+  #size = V2_HEADER_SIZE;
+  #count = 0;
+  #baseTimestamp = 0;
+  #maxTimestamp = -1;
+
+  /** The size of the uncompressed batch in bytes. */
+  get size(): number {
+    return this.#size;
+  }
+
+  /** Copies a record into the batch, unless that would exceed `maxSize`. The first always fits. */
+  tryAppend(record: SerializedRecord, maxSize: number): boolean {
+    if (this.#count === 0) this.#baseTimestamp = record.timestamp;
+    const timestampDelta = record.timestamp - this.#baseTimestamp;
+    const length = 1 + sizeOfVarint(timestampDelta) + sizeOfVarint(this.#count) +
+      sizeOfContent(record);
+    const size = this.#size + sizeOfVarint(length) + length;
+    if (size > maxSize && this.#count > 0) return false;
+    if (size > this.#bytes.length) {
+      const grown = new Uint8Array(this.#count === 0 ? size : Math.min(4 * size, maxSize));
+      grown.set(this.#bytes);
+      this.#bytes = grown;
+    }
+    this.#writeVarint(length);
+    this.#size++; // The attributes are unused.
+    this.#writeVarint(timestampDelta);
+    this.#writeVarint(this.#count++);
+    this.#writeBytes(record.key);
+    this.#writeBytes(record.value);
+    this.#writeVarint(record.headers.length);
+    for (const { key, value } of record.headers) {
+      this.#writeBytes(key);
+      this.#writeBytes(value);
+    }
+    this.#maxTimestamp = Math.max(this.#maxTimestamp, record.timestamp);
+    return true;
+  }
+
+  /** Returns the uncompressed batch, as a view. `setProducerFields` must complete it. */
+  build(): Uint8Array {
+    const bytes = this.#bytes.subarray(0, this.#size);
+    const view = toDataView(bytes);
+    view.setInt32(8, bytes.length - LOG_OVERHEAD);
+    view.setInt32(LOG_OVERHEAD, -1); // The leader epoch
+    view.setInt8(MAGIC_OFFSET, 2);
+    view.setInt32(LAST_OFFSET_DELTA, this.#count - 1);
+    view.setBigInt64(BASE_TIMESTAMP, BigInt(this.#baseTimestamp));
+    view.setBigInt64(MAX_TIMESTAMP, BigInt(this.#maxTimestamp));
+    view.setInt32(RECORD_COUNT, this.#count);
+    return bytes;
+  }
+
+  #writeBytes(bytes: Uint8Array | null): void {
+    if (bytes === null) return this.#writeVarint(-1);
+    this.#writeVarint(bytes.length);
+    this.#bytes.set(bytes, this.#size);
+    this.#size += bytes.length;
+  }
+
+  /** Writes a safe integer. The first byte has the sign and 6 bits, so no step exceeds 2⁵³. */
+  #writeVarint(n: number): void {
+    let rest = n < 0 ? -n - 1 : n;
+    let byte = 2 * (rest % 64) + (n < 0 ? 1 : 0);
+    for (rest = Math.floor(rest / 64); rest > 0; rest = Math.floor(rest / 128)) {
+      this.#bytes[this.#size++] = byte | 128;
+      byte = rest % 128;
+    }
+    this.#bytes[this.#size++] = byte;
+  }
+}
+
+/** Sets the producer's fields and the codec's ID in a built batch, and then its length and checksum. */
+export function setProducerFields(
+  batch: Uint8Array,
+  fields: ProducerFields,
+  codecId: number,
+): void {
+  const view = toDataView(batch);
+  view.setInt16(ATTRIBUTES, codecId | (fields.isTransactional ? TRANSACTIONAL : 0));
+  view.setBigInt64(PRODUCER_ID, fields.producerId);
+  view.setInt16(PRODUCER_EPOCH, fields.producerEpoch);
+  view.setInt32(BASE_SEQUENCE, fields.baseSequence);
+  finishBatch(batch);
+}
+
+function sizeOfContent({ key, value, headers }: SerializedRecord): number {
+  let size = sizeOfBytes(key) + sizeOfBytes(value) + sizeOfVarint(headers.length);
+  for (const header of headers) size += sizeOfBytes(header.key) + sizeOfBytes(header.value);
+  return size;
+}
+
+function sizeOfBytes(bytes: Uint8Array | null): number {
+  return bytes === null ? 1 : sizeOfVarint(bytes.length) + bytes.length;
+}
+
+function sizeOfVarint(n: number): number {
+  let size = 1;
+  for (let limit = 64; n >= limit || n < -limit; limit *= 128) size++;
+  return size;
+}

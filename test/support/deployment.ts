@@ -1,0 +1,62 @@
+// A fake cluster with producers and consumers on the simulated network, in virtual time.
+
+import {
+  connectConsumer,
+  connectProducer,
+  type Consumer,
+  type ConsumerOptions,
+  type Producer,
+  type ProducerOptions,
+} from "../../mod.ts";
+import { FakeCluster, type FakeClusterOptions, VirtualClock } from "../../codec/testing/mod.ts";
+import { Network } from "./network.ts";
+
+/** Each client has its own network, so that it can be paused or cut off alone. */
+export class Deployment {
+  readonly clock: VirtualClock = new VirtualClock();
+  readonly cluster: FakeCluster;
+  readonly networks: Map<Producer | Consumer, Network> = new Map();
+
+  /** By default it has three brokers, and a topic `orders` with one partition. */
+  constructor(options: FakeClusterOptions = {}) {
+    const defaults = { brokers: 3, topics: [{ name: "orders" }], clock: this.clock };
+    this.cluster = new FakeCluster({ ...defaults, ...options });
+  }
+
+  connectProducer(options: ProducerOptions = {}): Promise<Producer> {
+    return this.#connect((common) => connectProducer({ ...common, ...options }));
+  }
+
+  connectConsumer(options: ConsumerOptions = {}): Promise<Consumer> {
+    const topics = options.partitions ? [] : ["orders"];
+    return this.#connect((common) => connectConsumer({ ...common, topics, ...options }));
+  }
+
+  /** Lets virtual time pass. Unlike `clock.advance`, it is for code inside `run`. */
+  sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => this.clock.schedule(ms, resolve));
+  }
+
+  /** Runs a scenario while virtual time advances, and then closes the clients. */
+  async run(scenario: (deployment: this) => Promise<void>): Promise<void> {
+    await this.clock.run(scenario(this), 24 * 3_600_000);
+    const clients = [...this.networks.keys()];
+    await this.clock.run(Promise.all(clients.map((client) => client.close({ timeoutMs: 1_000 }))));
+  }
+
+  async #connect<Client extends Producer | Consumer>(
+    connect: (common: ProducerOptions & ConsumerOptions) => Promise<Client>,
+  ): Promise<Client> {
+    const { brokers, bootstrapServers } = this.cluster;
+    const seed = this.networks.size + 1;
+    const network = new Network(brokers, { seed, latencyMs: 1, clock: this.clock });
+    const client = await connect({
+      bootstrapServers,
+      dialer: network.dial,
+      clock: network.clientClock,
+      seed,
+    });
+    this.networks.set(client, network);
+    return client;
+  }
+}
