@@ -5,7 +5,6 @@
 
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { type ClusterState, StaticClusterState } from "./cluster_state.ts";
-import type { ReceivedRequest } from "./exchange.ts";
 
 /** AddPartitionsToTxn has its own name for the field. */
 const ERROR_CODE_FIELDS = ["errorCode", "partitionErrorCode"];
@@ -31,11 +30,11 @@ const EMPTY_RESULTS = Object.entries({
  *
  * @param handle Runs the handler for a request against a cluster.
  */
-export function createErrorResponse<T>(
-  request: ReceivedRequest,
+export function createErrorResponse<R extends { apiName: string; body: unknown }, T>(
+  request: R,
   cluster: ClusterState,
   errorCode: number,
-  handle: (request: ReceivedRequest, cluster: ClusterState) => T,
+  handle: (request: R, cluster: ClusterState) => T,
 ): T {
   if (request.apiName === "Metadata") {
     // The response lists the brokers even if its topics have errors.
