@@ -1,0 +1,155 @@
+import { describe, expect, it } from "vitest";
+import { checkHistory } from "./check.ts";
+import type { Group, Observation } from "./history.ts";
+
+const HERE = { topic: "in", partition: 0 };
+const GROUP = { name: "g", topics: ["in"] };
+
+/** Each letter is a record whose ID is that letter. A capital stands for an aborted record. */
+function toLog(topic: string, letters: string) {
+  const records = [...letters].map((letter, offset) => {
+    const id = letter.toLowerCase();
+    return {
+      offset,
+      id: topic === "in" ? id : `${offset}`,
+      source: id,
+      isCommitted: id === letter,
+    };
+  });
+  return { topic, partition: 0, records };
+}
+
+function check(log: string, observations: Observation[], groups: Group[] = [], output = "") {
+  const logs = [toLog("in", log), toLog("out", output)];
+  const events = [...logs[1]!.records.map(({ id }) => send(id)), ...observations]
+    .map((event, atMs) => ({ ...event, atMs }));
+  // The order of the list does not matter, as when it comes from several processes.
+  const violations = checkHistory({ events: events.reverse(), logs, groups });
+  return [...new Set(violations.map(({ kind }) => kind))];
+}
+
+function checkGroup(log: string, observations: Observation[], group = {}, output = "") {
+  const sends = [...log.toLowerCase()].map((id) => send(id));
+  return check(log, [...sends, own("assigned"), ...observations], [{ ...GROUP, ...group }], output);
+}
+
+function send(id: string, more = {}): Observation {
+  return { type: "send", client: "p", id, ...more };
+}
+
+function write(id: string, offset: number, more = {}): Observation[] {
+  return [send(id, more), { type: "acknowledged", ...HERE, id, offset }];
+}
+
+function own(type: "assigned" | "revoked" | "lost", client = "c"): Observation {
+  return { type, client, group: "g", partitions: [HERE] };
+}
+
+function read(id: string, offset: number, client = "c"): Observation[] {
+  return (["delivered", "finished"] as const)
+    .map((type) => ({ type, client, group: "g", ...HERE, id, offset }));
+}
+
+function commit(offset: number): Observation {
+  return { type: "committed", group: "g", ...HERE, offset };
+}
+
+function truncate(id: string, offset: number): Observation {
+  return { type: "truncated", ...HERE, offset, endOffset: offset + 1, removed: [{ id, offset }] };
+}
+
+describe("checkHistory, for producers", () => {
+  const both = [...write("a", 0), ...write("b", 1)];
+
+  it("accepts records that are written once and in order", () => {
+    expect(check("ab", both)).toEqual([]);
+  });
+
+  it("finds a lost record, unless the test truncated it", () => {
+    expect(check("a", both)).toEqual(["lost"]);
+    expect(check("a", [...both, truncate("b", 1)])).toEqual([]);
+  });
+
+  it("finds duplicated and reordered records of idempotent producers only", () => {
+    const swapped = (more = {}) => [...write("a", 1, more), ...write("b", 0, more)];
+    expect(check("abb", both)).toEqual(["duplicated"]);
+    expect(check("ba", swapped())).toEqual(["reordered"]);
+    expect(check("bab", swapped({ isIdempotent: false }))).toEqual([]);
+  });
+
+  it("finds a wrong offset and a record that nobody sent", () => {
+    expect(check("a", write("a", 1))).toEqual(["wrongOffset"]);
+    expect(check("abc", both)).toEqual(["unknownRecord"]);
+  });
+
+  it("finds a written record that was reported as not sent", () => {
+    const fail = (sent: "no" | "maybe") =>
+      check("a", [send("a"), { type: "failed", id: "a", sent }]);
+    expect(fail("no")).toEqual(["failedButWritten"]);
+    expect(fail("maybe")).toEqual([]);
+  });
+
+  it("compares the outcome of a transaction with the log", () => {
+    const end = (log: string, outcome: "committed" | "aborted" | "unknown") =>
+      check(log, [
+        ...write("a", 0, { transaction: "t" }),
+        ...write("b", 1, { transaction: "t" }),
+        { type: "transactionEnded", transaction: "t", outcome },
+      ]);
+    expect([end("ab", "committed"), end("AB", "aborted")]).toEqual([[], []]);
+    expect([end("ab", "unknown"), end("AB", "unknown")]).toEqual([[], []]);
+    expect(end("AB", "committed")).toEqual(["lost"]);
+    expect(end("ab", "aborted")).toEqual(["failedButWritten"]);
+    expect(end("aB", "unknown")).toEqual(["partialTransaction"]);
+  });
+});
+
+describe("checkHistory, for consumers", () => {
+  const [a, b] = [read("a", 0), read("b", 1)];
+  const handOver = [own("revoked"), own("assigned", "d")];
+
+  it("accepts that a new owner repeats only what was not committed", () => {
+    const again = [...read("a", 0, "d"), ...read("b", 1, "d")];
+    expect(checkGroup("ab", [...a, ...handOver, ...again, commit(2)])).toEqual([]);
+    expect(checkGroup("ab", [...a, commit(1), ...handOver, ...again])).toEqual(["duplicated"]);
+  });
+
+  it("finds records that are skipped, reordered or not in the log", () => {
+    expect(checkGroup("ab", a)).toEqual(["skipped"]);
+    expect(checkGroup("ab", [...b, ...a])).toEqual(["skipped", "reordered"]);
+    expect(checkGroup("a", [...a, ...b])).toEqual(["unknownRecord"]);
+  });
+
+  it("finds a repeated record, unless the consumer has rewound", () => {
+    expect(checkGroup("a", [...a, ...a])).toEqual(["duplicated"]);
+    expect(checkGroup("a", [...a, { type: "rewound", client: "c" }, ...a])).toEqual([]);
+  });
+
+  it("finds an aborted read, unless the group reads uncommitted records", () => {
+    expect(checkGroup("Ab", b)).toEqual([]);
+    expect(checkGroup("Ab", [...a, ...b])).toEqual(["abortedRead"]);
+    expect(checkGroup("Ab", [...a, ...b], { readsUncommitted: true })).toEqual([]);
+  });
+
+  it("finds a commit of a record that is still in progress", () => {
+    expect(checkGroup("a", [a[0]!, commit(1), a[1]!])).toEqual(["commitBeyondProcessed"]);
+  });
+
+  it("requires the records that replace truncated ones", () => {
+    const before = [...read("x", 0), truncate("x", 0), commit(1)];
+    expect(checkGroup("ab", [...before, ...a, ...b])).toEqual([]);
+    expect(checkGroup("ab", [...before, ...b])).toEqual(["skipped"]);
+  });
+
+  it("finds a member that continues after another has taken over", () => {
+    const takeOver = [own("assigned", "d"), ...read("a", 0, "d")];
+    expect(checkGroup("a", [...takeOver, own("lost")])).toEqual([]);
+    expect(checkGroup("a", [...takeOver, ...a])).toEqual(["twoOwners"]);
+    expect(checkGroup("a", [own("revoked"), ...a])).toEqual(["twoOwners"]);
+  });
+
+  it("requires each input of a copy exactly once in its output", () => {
+    const copy = (output: string) => checkGroup("ab", [...a, ...b], { copiesTo: "out" }, output);
+    expect([copy("ab"), copy("a"), copy("abb")]).toEqual([[], ["lost"], ["duplicated"]]);
+  });
+});
