@@ -4,8 +4,7 @@
 
 import process from "node:process";
 import { callWithRetries, connectCluster, OffsetSpec } from "kafka-wire";
-import { OffsetFetch } from "kafka-wire/messages";
-import { listOffset } from "./consuming.ts";
+import { ListOffsets, OffsetFetch } from "kafka-wire/messages";
 
 const [bootstrapServers, groupId] = process.argv.slice(2);
 if (!bootstrapServers || !groupId) throw new Error("Usage: lag.ts HOST:PORT,… GROUP");
@@ -18,8 +17,17 @@ console.log("TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG");
 for (const { name, partitions } of topics) {
   for (const { partitionIndex, committedOffset } of partitions) {
     if (committedOffset < 0n) continue;
-    const end = await listOffset(client, name, partitionIndex, OffsetSpec.LATEST);
+    const end = await findEnd(name, partitionIndex);
     console.log(`${name} ${partitionIndex} ${committedOffset} ${end} ${end - committedOffset}`);
   }
 }
 await client.close();
+
+/** Like Kafka's own tool, it includes the records of open transactions. */
+async function findEnd(name: string, partition: number): Promise<bigint> {
+  const partitions = [{ partitionIndex: partition, timestamp: OffsetSpec.LATEST }];
+  const request = { replicaId: -1, topics: [{ name, partitions }] };
+  const route = { leader: name, partition };
+  const { topics } = await callWithRetries(client, ListOffsets, request, { route });
+  return topics[0]!.partitions[0]!.offset;
+}

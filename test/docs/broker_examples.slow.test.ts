@@ -47,13 +47,8 @@ describe("the example program", () => {
     "list_brokers.ts": "HOST:PORT",
     "list_cluster.ts": "HOST:PORT,…",
     "port_forward.ts": "HOST:PORT [RULE]",
-    "producer.ts": "HOST:PORT,… TOPIC",
-    "consumer.ts": "HOST:PORT,… TOPIC GROUP",
-    "classic_consumer.ts": "HOST:PORT,… TOPIC GROUP",
-    "transactional_loop.ts": "HOST:PORT,… INPUT OUTPUT ID",
     "follow_config.ts": "HOST:PORT,… CLIENT_ID",
     "lag.ts": "HOST:PORT,… GROUP",
-    "read_topic.ts": "HOST:PORT,… TOPIC [RULES]",
   };
   for (const [file, usage] of Object.entries(USAGES)) {
     it(`${file} prints its usage when it has no arguments`, async () => {

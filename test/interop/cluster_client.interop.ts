@@ -18,7 +18,6 @@ import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
 import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import { Program } from "../support/program.ts";
 import { openBlackHole } from "./black_hole.ts";
 import { Cluster, CLUSTER_ID } from "./broker.ts";
 import { consumeTopics } from "./cluster/console_consumer.ts";
@@ -340,49 +339,6 @@ describe("ClusterClient", () => {
       }
     });
   }
-
-  it("lets the example producer and consumer continue when a leader is killed", async () => {
-    const topic = "example";
-    const client = await connect();
-    const leader = findOtherNode(await findActiveController());
-    await createTopics(client, leader, topic);
-    await client.close();
-    const servers = toAddresses(cluster.ports).join();
-    const producer = Program.startExample("producer.ts", servers, topic);
-    const consumer = Program.startExample("consumer.ts", servers, topic, "example");
-    const values: string[] = [];
-    // Keep the producer busy, so that the leader dies with a request in flight.
-    const feeding = setInterval(() => {
-      while (values.length < producer.lines.length + 100) {
-        values.push(`${topic} ${values.length}`);
-        producer.write([`${values.length}:${values.at(-1)}`]);
-      }
-    }, 10);
-    const waitForProgress = (target = producer.lines.length + 200) =>
-      eventually(() => expect(consumer.lines.length).toBeGreaterThan(target));
-    try {
-      await waitForProgress();
-      await cluster.kill(leader);
-      try {
-        await waitForProgress();
-        clearInterval(feeding);
-        expect(await producer.finish()).toHaveLength(values.length);
-        // The producer prints the partition and offset of each record.
-        const written = producer.lines.map((position, i) => `${position}: ${values[i]}`).sort();
-        await eventually(() => expect([...new Set(consumer.lines)].sort()).toEqual(written));
-        await consumer.interrupt();
-      } finally {
-        await cluster.restart(leader);
-      }
-    } finally {
-      clearInterval(feeding);
-      await Program.killAll();
-    }
-    expect((await consumeTopics(cluster, [topic])).get(topic)!.sort()).toEqual(values.sort());
-    const observer = await connectObserver(leader);
-    await waitForPartitions(observer, [topic], ({ isrNodes }) => isrNodes.length === 3);
-    await observer.close();
-  });
 
   it("creates topics and finds the new active controller after the old one is killed", async () => {
     const client = await connect();

@@ -13,10 +13,10 @@ import {
   type Consumer,
   createKafkajs,
   downloadKafka,
-  examples,
   type GroupProtocol,
   java,
   kafkajs,
+  kafkaWire,
   kcat,
   platformatic,
   startTool,
@@ -129,7 +129,7 @@ describe.concurrent("Against the fake cluster,", () => {
   const clients = [
     kafkajs,
     kcat,
-    ...[java, platformatic, examples].flatMap((it) => protocols.map(it)),
+    ...[java, platformatic, kafkaWire].flatMap((it) => protocols.map(it)),
   ];
   for (const client of clients) {
     it(
@@ -160,13 +160,15 @@ describe.concurrent("Against the fake cluster,", () => {
       const { bootstrapServers } = kafka;
       const indexes = [...Array(PARTITIONS).keys()];
       const append = () => kafka.appendRecords(TOPIC, indexes.map((partition) => ({ partition })));
+      const join = (groupId: string) =>
+        kafkaWire("consumer").startConsumer({ bootstrapServers, topic: TOPIC, groupId });
       append();
-      const stopped = Program.startExample("consumer.ts", bootstrapServers, TOPIC, "stopped");
+      const stopped = join("stopped");
       await waitUntilCommitted(kafka, "stopped");
-      await stopped.interrupt();
+      await stopped.close();
       append();
       const classic = kafkajs.startConsumer({ bootstrapServers, topic: TOPIC });
-      const modern = Program.startExample("consumer.ts", bootstrapServers, TOPIC, "modern");
+      const modern = join("modern");
       await Promise.all([waitUntilCommitted(kafka), waitUntilCommitted(kafka, "modern")]);
 
       const args = ["--bootstrap-server", bootstrapServers, "--describe", "--all-groups"];
@@ -174,7 +176,7 @@ describe.concurrent("Against the fake cluster,", () => {
         startTool("consumer-groups", ...args).finish(),
         Program.startExample("lag.ts", bootstrapServers, "stopped").finish(),
       ]);
-      await Promise.all([classic.close(), modern.interrupt()]);
+      await Promise.all([classic.close(), modern.close()]);
       // The seventh column has the generated member ID.
       const rows = table.map((line) => line.split(/ +/)).filter((row) => row[1] === TOPIC)
         .map((row) => [...row.slice(0, 6), ...row.slice(7)].join(" ").trim());
@@ -225,36 +227,6 @@ describe.concurrent("Against the fake cluster,", () => {
       ]);
       expect(await kafka.readRecords(TOPIC)).toMatchObject([{ value: "committed" }]);
       expect(kafka.offsets.get(TOPIC, TOPIC, 0)?.offset).toBe(1n);
-    }));
-
-  it("transactional_loop.ts copies each record once although it is killed", () =>
-    withCluster(async (kafka) => {
-      kafka.createTopic({ name: "output", partitions: PARTITIONS });
-      const append = (value: string) =>
-        kafka.appendRecords(TOPIC, [0, 1, 2, 3].map((partition) => ({ partition, value })));
-      const start = () =>
-        Program.startExample(
-          "transactional_loop.ts",
-          kafka.bootstrapServers,
-          TOPIC,
-          "output",
-          "loop",
-        );
-      append("first");
-      // The first instance writes its output, but never gets to commit it.
-      kafka.injectFault({ kind: "silence", api: "TxnOffsetCommit" });
-      const killed = start();
-      await eventually(() => {
-        expect(kafka.brokers.flatMap(({ requests }) => requests.map(({ apiName }) => apiName)))
-          .toContain("TxnOffsetCommit");
-      }, TIMEOUT_MS);
-      await killed.kill("SIGKILL");
-      append("second");
-      const loop = start();
-      await waitUntilCommitted(kafka, "loop");
-      await loop.interrupt();
-      expect((await kafka.readRecords("output")).map(({ value }) => value))
-        .toEqual(Array(PARTITIONS).fill(["FIRST", "SECOND"]).flat());
     }));
 
   it("kafkajs retries after an injected error, a leader change and a stopped broker", () =>

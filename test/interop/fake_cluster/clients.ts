@@ -1,9 +1,10 @@
-// Other people's Kafka clients, and the project's examples, behind one interface.
+// Other people's Kafka clients, and this project's, behind one interface.
 
 import { execFileSync } from "node:child_process";
 import { resolve } from "node:path";
 import process from "node:process";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
+import { connectConsumer, connectProducer } from "../../../mod.ts";
 import { Program } from "../../support/program.ts";
 
 export type GroupProtocol = "classic" | "consumer";
@@ -12,6 +13,8 @@ export type GroupProtocol = "classic" | "consumer";
 export interface Target {
   readonly bootstrapServers: string;
   readonly topic: string;
+  /** Another group ID, for kafka-wire's consumer only. */
+  readonly groupId?: string;
 }
 
 export interface Producer {
@@ -170,21 +173,34 @@ export function java(protocol: GroupProtocol): Client {
   };
 }
 
-export function examples(protocol: GroupProtocol): Client {
-  const file = protocol === "classic" ? "classic_consumer.ts" : "consumer.ts";
+export function kafkaWire(protocol: GroupProtocol): Client {
   return {
-    name: `producer.ts and ${file}`,
+    name: "kafka-wire",
     protocol,
-    startProducer: ({ bootstrapServers, topic }) =>
-      runForEachSend(() => Program.startExample("producer.ts", bootstrapServers, topic)),
-    startConsumer({ bootstrapServers, topic }) {
-      const program = Program.startExample(file, bootstrapServers, topic, topic);
+    startProducer({ bootstrapServers, topic }) {
+      const connecting = connectProducer({ bootstrapServers });
       return {
-        get lines() {
-          return program.lines.map((line) => line.replace(/^\d+\/\d+: /, ""));
+        async send(lines) {
+          const producer = await connecting;
+          const records = lines.map((line) => line.split(":"))
+            .map(([key, value]) => ({ topic, key, value: value! }));
+          await Promise.all(records.map((record) => producer.send(record)));
         },
-        close: () => program.interrupt(),
+        close: async () => await (await connecting).close(),
       };
+    },
+    startConsumer({ bootstrapServers, topic, groupId = topic }) {
+      const lines: string[] = [];
+      const connecting = connectConsumer({
+        bootstrapServers,
+        topics: [topic],
+        groupId,
+        groupProtocol: protocol,
+        autoCommitIntervalMs: INTERVAL_MS,
+        ...protocol === "classic" && { heartbeatIntervalMs: INTERVAL_MS },
+      });
+      const running = connecting.then((it) => it.forEach((record) => lines.push(record.text())));
+      return { lines, close: () => connecting.then((it) => it.close()).then(() => running) };
     },
   };
 }

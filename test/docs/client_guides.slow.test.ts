@@ -1,0 +1,384 @@
+// Runs every example in the guides to the producer and the consumer.
+
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { type ConsumerBatch, ErrorCode, type Transaction } from "kafka-wire";
+import { FetchServer } from "kafka-wire/messages";
+import { readBatches } from "kafka-wire/records";
+import kafkajs from "kafkajs";
+import { expect } from "vitest";
+import { eventually } from "../interop/eventually.ts";
+import { describeGuide, type Section } from "./guide_runner.ts";
+
+/** Runs the next example, which loops over `consumer`, until `check` passes. */
+async function runUntil(
+  section: Section,
+  check: () => unknown,
+  variables: object,
+  packages?: object,
+): Promise<void> {
+  const consumer = await section.connectConsumer();
+  await Promise.all([
+    section.run({ consumer, ...variables }, packages),
+    eventually(check).finally(() => consumer.close()),
+  ]);
+}
+
+/** Returns a function that records its first argument in `calls`. */
+function createSpy(run: () => unknown = () => {}) {
+  const calls: unknown[] = [];
+  return Object.assign((argument: unknown) => (calls.push(argument), run()), { calls });
+}
+
+/** Returns a function that does not resolve before `release` is called. */
+function createSlowHandler() {
+  let release = () => {};
+  const released = new Promise<void>((resolve) => release = resolve);
+  return { bill: createSpy(() => released), release };
+}
+
+const runAlone = (section: Section) => section.run();
+
+describeGuide("README.md", {
+  async "kafka-wire"(section) {
+    const running = section.run();
+    await eventually(() => expect(section.lines).toEqual(["paid"]));
+    section.process.emit("SIGINT");
+    await running;
+  },
+});
+
+describeGuide("docs/guide/producing.md", {
+  async "Produce records"(section) {
+    await section.run();
+    const [record] = await section.kafka.readRecords("orders");
+    expect(record).toMatchObject({ key: "42", value: '{"id":"42","status":"paid"}' });
+    expect(section.lines).toEqual([`Wrote offset 0 of partition ${record!.partition}`]);
+  },
+
+  async "Send many records"(section) {
+    const [example] = section.examples;
+    const producer = await section.connectProducer({ bufferMemory: 20_000 });
+    const orders = Array.from({ length: 2_000 }, (_, i) => ({ id: `${i}` }));
+    await section.run({ producer, orders });
+    expect(await section.readValues("orders")).toHaveLength(orders.length);
+
+    section.examples.push(example!);
+    section.kafka.injectFault({
+      kind: "error",
+      api: "Produce",
+      errorCode: ErrorCode.INVALID_RECORD,
+    });
+    await expect(section.run({ producer, orders: orders.slice(0, 1) }))
+      .rejects.toMatchObject({ errorCode: ErrorCode.INVALID_RECORD });
+  },
+
+  async "Handle a failure"(section) {
+    section.examples.push(section.examples[0]!);
+    const producer = await section.connectProducer({ deliveryTimeoutMs: 2_000 });
+    await section.run({ producer, value: new Uint8Array(2 << 20) });
+    section.kafka.injectFault({ kind: "silence", api: "Produce" });
+    await section.run({ producer, value: "paid" });
+    expect(section.lines)
+      .toEqual(["Not written: RECORD_TOO_LARGE", "Possibly written: DELIVERY_TIMEOUT"]);
+  },
+
+  async "Choose the partition"(section) {
+    await section.run();
+    expect(await section.kafka.readRecords("orders")).toMatchObject([{ partition: 1 }]);
+  },
+
+  async "Shut down"(section) {
+    const producer = await section.connectProducer({ lingerMs: 100_000 });
+    await section.run({ producer, server: createServer() });
+    const sending = producer.send({ topic: "orders", value: "buffered" });
+    section.process.emit("SIGTERM");
+    await expect(sending).resolves.toMatchObject({ offset: 0n });
+    await expect(producer.ready()).rejects.toMatchObject({ reason: "CLOSED" });
+  },
+
+  async "Use a schema registry"(section) {
+    class SchemaRegistry {
+      getLatestSchemaId = () => Promise.resolve(7);
+      encode = (id: number, value: object) =>
+        Promise.resolve(Buffer.from(`\0\0\0\0${String.fromCharCode(id)}${JSON.stringify(value)}`));
+      decode = (buffer: Buffer) => Promise.resolve(JSON.parse(buffer.toString("utf8", 5)));
+    }
+    section.kafka.appendRecords("orders", [{ key: "42", value: null }]);
+    const producer = await section.connectProducer();
+    await section.run({ producer }, { "@kafkajs/confluent-schema-registry": { SchemaRegistry } });
+    const bill = createSpy();
+    const isBilled = () => expect(bill.calls).toEqual([{ id: "42", status: "paid" }]);
+    await runUntil(section, isBilled, { bill, registry: new SchemaRegistry() });
+  },
+
+  async "Pass trace context in headers"(section) {
+    type Getter = { keys(carrier: object): string[]; get(carrier: object, key: string): string };
+    const parents: string[] = [];
+    const context = {
+      active: () => "00-01",
+      with: (parent: string, run: () => unknown) => parents.push(parent) && run(),
+    };
+    const propagation = {
+      inject: (traceparent: string, carrier: object) => Object.assign(carrier, { traceparent }),
+      extract: (_: string, carrier: object, { keys, get }: Getter) =>
+        keys(carrier).map((key) => `${key}=${get(carrier, key)}`).join(),
+    };
+    const packages = { "@opentelemetry/api": { context, propagation } };
+    await section.run({ producer: await section.connectProducer() }, packages);
+    const bill = createSpy();
+    await runUntil(section, () => expect(bill.calls).toHaveLength(1), { bill }, packages);
+    expect(parents).toEqual(["traceparent=00-01"]);
+  },
+
+  async "Log retries"(section) {
+    const producer = await section.connectProducer();
+    const logging = section.run({ producer });
+    const errorCode = ErrorCode.NOT_ENOUGH_REPLICAS;
+    section.kafka.injectFault({ kind: "error", api: "Produce", errorCode });
+    await producer.send({ topic: "orders", value: "paid" });
+    await producer.close();
+    await logging;
+    expect(section.lines).toEqual([expect.stringContaining("NOT_ENOUGH_REPLICAS")]);
+  },
+
+  "Test a producer": runAlone,
+});
+
+describeGuide("docs/guide/consuming.md", {
+  async "Consume records"(section) {
+    section.kafka.appendRecords("orders", ["created", "paid"]);
+    const running = section.run();
+    await eventually(() => expect(section.lines).toEqual(["0n created", "1n paid"]));
+    section.process.emit("SIGTERM");
+    await running;
+    expect(section.getCommitted()).toBe(2n);
+  },
+
+  async "Shut down"(section) {
+    section.kafka.appendRecords("orders", ["1", "2"]);
+    const [consumer, producer] = [await section.connectConsumer(), await section.connectProducer()];
+    const { bill, release } = createSlowHandler();
+    const running = section.run({ consumer, producer, bill });
+    await eventually(() => expect(bill.calls).toHaveLength(1));
+    section.process.emit("SIGTERM");
+    await producer.send({ topic: "invoices", value: "1" });
+    release();
+    await running;
+    expect([bill.calls, section.getCommitted()]).toEqual([[1], 1n]);
+  },
+
+  async "Process partitions concurrently"(section) {
+    section.kafka.appendRecords("orders", ["1", "2", { partition: 1, value: "3" }]);
+    const { bill, release } = createSlowHandler();
+    await runUntil(section, () => {
+      expect([...bill.calls].sort()).toEqual([1, 3]);
+      release();
+    }, { bill });
+  },
+
+  async "Process batches"(section) {
+    section.kafka.appendRecords("orders", ["1", "2"]);
+    const insertRows = createSpy();
+    await runUntil(section, () => expect(insertRows.calls).toEqual([[1, 2]]), { insertRows });
+    expect(section.getCommitted()).toBe(2n);
+  },
+
+  async "Handle a record that fails"(section) {
+    const { kafka } = section;
+    kafka.appendRecords("orders", [{ value: "not JSON", headers: { source: "shop" } }, "1"]);
+    const bill = createSpy();
+    const producer = await section.connectProducer();
+    await runUntil(section, () => expect(bill.calls).toEqual([1]), { bill, producer });
+    const headers = { source: "shop", error: expect.stringContaining("orders-0 at offset 0") };
+    expect(await kafka.readRecords("orders-dead")).toMatchObject([{ value: "not JSON", headers }]);
+
+    kafka.appendRecords("orders", ["2", "3"]);
+    const flaky = createSpy(() =>
+      section.lines.length > 0 || Promise.reject(new Error("Try later"))
+    );
+    await runUntil(section, () => expect(flaky.calls).toEqual([2, 2, 3]), { bill: flaky });
+    expect([section.lines, section.getCommitted()]).toEqual([["Try later"], 4n]);
+  },
+
+  async "Skip a corrupt batch"(section) {
+    const { kafka } = section;
+    for (const values of [["1"], ["2", "3"], ["4"]]) kafka.appendRecords("orders", values);
+    for (const broker of kafka.brokers) {
+      broker.on(FetchServer, (request, context) => {
+        const response = structuredClone(context.next(request)!);
+        for (const { records } of response.responses.flatMap(({ partitions }) => partitions)) {
+          for (const { baseOffset, bytes } of readBatches(records ?? new Uint8Array())) {
+            if (baseOffset === 1n) bytes[bytes.length - 2]! ^= 1;
+          }
+        }
+        return response;
+      });
+    }
+    const bill = createSpy();
+    await runUntil(section, () => expect(bill.calls).toEqual([1, 4]), { bill });
+    expect(section.lines).toEqual([1, 2].map((offset) => `Skipping offset ${offset} of orders-0`));
+  },
+
+  async "Handle rebalances"(section) {
+    section.kafka.appendRecords("orders", ["paid"]);
+    // The first request gets no response, so the consumer exceeds maxPollIntervalMs.
+    let count = 0;
+    const server = createServer((_, response) => count++ > 0 && response.end());
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const options = { groupId: "billing", maxPollIntervalMs: 2_000, autoCommitIntervalMs: 50 };
+    const consumer = await section.connectConsumer(options);
+    await Promise.all([
+      section.run({ consumer, url }),
+      eventually(() => expect(section.getCommitted()).toBe(1n)).finally(() => consumer.close()),
+    ]).finally(() => server.close().closeAllConnections());
+    expect(count).toBeGreaterThan(1);
+
+    const cache = { load: createSpy(), save: createSpy() };
+    await section.run({ cache });
+    const partitions = [0, 1].map((partition) => ({ topic: "orders", partition }));
+    await eventually(() => expect(cache.load.calls).toEqual([partitions]));
+    await section.consumers.at(-1)!.close();
+    expect(cache.save.calls).toEqual([partitions]);
+  },
+
+  async "Read without a group"(section) {
+    section.kafka.appendRecords("orders", [{ value: "old", timestamp: Date.now() - 7_200_000 }]);
+    section.kafka.appendRecords("orders", [{ value: "new", timestamp: Date.now() }]);
+    await section.run();
+    expect(section.lines).toEqual(["new"]);
+  },
+
+  async "Measure lag"(section) {
+    section.kafka.appendRecords("orders", ["created", "paid"]);
+    const consumer = await section.connectConsumer();
+    await eventually(() => expect(consumer.assignment()).toMatchObject([{ lag: 2n }, { lag: 0n }]));
+    await section.run({ consumer });
+    expect(section.lines).toEqual(["orders-0 is 2 behind", "orders-1 is 0 behind"]);
+  },
+
+  async "Log events"(section) {
+    const { kafka, lines } = section;
+    for (const value of ["created", "paid"]) kafka.appendRecords("orders", [value]);
+    const errorCode = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
+    kafka.injectFault({ kind: "error", api: "OffsetFetch", errorCode, times: 3 });
+    const consumer = await section.connectConsumer();
+    const running = Promise.all([section.run({ consumer }), consumer.forEach(() => {})]);
+    await eventually(() => expect(consumer.assignment()[0]?.position).toBe(2n));
+    kafka.truncate("orders", 0, 1n);
+    kafka.setLeader("orders", 0, kafka.findLeader("orders", 0) % 3 + 1);
+    await eventually(() => expect(lines).toContain("orders-0 moved from 2 to 1"));
+    await consumer.close();
+    await running;
+    expect(lines.join("\n")).toMatch(/^assigned .*COORDINATOR_LOAD_IN_PROGRESS.*\nrevoked /s);
+  },
+
+  "Test a consumer": runAlone,
+});
+
+describeGuide("docs/guide/transactions.md", {
+  async "Use transactions"(section) {
+    await section.run();
+    expect(await section.readValues("orders")).toEqual(["paid"]);
+    expect(await section.readValues("invoices")).toEqual(["19.90"]);
+  },
+
+  async "Consume, transform and produce exactly once"(section) {
+    section.examples.push(section.examples[0]!);
+    section.kafka.appendRecords("orders", ["1", "2"]);
+    const toInvoice = (order: number) => `invoice ${order}`;
+    // The first instance writes its invoices, and then fails.
+    const errorCode = ErrorCode.GROUP_AUTHORIZATION_FAILED;
+    section.kafka.injectFault({ kind: "error", api: "TxnOffsetCommit", errorCode });
+    await expect(section.run({ toInvoice })).rejects.toMatchObject({ errorCode, sent: "no" });
+
+    const running = section.run({ toInvoice });
+    await eventually(() => expect(section.getCommitted()).toBe(2n));
+    section.process.emit("SIGTERM");
+    await running;
+    expect(await section.readValues("invoices")).toEqual(["invoice 1", "invoice 2"]);
+  },
+
+  async "Handle a failure"(section) {
+    section.kafka.appendRecords("orders", ["1", "2"]);
+    const consumer = await section.connectConsumer({ groupId: "billing", enableAutoCommit: false });
+    const producer = await section.connectProducer({ transactionalId: "billing-1" });
+    const invoice = async ({ records }: ConsumerBatch, transaction: Transaction) => {
+      for (const { value } of records) await transaction.send({ topic: "invoices", value });
+      if (section.lines.length === 0) throw new Error("Try later");
+    };
+    const running = section.run({ consumer, producer, invoice }).catch((error) => error);
+    await eventually(() => expect(section.getCommitted()).toBe(2n));
+
+    await section.connectProducer({ transactionalId: "billing-1" });
+    section.kafka.appendRecords("orders", ["3"]);
+    expect(await running).toMatchObject({ reason: "PRODUCER_FENCED" });
+    expect(await section.readValues("invoices")).toEqual(["1", "2"]);
+  },
+
+  "Test a transaction": runAlone,
+});
+
+function createKafkajs({ kafka }: Section): kafkajs.Kafka {
+  const brokers = kafka.bootstrapServers.split(",");
+  return new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING });
+}
+
+describeGuide("docs/guide/from-kafkajs.md", {
+  async "Move a running group"(section) {
+    const [theirs, ours]: [string[], string[]] = [[], []];
+    const append = async (value: string) => {
+      section.kafka.appendRecords("orders", [0, 1].map((partition) => ({ partition, value })));
+      await eventually(() =>
+        expect([...theirs, ...ours].filter((it) => it === value)).toHaveLength(2)
+      );
+    };
+    const old = createKafkajs(section)
+      .consumer({ groupId: "billing", heartbeatInterval: 100, maxWaitTimeInMs: 100 });
+    try {
+      await old.subscribe({ topic: "orders", fromBeginning: true });
+      await old.run({
+        eachMessage: ({ message }) => Promise.resolve(void theirs.push(`${message.value}`)),
+      });
+      await append("before");
+      await section.run();
+      const consumer = section.consumers[0]!;
+      const running = consumer.forEach((record) => ours.push(record.text()));
+      await eventually(() => expect(consumer.assignment()).toHaveLength(1));
+      await append("during");
+      await old.disconnect();
+      await append("after");
+      await consumer.close();
+      await running;
+    } finally {
+      await old.disconnect();
+    }
+    expect([theirs, ours]).toEqual([["before", "before", "during"], ["during", "after", "after"]]);
+  },
+
+  async "Keep keys in their partitions"(section) {
+    await section.run();
+    const { LegacyPartitioner, DefaultPartitioner } = kafkajs.Partitioners;
+    const messages = Array.from({ length: 100 }, (_, i) => ({ key: `order-${i}`, value: "" }));
+    const pairs = [
+      ["orders", section.producers[0]!, LegacyPartitioner],
+      ["invoices", await section.connectProducer(), DefaultPartitioner],
+    ] as const;
+    for (const [topic, producer, createPartitioner] of pairs) {
+      await Promise.all(messages.map((message) => producer.send({ topic, ...message })));
+      const old = createKafkajs(section).producer({ createPartitioner });
+      await old.connect();
+      await old.send({ topic, messages }).finally(() => old.disconnect());
+      const records = await section.kafka.readRecords(topic);
+      const places = new Set(records.map(({ key, partition }) => `${key} in ${partition}`));
+      expect([records.length, places.size]).toEqual([200, 100]);
+    }
+  },
+
+  async "Replace the admin client"(section) {
+    await section.run();
+    expect(section.kafka.topic("refunds")?.partitions).toHaveLength(3);
+  },
+});

@@ -1,0 +1,110 @@
+// Runs the JavaScript of a guide as it is printed, against a fake cluster on real ports.
+
+import assert from "node:assert/strict";
+import { EventEmitter } from "node:events";
+import { readFileSync } from "node:fs";
+import { format } from "node:util";
+import * as library from "kafka-wire";
+import * as messages from "kafka-wire/messages";
+import * as testing from "kafka-wire/testing";
+import kafkajs from "kafkajs";
+import { describe, expect, it, onTestFinished } from "vitest";
+
+const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
+
+/** The cluster and the globals for the examples of one section. */
+export class Section {
+  readonly kafka: testing.RunningCluster;
+  /** What the examples have passed to `console`. */
+  readonly lines: string[] = [];
+  /** Stands in for `process`. */
+  readonly process: EventEmitter = new EventEmitter();
+  readonly producers: library.Producer[] = [];
+  readonly consumers: library.Consumer[] = [];
+  /** The examples that have not been run yet. */
+  readonly examples: string[];
+
+  constructor(kafka: testing.RunningCluster, examples: readonly string[]) {
+    this.kafka = kafka;
+    this.examples = [...examples];
+  }
+
+  async connectProducer(options?: Partial<library.ProducerOptions>): Promise<library.Producer> {
+    const { bootstrapServers } = this.kafka;
+    this.producers.push(await library.connectProducer({ bootstrapServers, ...options }));
+    return this.producers.at(-1)!;
+  }
+
+  /** By default, it reads `orders` in the group `billing`. */
+  async connectConsumer(
+    options: Partial<library.ConsumerOptions> = { groupId: "billing" },
+  ): Promise<library.Consumer> {
+    const defaults = { bootstrapServers: this.kafka.bootstrapServers, topics: ["orders"] };
+    this.consumers.push(await library.connectConsumer({ ...defaults, ...options }));
+    return this.consumers.at(-1)!;
+  }
+
+  async readValues(topic: string): Promise<(string | null)[]> {
+    return (await this.kafka.readRecords(topic)).map(({ value }) => value);
+  }
+
+  getCommitted(partition = 0): bigint | undefined {
+    return this.kafka.offsets.get("billing", "orders", partition)?.offset;
+  }
+
+  /**
+   * Runs the next example.
+   *
+   * @param variables What the example uses without declaring it.
+   * @param packages Stand-ins for other packages, by name.
+   */
+  async run(variables: object = {}, packages: object = {}): Promise<void> {
+    const log = (...args: unknown[]) => this.lines.push(format(...args));
+    const modules = {
+      "kafka-wire": {
+        ...library,
+        connectProducer: this.connectProducer.bind(this),
+        connectConsumer: this.connectConsumer.bind(this),
+      },
+      "kafka-wire/messages": messages,
+      "kafka-wire/testing": testing,
+      "kafkajs": kafkajs,
+      "node:assert/strict": assert,
+      ...packages,
+    };
+    const console = { log, warn: log, error: log };
+    const scope = { modules, console, process: this.process, ...variables };
+    const code = this.examples.shift()!
+      .replace(/^import (.*) from (".*");$/gm, "const $1 = modules[$2];")
+      .replace("localhost:9092", this.kafka.bootstrapServers);
+    await AsyncFunction(...Object.keys(scope), `"use strict";\n${code}`)(...Object.values(scope));
+  }
+}
+
+/** Declares a test for each heading of a guide that has examples. The test must run all of them. */
+export function describeGuide(
+  file: string,
+  tests: Record<string, (section: Section) => Promise<void>>,
+): void {
+  describe(`the examples in ${file}`, () => {
+    for (const text of readFileSync(file, "utf8").split(/^#+ /m)) {
+      const heading = text.split("\n")[0]!;
+      const examples = Array.from(text.matchAll(/```js ignore\n(.*?)```/gs), ([, code]) => code!);
+      if (examples.length === 0 && !(heading in tests)) continue;
+      it(`work as "${heading}" describes`, async () => {
+        const topics = ["orders", "orders-dead", "invoices"].map((name) => ({
+          name,
+          partitions: 2,
+        }));
+        const section = new Section(await testing.startCluster({ brokers: 3, topics }), examples);
+        onTestFinished(async () => {
+          const clients = [...section.consumers, ...section.producers];
+          await Promise.all(clients.map((client) => client.close({ timeoutMs: 0 })));
+          await section.kafka.close();
+        });
+        await tests[heading]?.(section);
+        expect(section.examples, "examples that no test runs").toEqual([]);
+      });
+    }
+  });
+}
