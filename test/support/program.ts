@@ -12,6 +12,8 @@ export class Program {
   static readonly #running = new Set<Program>();
   /** The lines of standard output so far. */
   readonly lines: string[] = [];
+  /** Called with each line of standard output. */
+  onLine: (line: string) => void = () => {};
   readonly #child: ChildProcess;
   readonly #closed: Promise<unknown>;
   #stderr = "";
@@ -29,7 +31,10 @@ export class Program {
 
   constructor(command: string, args: readonly string[], env = process.env) {
     const child = spawn(command, args, { env, detached: true });
-    createInterface({ input: child.stdout }).on("line", (line) => this.lines.push(line));
+    createInterface({ input: child.stdout }).on("line", (line) => {
+      this.lines.push(line);
+      this.onLine(line);
+    });
     child.stderr.on("data", (text) => this.#stderr += text);
     child.stdin.on("error", () => {}); // `finish` reports why the program has exited.
     this.#child = child;
