@@ -1,3 +1,4 @@
+import { trackRequest } from "../../platform/workers.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../client_error.ts";
@@ -41,6 +42,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   /** Each checks the condition of one `waitUntil`. */
   readonly #waiters = new Set<() => void>();
   readonly #cleanups: (() => void)[] = [];
+  readonly #isOtherRequest = trackRequest();
   #view: ClusterView;
   #isClosed = false;
 
@@ -93,6 +95,14 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
 
   get isClosed(): boolean {
     return this.#isClosed;
+  }
+
+  /** In a Cloudflare Worker, only the request that has connected can use the timers and sockets. */
+  checkRequest(action: string): void {
+    if (!this.#isOtherRequest()) return;
+    const message = `Cannot ${action}: the client was connected while the Worker handled another ` +
+      "request. Connect and close a client in each request, or keep one in a Durable Object.";
+    throw new ClientError(message, { reason: "OTHER_REQUEST" });
   }
 
   emit(event: Unnumbered<Event | CommonEvent>): void {

@@ -198,6 +198,7 @@ class ConsumerImpl {
     if (this.#context.isClosed) {
       throw new ClientError("Cannot commit: the consumer is closed.", { reason: "CLOSED" });
     }
+    this.#context.checkRequest("commit");
     if (finished === undefined) return await this.#group.committer.commitFinished();
     const record = finished instanceof FetchedRecord
       ? finished

@@ -86,6 +86,7 @@ export class Delivery {
    */
   async startTurn(count: number, isCancelled: () => boolean): Promise<Turn | undefined> {
     const context = this.#context;
+    context.checkRequest("consume");
     this.#waitingCount++;
     context.notify();
     try {

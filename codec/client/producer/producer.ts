@@ -9,7 +9,6 @@
 // The producer alone owns order and retries. It sends each request to a node, with the retries of
 // the cluster client turned off.
 
-import { trackRequest } from "../../platform/workers.ts";
 import { InitProducerId } from "../../protocol/messages/init-producer-id.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { aFunction, anyValue, required, validateOptions } from "../../protocol/options/validate.ts";
@@ -90,7 +89,6 @@ class ProducerImpl {
   readonly #epochs: ProducerEpochs;
   readonly #accumulator: Accumulator;
   readonly #sender: Sender;
-  readonly #isOtherRequest = trackRequest();
   #transactions: TransactionManager | undefined;
   /** Why the producer accepts no more records. */
   #failure: ClientError | undefined;
@@ -161,6 +159,7 @@ class ProducerImpl {
   /** Callers resume one at a time, so that each has sent its record before the next is checked. */
   ready(): Promise<void> {
     const wait = async () => {
+      this.#context.checkRequest("send");
       while (this.#accumulator.isFull) {
         await this.#context.waitUntil(() => !this.#accumulator.isFull);
       }
@@ -171,6 +170,7 @@ class ProducerImpl {
   }
 
   async flush(): Promise<void> {
+    this.#context.checkRequest("flush");
     // Closing settles all records too.
     await this.#accumulator.flush().catch(() => {});
   }
@@ -213,10 +213,7 @@ class ProducerImpl {
 
   #checkUsable(): void {
     if (this.#failure) throw addContext("send", this.#failure, { sent: "no" });
-    if (!this.#isOtherRequest()) return;
-    const message = "Cannot send: the producer was connected while the Worker handled another " +
-      "request. Connect and close a producer in each request, or keep one in a Durable Object.";
-    throw new ClientError(message, { reason: "OTHER_REQUEST" });
+    this.#context.checkRequest("send");
   }
 
   #fail(error: unknown): void {
