@@ -12,7 +12,8 @@ import { Program } from "../support/program.ts";
 const CONTENT_TYPES: Record<string, string> = { ".html": "text/html", ".js": "text/javascript" };
 
 /** It forbids `eval` and WebAssembly. Only the scripts that the tests write inline have the nonce. */
-const POLICY = "default-src 'self'; script-src 'self' 'nonce-test'";
+const POLICY =
+  "default-src 'self'; script-src 'self' 'nonce-test'; connect-src 'self' ws://127.0.0.1:*";
 
 /** Each function starts a browser with an empty profile and no background traffic. */
 export const BROWSERS = {
@@ -51,11 +52,15 @@ export function createPage(scripts: string): string {
   </script>${scripts}`;
 }
 
-/** Serves `folder`, opens `page`, and returns the JSON that the page posts to `/result`. */
+/**
+ * Serves `folder`, opens `page`, and returns the JSON that the page posts to `/result`.
+ *
+ * @param page A path, or a function that receives the server's origin and returns one.
+ */
 export async function openPage(
   browser: keyof typeof BROWSERS,
   folder: string,
-  page: string,
+  page: string | ((origin: string) => Promise<string>),
 ): Promise<unknown> {
   const server = createServer();
   const result = new Promise<string>((resolve) => {
@@ -70,7 +75,8 @@ export async function openPage(
       response.writeHead(file ? 200 : 404, headers).end(file);
     });
   });
-  const url = `http://127.0.0.1:${await listen(server)}/${page}`;
+  const origin = `http://127.0.0.1:${await listen(server)}`;
+  const url = `${origin}/${typeof page === "string" ? page : await page(origin)}`;
   const program = BROWSERS[browser](mkdtempSync(join(folder, "profile-")), url);
   const timer = setTimeout(() => program.kill("SIGKILL"), 200_000);
   try {

@@ -1,19 +1,24 @@
-// Runs the golden vectors and calls to a broker on every supported runtime.
+// Runs the golden vectors, calls to a broker, a producer and a consumer on every supported runtime.
 
 import { build as esbuild } from "esbuild";
 import { createRequire } from "node:module";
 import process from "node:process";
 import { promisify } from "node:util";
 import { build as vite, createLogger } from "vite";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { startCluster } from "../../codec/testing/mod.ts";
 import { goldenBodies } from "../support/golden.ts";
 import { toHex } from "../support/hex.ts";
 import { normalizeJson } from "../support/json_text.ts";
+import { Program } from "../support/program.ts";
 import { createPage, openPage } from "./browser.ts";
 import { Project, TOOLCHAINS } from "./project.ts";
 
-const EXPECTED = { vectors: 9_724, codecs: ["none", "gzip", "snappy", "lz4"] };
+const EXPECTED = {
+  vectors: 9_724,
+  codecs: ["none", "gzip", "snappy", "lz4"],
+  records: ["0 classic €", "1 consumer €"],
+};
 
 const require = createRequire(`${TOOLCHAINS}/`);
 const project = await Project.create();
@@ -23,6 +28,15 @@ const files = ["kafka-4.4", "kafka-3.9", "kafka-2024-10", "pod"];
 const vectors = (await Promise.all(files.map(goldenBodies))).flat()
   .map(({ body, json, ...rest }) => ({ ...rest, hex: toHex(body), json: normalizeJson(json) }));
 project.write("vectors.json", JSON.stringify(vectors));
+
+function startKafka(): ReturnType<typeof startCluster> {
+  return startCluster({ brokers: 3, topics: [{ name: "orders" }, { name: "events" }] });
+}
+
+async function runServer(runtime: string, ...args: readonly string[]): Promise<unknown> {
+  await using kafka = await startKafka();
+  return JSON.parse(await project.run(runtime, ...args, "server.js", kafka.bootstrapServers));
+}
 
 type Bundler = (entry: string) => Promise<{ page: string; warnings: readonly unknown[] }>;
 
@@ -61,20 +75,19 @@ describe("the installed package", () => {
       const node = process.env[`NODE_${major}`] ?? process.execPath;
       const hint = `Set NODE_${major} to the path of Node ${major}`;
       expect(await project.run(node, "--version"), hint).toContain(`v${major}.`);
-      expect(JSON.parse(await project.run(node, "server.js"))).toEqual(EXPECTED);
+      expect(await runServer(node)).toEqual(EXPECTED);
     });
   }
 
   it("works on Deno", async () => {
-    const output = await project.run("deno", "run", "-RN", "server.js");
-    expect(JSON.parse(output)).toEqual(EXPECTED);
+    expect(await runServer("deno", "run", "-RN")).toEqual(EXPECTED);
   });
 
   it("works on Bun", async () => {
     // Without its install script, the `bun` package does not link the binary of this platform.
     const architecture = process.arch === "arm64" ? "aarch64" : process.arch;
     const bun = `${TOOLCHAINS}/@oven/bun-${process.platform}-${architecture}/bin/bun`;
-    expect(JSON.parse(await project.run(bun, "server.js"))).toEqual(EXPECTED);
+    expect(await runServer(bun)).toEqual(EXPECTED);
   });
 
   for (const hasNodeCompat of [false, true]) {
@@ -91,7 +104,7 @@ describe("the installed package", () => {
         external: ["cloudflare:sockets"],
         outfile: `${folder}/worker_bundle.js`,
       });
-      await using kafka = await startCluster({ brokers: 3, topics: [{ name: "orders" }] });
+      await using kafka = await startKafka();
       project.write(
         "workerd.capnp",
         `using Workerd = import "/workerd/workerd.capnp";
@@ -110,7 +123,13 @@ describe("the installed package", () => {
               (name = "bootstrapServers", text = "${kafka.bootstrapServers}")]))]);`,
       );
       const output = await project.run(require("workerd").default, "test", "workerd.capnp");
-      const requests = { own: ["ok"], shared: ["ok", "OTHER_REQUEST"], durable: ["ok", "ok"] };
+      const results = {
+        own: ["ok"],
+        shared: ["ok", "OTHER_REQUEST"],
+        close: "ok",
+        durable: ["ok", "ok"],
+      };
+      const requests = { cluster: results, producer: results, consumer: results };
       expect(output).toContain(JSON.stringify({ ...EXPECTED, requests }));
     });
   }
@@ -132,6 +151,23 @@ describe("the installed package", () => {
       expect(await openPage(browser, folder, "plain.html")).toEqual(EXPECTED);
     });
   }
+
+  it("produces and consumes in Chromium through its tunnel", async () => {
+    await using kafka = await startKafka();
+    const { bootstrapServers } = kafka;
+    const { page } = await BUNDLERS["esbuild"]!("tunnel_page.js");
+    const startTunnel = async (origin: string) => {
+      const program = new Program(`${folder}/node_modules/.bin/kafka-wire`, [
+        ...["tunnel", "--listen", "0"],
+        ...["--allow-origin", origin, "--allow-broker", bootstrapServers],
+      ]);
+      onTestFinished(() => program.kill("SIGKILL"));
+      const line = await new Promise<string>((resolve) => program.onLine = resolve);
+      const tunnel = /ws:\/\/[\d.:]+/.exec(line)![0];
+      return `${page}?${new URLSearchParams({ tunnel, bootstrapServers })}`;
+    };
+    expect(await openPage("Chromium", folder, startTunnel)).toEqual(EXPECTED.records);
+  });
 
   for (const [name, bundle] of Object.entries(BUNDLERS)) {
     it(`works in a page that ${name} has built`, async () => {

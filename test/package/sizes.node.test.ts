@@ -19,6 +19,9 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["Cluster", "kafka-wire/client", 50_000],
   ["connectBroker", "kafka-wire", 53_000],
   ["connectCluster", "kafka-wire", 68_000],
+  ["connectProducer", "kafka-wire", 100_000],
+  ["connectConsumer", "kafka-wire", 115_000],
+  ["connectProducer, connectConsumer", "kafka-wire", 131_000],
   ["IsolationLevel", "kafka-wire", 120],
   ["toKafkaUuid, randomUuid", "kafka-wire", 950],
   ["partitionForKey, groupByLeader, assignRange", "kafka-wire/client", 1_300],
@@ -28,24 +31,47 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["canaryPartitioner", "kafka-wire/pods", 2_100],
 ];
 
+/** Returns the code of a bundle, and the source files that contribute to it. */
+async function bundle(names: string, entry: string): Promise<{ text: string; files: string[] }> {
+  const { outputFiles, metafile } = await build({
+    stdin: { contents: `export { ${names} } from "${imports[entry]}";`, resolveDir: "." },
+    bundle: true,
+    minify: true,
+    format: "esm",
+    platform: "neutral",
+    target: "es2022",
+    write: false,
+    metafile: true,
+    logLevel: "error",
+  });
+  const { inputs } = Object.values(metafile.outputs)[0]!;
+  const files = Object.keys(inputs).filter((file) => inputs[file]!.bytesInOutput > 0);
+  return { text: outputFiles[0]!.text, files };
+}
+
 describe("a bundle", () => {
   for (const [names, entry, maxBytes] of LIMITS) {
     it(`of { ${names} } from ${entry} is portable and at most ${maxBytes} bytes`, async () => {
-      const { outputFiles } = await build({
-        stdin: { contents: `export { ${names} } from "${imports[entry]}";`, resolveDir: "." },
-        bundle: true,
-        minify: true,
-        format: "esm",
-        platform: "neutral",
-        target: "es2022",
-        write: false,
-        logLevel: "error",
-      });
-      const { text } = outputFiles[0]!;
+      const { text } = await bundle(names, entry);
       expect(text).not.toMatch(
         /from"node:|\brequire\(|(?<![A-Za-z])Buffer\.|\bprocess\.\w|\bDeno\.\w/,
       );
       expect(gzipSync(text, { level: 9 }).length).toBeLessThanOrEqual(maxBytes);
+    });
+  }
+
+  const CLIENTS: [names: string, folders: string[]][] = [
+    ["connectBroker, connectCluster, callWithRetries", []],
+    ["connectProducer", ["producer"]],
+    ["connectConsumer", ["consumer"]],
+  ];
+  for (const [names, folders] of CLIENTS) {
+    const unwanted = ["producer", "consumer"].filter((folder) => !folders.includes(folder));
+    it(`of { ${names} } contains no code of the ${unwanted.join(" or the ")}`, async () => {
+      const { files } = await bundle(names, "kafka-wire");
+      const list = (folder: string) => files.filter((it) => it.includes(`client/${folder}/`));
+      expect(unwanted.flatMap(list)).toEqual([]);
+      for (const folder of folders) expect(list(folder)).not.toEqual([]);
     });
   }
 });

@@ -101,7 +101,13 @@ describe("an application in TypeScript", () => {
     });
   }
 
+  it("closes a producer and a consumer with `await using`", async () => {
+    const options = "--strict --target es2022 --lib es2022,esnext.disposable,dom --module nodenext";
+    for (const tsc of [tsc5, tsc6]) await project.run(tsc, ...options.split(" "), "disposal.ts");
+    expect(await project.run("node", "disposal.js")).toBe("paid\n");
+  });
+
   it("type-checks on Deno", async () => {
-    expect(await project.run("deno", "check", "--quiet", "typed.ts")).toBe("");
+    expect(await project.run("deno", "check", "--quiet", "typed.ts", "disposal.ts")).toBe("");
   });
 });

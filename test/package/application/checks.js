@@ -1,6 +1,6 @@
 // The checks that every runtime runs against the installed package. They use only web APIs.
 
-import { callWithRetries } from "kafka-wire";
+import { callWithRetries, connectConsumer, connectProducer } from "kafka-wire";
 import { formatJson } from "kafka-wire/json";
 import { Fetch, findMessage, findShape, Produce } from "kafka-wire/messages";
 import { encodeBatch, readFetchedRecords } from "kafka-wire/records";
@@ -40,4 +40,27 @@ export async function checkBroker(client) {
     if (text === createValue(codec)) codecs.push(codec);
   }
   return codecs;
+}
+
+/**
+ * Sends a record to the topic `events` and consumes it in a group, once with each group protocol.
+ * Returns what the consumers received. The second would receive the first record without a commit.
+ */
+export async function checkRoundTrip(options) {
+  const received = [];
+  const producer = await connectProducer({ ...options, compressionType: "gzip" });
+  for (const groupProtocol of ["classic", "consumer"]) {
+    const value = JSON.stringify({ groupProtocol });
+    await producer.send({ topic: "events", key: "42", value, headers: { currency: "€" } });
+    const group = { groupId: "billing", groupProtocol, topics: ["events"] };
+    const consumer = await connectConsumer({ ...options, ...group });
+    for await (const record of consumer) {
+      received.push(`${record.offset} ${record.json().groupProtocol} ${record.header("currency")}`);
+      await consumer.commit(record);
+      break;
+    }
+    await consumer.close();
+  }
+  await producer.close();
+  return received;
 }

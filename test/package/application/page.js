@@ -2,11 +2,11 @@
 
 import { connectCluster } from "kafka-wire";
 import { FakeCluster, memoryDial } from "kafka-wire/testing";
-import { checkBroker, checkVectors } from "./checks.js";
+import { checkBroker, checkRoundTrip, checkVectors } from "./checks.js";
 
 const vectors = checkVectors(await (await fetch("/vectors.json")).json());
-const kafka = new FakeCluster({ brokers: 3, topics: [{ name: "orders" }] });
-const { bootstrapServers } = kafka;
-const client = await connectCluster({ dialer: memoryDial(kafka.brokers), bootstrapServers });
-const codecs = await checkBroker(client);
-await fetch("/result", { method: "POST", body: JSON.stringify({ vectors, codecs }) });
+const kafka = new FakeCluster({ brokers: 3, topics: [{ name: "orders" }, { name: "events" }] });
+const options = { dialer: memoryDial(kafka.brokers), bootstrapServers: kafka.bootstrapServers };
+const codecs = await checkBroker(await connectCluster(options));
+const records = await checkRoundTrip(options);
+await fetch("/result", { method: "POST", body: JSON.stringify({ vectors, codecs, records }) });
