@@ -5,7 +5,15 @@ import { describe, expect, it } from "vitest";
 import { parseClusterProperties } from "../../codec/client/mod.ts";
 import { parsePropertiesFile } from "../../codec/client/properties/file.ts";
 import { parseJaasConfig } from "../../codec/client/properties/jaas.ts";
-import { OptionsError, readClientProperties } from "../../mod.ts";
+import { FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
+import {
+  connectBroker,
+  connectCluster,
+  connectConsumer,
+  connectProducer,
+  OptionsError,
+  readClientProperties,
+} from "../../mod.ts";
 import { readPem } from "./dialers/loopback.ts";
 
 const directory = "build/properties";
@@ -16,7 +24,10 @@ function write(name: string, contents: string | Uint8Array): string {
   return join(directory, name);
 }
 
-const read = (...lines: string[]) => readClientProperties(write("c.properties", lines.join("\n")));
+const load = (...lines: string[]) => readClientProperties(write("c.properties", lines.join("\n")));
+/** Returns only the options, without the symbol that marks them as coming from a file. */
+const read = (...lines: string[]): ReturnType<typeof load> =>
+  Object.fromEntries(Object.entries(load(...lines)));
 
 const [ca, cert, key] = ["ca", "client", "key"].map(readPem) as [string, string, string];
 const inline = (pem: string) => pem.trim().replaceAll("\n", " \\\n  ");
@@ -66,8 +77,8 @@ describe("parseJaasConfig", () => {
 describe("readClientProperties", () => {
   const sasl = { mechanism: "SCRAM-SHA-512", username: "alice", password: "secret" };
 
-  it("reads addresses, timeouts and credentials, and ignores producer settings", () => {
-    expect(read("\ufeffbootstrap.servers=b:1", "request.timeout.ms=5", "acks=all", SASL, USER))
+  it("reads addresses, timeouts and credentials, and ignores unknown properties", () => {
+    expect(read("\ufeffbootstrap.servers=b:1", "request.timeout.ms=5", "a=b", SASL, USER))
       .toEqual({ bootstrapServers: "b:1", requestTimeoutMs: 5, tls: true, sasl });
   });
 
@@ -118,7 +129,7 @@ describe("readClientProperties", () => {
   it("uses the sasl option instead of the file's sasl properties", () => {
     const path = write("oauth", "security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER");
     const sasl = { mechanism: "OAUTHBEARER", token: () => "t" } as const;
-    expect(readClientProperties(path, { sasl })).toEqual({ tls: true, sasl });
+    expect(readClientProperties(path, { sasl })).toMatchObject({ tls: true, sasl });
   });
 
   it("does not send the sasl option's credentials if the file's protocol has no login", () => {
@@ -169,6 +180,83 @@ describe("readClientProperties", () => {
       expect(inspect(error)).not.toMatch(/secret|BEGIN/);
     });
   }
+});
+
+describe("the properties of producers and consumers", () => {
+  const JAVA = "org.apache.kafka.clients.consumer";
+  const { brokers, bootstrapServers } = new FakeCluster({
+    brokers: 1,
+    topics: [{ name: "orders" }],
+  });
+  const dialer = memoryDial(brokers);
+  const { host, port } = brokers[0]!;
+  const servers = `bootstrap.servers=${bootstrapServers}`;
+
+  /** Connects each kind of client, and returns the error messages of those that fail. */
+  async function connectAll(options: object): Promise<{ [kind: string]: string }> {
+    const clients = {
+      producer: () => connectProducer({ dialer, ...options }),
+      consumer: () => connectConsumer({ dialer, topics: ["orders"], ...options }),
+      cluster: () => connectCluster({ dialer, ...options }),
+      broker: () => connectBroker({ dialer, host, port, ...options }),
+    };
+    const errors: { [kind: string]: string } = {};
+    for (const [kind, connect] of Object.entries(clients)) {
+      await connect().then((client) => client.close(), (error) => errors[kind] = error.message);
+    }
+    return errors;
+  }
+
+  it("become plain options", () => {
+    expect(read("acks=-1", "linger.ms=20", "group.id=7", "enable.dynamic.config=TRUE"))
+      .toEqual({ acks: -1, lingerMs: 20, groupId: "7", enableDynamicConfig: true });
+  });
+
+  it("name assignors as Java or librdkafka does", () => {
+    const list = `${JAVA}.CooperativeStickyAssignor, roundrobin,${JAVA}.RangeAssignor`;
+    expect(read(`partition.assignment.strategy=${list}`).partitionAssignmentStrategy)
+      .toEqual(["cooperative-sticky", "roundrobin", "range"]);
+  });
+
+  it("can share a file with those of every other client", async () => {
+    const file = load(servers, "acks=all", "group.id=x", "connect.timeout.ms=900", "partitioner=");
+    expect(await connectAll(file)).toEqual({});
+    expect(await connectAll({ ...load("linger.ms=1", servers), ...load("group.id=x") })).toEqual(
+      {},
+    );
+  });
+
+  it("do not hide a wrong option in the code", async () => {
+    const file = load(servers, "acks=all");
+    expect(Object.keys(await connectAll({ ...file, ack: 1 }))).toHaveLength(4);
+    expect(Object.keys(await connectAll({ ...file, lingerMs: 1 })))
+      .toEqual(["consumer", "cluster", "broker"]);
+  });
+
+  for (
+    const [line, ...kinds] of [
+      ["linger.ms=soon", "producer"],
+      ["partitioner.class=com.example.ByRegion", "producer"],
+      ["partitioner.ignore.keys=true", "producer"],
+      ["partitioner=consistent_random", "producer"],
+      ["auto.offset.reset=by_duration:PT1H", "consumer"],
+      [`partition.assignment.strategy=range,${JAVA}.StickyAssignor`, "consumer"],
+      ["interceptor.classes=com.example.Encrypt", "producer", "consumer"],
+    ] as const
+  ) {
+    it(`make only the ${kinds.join(" and the ")} reject ${line}`, async () => {
+      const message = expect.stringContaining(`Invalid ${line.split("=")[0]}: `);
+      expect(await connectAll(load(servers, line)))
+        .toEqual(Object.fromEntries(kinds.map((kind) => [kind, message])));
+    });
+  }
+
+  it("can be replaced with an option if they cannot be applied", async () => {
+    const file = load(servers, "partitioner.class=com.example.ByRegion");
+    const producer = await connectProducer({ ...file, dialer, partitioner: () => 0 });
+    expect(await producer.send({ topic: "orders", value: "" })).toMatchObject({ partition: 0 });
+    await producer.close();
+  });
 });
 
 describe("parseClusterProperties", () => {

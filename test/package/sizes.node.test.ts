@@ -22,6 +22,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["connectProducer", "kafka-wire", 100_000],
   ["connectConsumer", "kafka-wire", 115_000],
   ["connectProducer, connectConsumer", "kafka-wire", 131_000],
+  ["connectCluster, readClientProperties", "kafka-wire", 78_000],
   ["IsolationLevel", "kafka-wire", 120],
   ["toKafkaUuid, randomUuid", "kafka-wire", 950],
   ["partitionForKey, groupByLeader, assignRange", "kafka-wire/client", 1_300],

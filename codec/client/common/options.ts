@@ -13,7 +13,8 @@ import {
 import { CLUSTER_SETTINGS, type ClusterSettings } from "../cluster/settings.ts";
 import { applyDefaults, type Setting, setting, type SettingsTable } from "../machine/settings.ts";
 import type { ClusterClientOptions } from "../promises/cluster_client.ts";
-import { CLIENT_OPTIONS, copyOptions } from "../promises/options.ts";
+import { CLIENT_OPTIONS, selectOptions } from "../promises/options.ts";
+import { getFileNote } from "../properties/file_note.ts";
 
 /** The options of both `connectProducer` and `connectConsumer`. Those of `connectCluster` apply. */
 export interface CommonOptions
@@ -77,8 +78,11 @@ export function resolveOptions<Options extends CommonOptions, Settings extends C
     bootstrapServers: required(clusterSettings.bootstrapServers),
     ...own,
   };
-  const options = copyOptions(givenOptions);
-  throwOnErrors(findOptionIssues(options, checks));
+  const options = selectOptions(givenOptions, checks);
+  const problems = getFileNote(givenOptions).problems.filter(({ option }) =>
+    option === undefined || option in own && Object(options)[option] === undefined
+  );
+  throwOnErrors([...problems.map(({ issue }) => issue), ...findOptionIssues(options, checks)]);
   const cluster = Object.entries(options).filter(([name]) => inherited.includes(name));
   const settings = {
     ...applyDefaults<Settings>({ ...clusterSettings, ...own }, options),

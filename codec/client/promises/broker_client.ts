@@ -1,8 +1,6 @@
 import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
-import { anObject } from "../../protocol/options/validate.ts";
 import { ClientError } from "../client_error.ts";
 import { describeTopicError, isFatalLookupError } from "../cluster/error_codes.ts";
-import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
 import { createSendCommand } from "../connection/calls.ts";
 import { Connection, PHASES } from "../connection/connection.ts";
 import type {
@@ -23,7 +21,7 @@ import { CallQueue } from "./call_queue.ts";
 import { BaseClient, type Client, CLOSED } from "./client.ts";
 import { type Failure, rejectOperation, withLastFailure } from "./errors.ts";
 import { Call, type Operation } from "./operation.ts";
-import { type ClientConfig, type ClientOptions, configure, copyOptions } from "./options.ts";
+import { type ClientConfig, type ClientOptions, configure } from "./options.ts";
 
 /**
  * The options of `connectBroker`. Only `host` and `port` are required. The cluster's settings in the
@@ -66,20 +64,11 @@ export interface BrokerClient extends Client<ConnectionEvent> {
 export async function connectBroker(
   options: BrokerOptions,
 ): Promise<BrokerClient> {
-  const [machine, config] = configure(omitClusterSettings(options), {
+  const [machine, config] = configure(options, {
     machineClass: Connection,
     machineOptions: Object.keys(CONNECTION_OPTIONS),
   });
   return await new BrokerClientImpl(machine, config, options).connect(options.signal);
-}
-
-/** Lets one properties file configure both kinds of client. */
-function omitClusterSettings(options: BrokerOptions): BrokerOptions {
-  if (!anObject().test(options)) return options;
-  const entries = Object.entries(copyOptions(options)).filter(([name]) =>
-    name in CONNECTION_OPTIONS || !(name in CLUSTER_SETTINGS) || name === "defaultApiTimeoutMs"
-  );
-  return Object.fromEntries(entries) as unknown as BrokerOptions;
 }
 
 type EventOf<Type> = Extract<ConnectionEvent, { readonly type: Type }>;

@@ -8,7 +8,7 @@ export type { Dial, Dialer, DialTarget, Duplex } from "../dialers/dialer.ts";
 export type { TlsOptions } from "../dialers/tls.ts";
 export { webSocketDialer, type WebSocketLike } from "../dialers/web_socket_dialer.ts";
 export { workersDialer, type WorkersSocket } from "../dialers/workers_dialer.ts";
-export { readClientProperties } from "../properties/read.ts";
+export { type ClientProperties, readClientProperties } from "../properties/read.ts";
 export { type BrokerClient, type BrokerOptions, connectBroker } from "./broker_client.ts";
 export type { AsyncDisposal, Client } from "./client.ts";
 export type { Clock } from "./clock.ts";

@@ -24,6 +24,7 @@ import { socketDialer } from "../dialers/socket_dialer.ts";
 import type { TlsOptions } from "../dialers/tls.ts";
 import { workersDialer } from "../dialers/workers_dialer.ts";
 import { settingError } from "../machine/settings.ts";
+import { getFileNote } from "../properties/file_note.ts";
 import type { Redirector } from "../redirect/decision.ts";
 import { parseRedirector } from "../redirect/parse.ts";
 import { findSaslIssues, type SaslOptions } from "../sasl/options.ts";
@@ -161,11 +162,11 @@ export function configure<MachineOptions, Machine>(
     readonly extraChecks?: { readonly [name: string]: Check };
   },
 ): [Machine, ClientConfig] {
-  const options = copyOptions(givenOptions);
   const { transport: _, ...machineChecks } = Object.fromEntries(
     spec.machineOptions.map((name) => [name, anyValue]),
   );
   const checks = { ...machineChecks, ...CLIENT_OPTIONS, ...spec.extraChecks };
+  const options = selectOptions(givenOptions, checks);
   const issues = findOptionIssues(options, checks);
   if (!anObject().test(options)) throwOnErrors(issues);
   const dialer = selectDialer(options, issues);
@@ -203,11 +204,18 @@ export function configure<MachineOptions, Machine>(
   throw new OptionsError(issues);
 }
 
+/** Copies the options, except those that a properties file has set for another kind of client. */
+export function selectOptions<Options>(given: Options, checks: object): Options {
+  const options = copyOptions(given);
+  for (const name of getFileNote(given).names) if (!(name in checks)) delete Object(options)[name];
+  return options;
+}
+
 /**
  * Returns the options as a plain object, including inherited ones and the getters of a class. A
  * spread would drop those, and a client that loses `tls` connects without encryption.
  */
-export function copyOptions<Options>(options: Options): Options {
+function copyOptions<Options>(options: Options): Options {
   if (!anObject().test(options)) return options;
   const entries: [string, unknown][] = [];
   for (let it = options; it && it !== Object.prototype; it = Object.getPrototypeOf(it)) {

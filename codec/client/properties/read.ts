@@ -2,32 +2,45 @@ import { readFileStart } from "../../platform/files.ts";
 import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 import { anyValue, validateOptions } from "../../protocol/options/validate.ts";
 import { parseClusterSettings } from "../cluster/settings.ts";
-import { settingError, validateProperties } from "../machine/settings.ts";
+import type { ConsumerOptions } from "../consumer/options.ts";
+import { type Properties, settingError, validateProperties } from "../machine/settings.ts";
+import type { ProducerOptions } from "../producer/options.ts";
 import type { ClusterClientOptions } from "../promises/cluster_client.ts";
 import type { SaslOptions } from "../sasl/options.ts";
 import { parsePropertiesFile } from "./file.ts";
+import { addFileNote } from "./file_note.ts";
+import { parseProducerAndConsumerProperties } from "./producer_consumer.ts";
 import { parseSecurityProperties } from "./security.ts";
 
 const MAX_FILE_BYTES = 4 << 20;
 
+/** The options that a properties file can set, for any kind of client. */
+export interface ClientProperties
+  extends
+    Pick<ClusterClientOptions, "bootstrapControllers">,
+    ProducerOptions,
+    Omit<ConsumerOptions, "topics"> {}
+
 /**
- * Reads a Kafka `client.properties` file, and returns options to spread into `connectCluster` or
- * `connectBroker`.
+ * Reads a Kafka `client.properties` file, and returns options to spread into `connectProducer`,
+ * `connectConsumer`, `connectCluster` or `connectBroker`. Each ignores what the file sets for other
+ * kinds of client. A producer or a consumer fails to connect if a property of its own is invalid, or
+ * would change its results but cannot be applied, such as `partitioner.class`.
  *
- * It reads the properties that `parseClusterProperties` reads, and PEM trust stores and key stores,
+ * It also reads the properties that `parseClusterProperties` reads, and PEM trust stores and key stores,
  * inline or by location (KIP-651). As in Kafka, the file is ISO 8859-1, and locations are relative
  * to the working directory.
  *
  * It is synchronous on purpose: spreading a promise by mistake would drop every security setting.
  *
  * @param options `sasl` replaces the file's `sasl.*` properties, for a mechanism that needs code.
- * @throws {OptionsError} If a file cannot be read, a value is invalid, or a security setting cannot
- *   be applied. For a JKS or PKCS12 store, the message has the commands that convert it.
+ * @throws {OptionsError} If a file cannot be read, a connection setting is invalid, or a security
+ *   setting cannot be applied. For a JKS or PKCS12 store, the message has the commands that convert it.
  * @example
  * ```ts ignore
- * import { connectCluster, readClientProperties } from "kafka-wire";
+ * import { connectProducer, readClientProperties } from "kafka-wire";
  *
- * const client = await connectCluster({
+ * const producer = await connectProducer({
  *   bootstrapServers: "broker-1:9093",
  *   ...readClientProperties("client.properties"),
  * });
@@ -36,19 +49,30 @@ const MAX_FILE_BYTES = 4 << 20;
 export function readClientProperties(
   path: string | URL,
   options: { readonly sasl?: SaslOptions } = {},
-): ClusterClientOptions {
+): ClientProperties {
   validateOptions(options, { sasl: anyValue });
+  return toClientOptions(readPropertiesFile(path), options.sasl);
+}
+
+/** @throws {OptionsError} If the file cannot be read or parsed. */
+export function readPropertiesFile(path: string | URL): Properties {
   let text: string;
   try {
     text = readFile(path);
   } catch (error) {
     throw new OptionsError([settingError("FILE", "properties file", (error as Error).message)]);
   }
-  const properties = parsePropertiesFile(text);
+  return parsePropertiesFile(text);
+}
+
+/** Does what {@linkcode readClientProperties} does after it has read the file. */
+export function toClientOptions(properties: Properties, sasl?: SaslOptions): ClientProperties {
   validateProperties(properties);
   const issues: OptionIssue[] = [];
-  const security = parseSecurityProperties(properties, issues, { readFile, sasl: options.sasl });
-  return { ...parseClusterSettings(properties, issues), ...security };
+  const security = parseSecurityProperties(properties, issues, { readFile, sasl });
+  const cluster = parseClusterSettings(properties, issues);
+  const { options, problems } = parseProducerAndConsumerProperties(properties);
+  return addFileNote({ ...cluster, ...options, ...security }, problems);
 }
 
 /** Reads a small file or a pipe as ISO 8859-1. */
