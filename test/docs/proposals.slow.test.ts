@@ -12,9 +12,9 @@ const BLACK_HOLE_HOST = "127.0.0.2";
 const walks = readFileSync("docs/guide/proposals.md", "utf8").split("\n## ").slice(1);
 
 function startCommand(command: string): Program {
-  const script = command
-    .replace(/^kafka-wire/, "npx deno run -A codec/tools/cli/main.ts")
-    .replace(/^npx deno/, `exec 2>&1 "${DENO}"`);
+  const script = `exec 2>&1
+    kafka-wire() { "${DENO}" run -A codec/tools/cli/main.ts "$@"; }
+    ${command.replace(/^npx deno/, `"${DENO}"`)}`;
   const program = new Program("bash", ["-c", script]);
   onTestFinished(() => program.kill("SIGKILL"));
   return program;
@@ -39,16 +39,17 @@ describe("the proposals guide", () => {
         onTestFinished((await openBlackHole(BLACK_HOLE_HOST, ports[0])).close);
       }
 
-      // Output that follows other output belongs to the command before, which is still running.
+      // Output belongs to the last command, or to the one before it, which is still running.
       const programs: Program[] = [];
-      for (const [i, [, language, block]] of blocks.entries()) {
+      for (const [, language, block] of blocks) {
         const text = block!.replace(/\b909[2-4]\b/g, (port) => `${ports[Number(port) - 9092]}`);
         if (language === "sh") {
           programs.push(startCommand(text));
           continue;
         }
-        const { lines } = programs.at(blocks[i - 1]![1] === "sh" ? -1 : -2)!;
-        await eventually(() => expect(lines.join("\n")).toMatch(toPattern(text)));
+        const listOutputs = () => programs.slice(-2).map(({ lines }) => lines.join("\n"));
+        const expected = expect.stringMatching(toPattern(text));
+        await eventually(() => expect(listOutputs()).toContainEqual(expected));
       }
     });
   }

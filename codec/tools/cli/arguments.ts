@@ -86,6 +86,11 @@ export class Arguments {
     if (this.has(name) && other) throw this.usageError(`--${name} cannot be used with --${other}.`);
   }
 
+  /** Throws if `name` was specified without `other`. */
+  requireCombination(name: string, other: string): void {
+    if (this.has(name) && !this.has(other)) throw this.usageError(`--${name} requires --${other}.`);
+  }
+
   /** Returns the usage error for an option whose value is not what was `expected`. */
   invalidValue(name: string, value: string, expected: string): CliError {
     return this.usageError(

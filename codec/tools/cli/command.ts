@@ -20,6 +20,38 @@ export interface Command {
   run(args: Arguments, io: CliIo, output: Output): Promise<number>;
 }
 
+/** The options of the commands that connect to a cluster. */
+export const CONNECTION_OPTIONS: readonly Option[] = [
+  {
+    name: "bootstrap-server",
+    value: "HOST:PORT",
+    description: "The brokers to contact first, separated by commas.",
+  },
+  {
+    name: "command-config",
+    value: "FILE",
+    description: "Read TLS, SASL and other settings from a Kafka client.properties file.",
+  },
+  {
+    name: "command-property",
+    value: "NAME=VALUE",
+    isRepeatable: true,
+    description: "Set a Kafka property, overriding that file. Repeatable.",
+  },
+  {
+    name: "redirect",
+    value: "RULE",
+    isRepeatable: true,
+    description: 'Connect elsewhere than to an advertised address, as in "kafka:9092 => ' +
+      'localhost:19092". Repeatable.',
+  },
+  {
+    name: "connect-timeout",
+    value: "MS",
+    description: "The time limit for opening a TCP connection. Default: 5000.",
+  },
+];
+
 /** The options that help the decoder find out which side of a connection is the broker. */
 export const BROKER_HINT_OPTIONS: readonly Option[] = [
   {

@@ -41,8 +41,9 @@ export class Output {
   }
 
   /** Buffers a line for standard output. Returns `true` if the caller should now flush. */
-  append(line: string): boolean {
-    const capacity = this.#length + MAX_BYTES_PER_CHARACTER * line.length + 1;
+  append(line: string | Uint8Array): boolean {
+    const isText = typeof line === "string";
+    const capacity = this.#length + (isText ? MAX_BYTES_PER_CHARACTER : 1) * line.length + 1;
     if (capacity > this.#buffer.length) {
       const buffered = this.#buffer.subarray(0, this.#length);
       this.#buffer = new Uint8Array(capacity + Math.max(this.#length, 2 * FLUSH_BYTES));
@@ -50,13 +51,17 @@ export class Output {
     }
     // Encoding each line is up to five times as fast as joining them first, because one character
     // outside Latin-1 would put the whole text on the encoder's slow path.
-    this.#length += UTF8.encodeInto(line, this.#buffer.subarray(this.#length)).written;
+    if (isText) this.#length += UTF8.encodeInto(line, this.#buffer.subarray(this.#length)).written;
+    else {
+      this.#buffer.set(line, this.#length);
+      this.#length += line.length;
+    }
     this.#buffer[this.#length++] = LINE_FEED;
     return this.#length >= FLUSH_BYTES;
   }
 
   /** Writes lines to standard output, after any that are buffered. */
-  async print(lines: Iterable<string>): Promise<void> {
+  async print(lines: Iterable<string | Uint8Array>): Promise<void> {
     for (const line of lines) if (this.append(line)) await this.flush();
     await this.flush();
   }

@@ -45,6 +45,15 @@ export function createProcessIo(): CliIo {
   };
 }
 
+/**
+ * Exits once standard error has been written. A command that has ended early can leave a read of
+ * standard input or a write to a full pipe pending, which would keep the process alive.
+ */
+export function exitProcess(status: number): void {
+  if (process.exitCode !== ExitStatus.INTERRUPTED) process.exitCode = status;
+  process.stderr.write("", () => process.exit());
+}
+
 /** Follows https://no-color.org. Deno would ask for permission to read the environment. */
 function isColorDisabled(): boolean {
   const { Deno } = globalThis as { Deno?: { noColor: boolean } };

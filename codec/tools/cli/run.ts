@@ -2,10 +2,12 @@ import { OptionsError } from "../../protocol/options/options_error.ts";
 import { Arguments, describeUnknown, HELP_OPTION, usageError } from "./arguments.ts";
 import type { Command } from "./command.ts";
 import { callCommand } from "./commands/call.ts";
+import { consumeCommand } from "./commands/consume.ts";
 import { decodeCommand } from "./commands/decode.ts";
 import { diagnoseCommand } from "./commands/diagnose.ts";
 import { generateCommand } from "./commands/generate.ts";
 import { podsCommand } from "./commands/pods.ts";
+import { produceCommand } from "./commands/produce.ts";
 import { registrationsCommand } from "./commands/registrations.ts";
 import { serveCommand } from "./commands/serve.ts";
 import { tunnelCommand } from "./commands/tunnel.ts";
@@ -22,6 +24,8 @@ export const COMMANDS: readonly Command[] = [
   versionsCommand,
   registrationsCommand,
   podsCommand,
+  produceCommand,
+  consumeCommand,
   callCommand,
   serveCommand,
   tunnelCommand,

@@ -3,20 +3,41 @@ import process from "node:process";
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 
 /**
+ * Calls `run` with a controller that SIGINT and SIGTERM abort. A second signal does not end the
+ * process, because a launcher such as npx forwards the Ctrl-C that the terminal has sent already.
+ */
+export async function runInterruptibly<Result>(
+  run: (stop: AbortController) => Promise<Result>,
+): Promise<Result> {
+  const stop = new AbortController();
+  const abort = () => stop.abort();
+  for (const signal of SIGNALS) process.on(signal, abort);
+  try {
+    return await run(stop);
+  } finally {
+    for (const signal of SIGNALS) process.off(signal, abort);
+  }
+}
+
+/** Resolves when the signal is aborted. */
+export function waitForAbort(signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    if (signal.aborted) resolve();
+    signal.addEventListener("abort", () => resolve());
+  });
+}
+
+/**
  * Calls `start`, and then waits for SIGINT or SIGTERM. A signal is never missed, so `start` can
  * announce that a server is ready. It can end the wait with an error by calling `fail`.
  */
-export async function runUntilSignal(
+export function runUntilSignal(
   start: (fail: (error: unknown) => void) => Promise<void>,
 ): Promise<void> {
-  let stop = () => {};
-  try {
-    await new Promise<void>((resolve, reject) => {
-      stop = resolve;
-      for (const signal of SIGNALS) process.on(signal, stop);
+  return runInterruptibly(({ signal }) =>
+    new Promise((resolve, reject) => {
+      waitForAbort(signal).then(resolve);
       start(reject).catch(reject);
-    });
-  } finally {
-    for (const signal of SIGNALS) process.off(signal, stop);
-  }
+    })
+  );
 }

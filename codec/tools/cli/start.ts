@@ -3,10 +3,10 @@
 
 import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { createProcessIo } from "./process_io.ts";
+import { createProcessIo, exitProcess } from "./process_io.ts";
 import { run } from "./run.ts";
 
 const args = process.argv.slice(2);
 const example = fileURLToPath(new URL("example.pcap", import.meta.url));
 
-process.exitCode = await run(args.length > 0 ? args : ["decode", example], createProcessIo());
+exitProcess(await run(args.length > 0 ? args : ["decode", example], createProcessIo()));

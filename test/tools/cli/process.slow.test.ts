@@ -201,6 +201,25 @@ for (
       }
     });
 
+    it("produce and consume copy lines, and exit on SIGINT while their input is open", async () => {
+      const { cluster, address } = await startCluster(1);
+      const options = ["--bootstrap-server", address, "--topic", "orders"];
+      const group = ["--group", "billing", "--from-beginning"];
+      const produce = spawn(command, [...args, "produce", ...options]);
+      const consume = spawn(command, [...args, "consume", ...options, ...group]);
+      try {
+        produce.stdin.write("paid\n");
+        expect(`${(await once(consume.stdout, "data"))[0]}`).toBe("paid\n");
+        for (const [child, status] of [[produce, 130], [consume, 0]] as const) {
+          child.kill("SIGINT");
+          expect(await once(child, "close")).toEqual([status, null]);
+        }
+        expect(cluster.offsets.get("billing", "orders", 0)?.offset).toBe(1n);
+      } finally {
+        for (const child of [produce, consume]) child.kill("SIGKILL");
+      }
+    });
+
     it("tunnel serves the WebSocket example, and closes its connections on SIGTERM", async () => {
       const { cluster, address } = await startCluster(1);
       const origins = ["--allow-origin", "none", "--allow-origin", "HTTPS://App.example:443/"];

@@ -1,4 +1,4 @@
-import type { Command } from "../command.ts";
+import { type Command, CONNECTION_OPTIONS } from "../command.ts";
 
 /** `kafka-wire call` sends one request to a cluster and prints the response. */
 export const callCommand: Command = {
@@ -16,38 +16,17 @@ an int64 is a number or a string.
 The request goes to the leader, coordinator or controller that it implies. Any other request goes
 to a bootstrap server.`,
   options: [
-    {
-      name: "bootstrap-server",
-      value: "HOST:PORT",
-      description: "The brokers to contact first, separated by commas.",
-    },
+    ...CONNECTION_OPTIONS,
     {
       name: "bootstrap-controller",
       value: "HOST:PORT",
       description: "Call the active controller instead of a broker (KIP-919).",
-    },
-    {
-      name: "command-config",
-      value: "FILE",
-      description: "Read TLS, SASL and other settings from a Kafka client.properties file.",
-    },
-    {
-      name: "redirect",
-      value: "RULE",
-      isRepeatable: true,
-      description: 'Connect elsewhere than to an advertised address, as in "kafka:9092 => ' +
-        'localhost:19092". Repeatable.',
     },
     { name: "node", value: "ID", description: "Send the request to the node with this ID." },
     {
       name: "api-version",
       value: "N",
       description: "Use this version. Default: the highest that suits the broker and the request.",
-    },
-    {
-      name: "connect-timeout",
-      value: "MS",
-      description: "The time limit for opening a TCP connection. Default: 5000.",
     },
     {
       name: "timeout",

@@ -1,0 +1,102 @@
+// Converts the arguments that `call`, `produce` and `consume` share to the options of a client.
+
+import { formatString } from "../../../analysis/text/strings.ts";
+import { CLUSTER_SETTINGS } from "../../../client/cluster/settings.ts";
+import type { Properties, Setting } from "../../../client/machine/settings.ts";
+import {
+  type ClientProperties,
+  readPropertiesFile,
+  toClientOptions,
+} from "../../../client/properties/read.ts";
+import type { CanaryOptions } from "../../../proposals/pods/canary.ts";
+import { type Arguments, describeUnknown } from "../arguments.ts";
+import { rethrowAsCliError } from "./errors.ts";
+
+export const MAX_INT32 = 2_147_483_647;
+const DEFAULT_TIMEOUT_MS = 30_000;
+
+/** The properties that are read, but are in no table of settings. */
+const OTHER_PROPERTIES = ["bootstrap.servers", "client.id", "broker.redirector"];
+/** The library reports those that it does not support. */
+const SECURITY_PROPERTY = /^(?:security|sasl|ssl)\./;
+
+/**
+ * Returns the client's options. Other arguments override `--command-property`, which overrides the
+ * `--command-config` file.
+ *
+ * @param ownProperties The properties that this command has in addition to those of a cluster.
+ */
+export function readClientOptions(
+  args: Arguments,
+  ownProperties: readonly string[] = [],
+): ClientProperties {
+  args.rejectCombination("bootstrap-server", "bootstrap-controller");
+  const known = [...listProperties(CLUSTER_SETTINGS), ...OTHER_PROPERTIES, ...ownProperties];
+  const overrides = parseCommandProperties(args, known);
+  const path = args.get("command-config");
+  let properties: ClientProperties = {};
+  try {
+    const file = path === undefined ? {} : readPropertiesFile(path);
+    properties = toClientOptions({ ...file, ...overrides });
+  } catch (error) {
+    rethrowAsCliError(error);
+  }
+  const { bootstrapServers, bootstrapControllers, ...settings } = properties;
+  const isGiven = args.has("bootstrap-server") || args.has("bootstrap-controller");
+  const servers = isGiven ? args.get("bootstrap-server") : bootstrapServers;
+  const controllers = isGiven ? args.get("bootstrap-controller") : bootstrapControllers;
+  if ((servers ?? controllers) === undefined) throw args.usageError("Missing --bootstrap-server.");
+  const [connectTimeoutMs] = args.getIntegers("connect-timeout", 1, MAX_INT32);
+  const [timeoutMs] = args.getIntegers("timeout", 1, MAX_INT32);
+  return {
+    clientId: "kafka-wire",
+    defaultApiTimeoutMs: DEFAULT_TIMEOUT_MS,
+    // The setup timeout includes the connect timeout, and must not cut a longer one short.
+    ...(connectTimeoutMs !== undefined && {
+      socketConnectionSetupTimeoutMs: Math.min(connectTimeoutMs + 10_000, MAX_INT32),
+    }),
+    ...settings,
+    ...(servers !== undefined && { bootstrapServers: servers }),
+    ...(controllers !== undefined && { bootstrapControllers: controllers }),
+    ...(connectTimeoutMs !== undefined && { connectTimeoutMs }),
+    ...(timeoutMs !== undefined && { defaultApiTimeoutMs: timeoutMs }),
+    ...(args.has("redirect") && { redirector: args.getAll("redirect").join("\n") }),
+  };
+}
+
+/** Returns the Kafka properties in a table of settings. */
+export function listProperties(table: { readonly [option: string]: Setting }): string[] {
+  return Object.values(table).flatMap(({ property }) => property ?? []);
+}
+
+/** Unlike a file, an argument is meant for this command, so an unknown property is an error. */
+function parseCommandProperties(args: Arguments, known: readonly string[]): Properties {
+  return Object.fromEntries(
+    args.getAll("command-property").map((text) => {
+      const [, name, value] = /^([\w.-]+)=(.*)$/s.exec(text) ?? [];
+      // The argument may contain a password, so the error does not repeat it.
+      if (!name) throw args.usageError("Invalid --command-property: expected NAME=VALUE.");
+      if (known.includes(name) || SECURITY_PROPERTY.test(name)) return [name, value];
+      throw args.usageError(describeUnknown("property", name, known));
+    }),
+  );
+}
+
+/** Validates the arguments that `produce` and `consume` have in common. */
+export function validateRecordArguments(args: Arguments): void {
+  const [operand] = args.files;
+  if (operand !== undefined) throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
+  for (const topic of args.getAll("topic")) {
+    if (/^[\w.-]{1,249}$/.test(topic)) continue;
+    throw args.invalidValue("topic", topic, 'a name of letters, digits, ".", "_" and "-"');
+  }
+  args.rejectCombination("key-separator", "ndjson");
+  if (args.get("key-separator") === "") throw args.invalidValue("key-separator", "", "some text");
+  args.requireCombination("canary", "canary-interval");
+}
+
+/** Returns the options of the canary partitioner or assignor, if the arguments select it. */
+export function parseCanaryOptions(args: Arguments): CanaryOptions | undefined {
+  const [interval] = args.getIntegers("canary-interval", 1, MAX_INT32);
+  return interval === undefined ? undefined : { interval, canary: args.has("canary") };
+}

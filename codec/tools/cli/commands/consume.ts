@@ -1,0 +1,72 @@
+import { type Command, CONNECTION_OPTIONS } from "../command.ts";
+
+/** `kafka-wire consume` prints the records of topics. */
+export const consumeCommand: Command = {
+  name: "consume",
+  operands: "",
+  summary: "Print the records of a topic.",
+  description: `Usage: kafka-wire consume --bootstrap-server HOST:PORT --topic NAME [OPTIONS]
+
+Prints the value of each new record on a line, until it is interrupted. Records of open and aborted
+transactions are hidden. On a terminal, control characters are escaped.
+
+With --group, it continues at the group's offsets, and commits a record only after standard output
+has accepted it. Without one, it commits nothing.`,
+  options: [
+    {
+      name: "topic",
+      value: "NAME",
+      isRepeatable: true,
+      description: "The topic to read. Repeatable.",
+    },
+    { name: "group", value: "ID", description: "Join this consumer group." },
+    {
+      name: "from-beginning",
+      description: "Start at the oldest record, unless the group has committed an offset.",
+    },
+    { name: "partition", value: "N", description: "Without a group, read only this partition." },
+    { name: "offset", value: "N", description: "With --partition, start at this offset." },
+    { name: "max-messages", value: "N", description: "Exit after N records." },
+    {
+      name: "until-end",
+      description:
+        "Without a group, print the existing records and exit. Implies --from-beginning.",
+    },
+    { name: "timeout-ms", value: "MS", description: "Exit when no record arrives for this long." },
+    {
+      name: "key-separator",
+      value: "TEXT",
+      description: "Print the key and TEXT before each value.",
+    },
+    {
+      name: "ndjson",
+      description: 'Print whole records as JSON, which "kafka-wire produce --ndjson" can read.',
+    },
+    {
+      name: "canary-interval",
+      value: "N",
+      description: "With --group, treat every Nth partition as a canary (KIP-1095), and leave " +
+        "those to the canary members. Every member needs it.",
+    },
+    { name: "canary", description: "With --canary-interval, be a canary member." },
+    { name: "verbose", description: "List assigned and revoked partitions on standard error." },
+    ...CONNECTION_OPTIONS,
+    {
+      name: "timeout",
+      value: "MS",
+      description: "The time limit for connecting and for a commit. Default: 30000.",
+    },
+  ],
+  epilogue: `Examples:
+  kafka-wire consume --bootstrap-server b1:9092 --topic orders --group billing --from-beginning
+  kafka-wire consume --bootstrap-server b1:9092 --topic orders --until-end --ndjson > orders.ndjson
+
+Exit status:
+  0  It reached a limit, received SIGINT or SIGTERM, or the reader closed the pipe.
+  1  It could not connect, read a partition, or make its last commit.
+  2  The arguments are invalid.`,
+
+  // Loaded on demand, so that the other commands start without the client.
+  run: async (args, io, output) =>
+    (await import("../client/run_consume.ts")).runConsume(args, io, output),
+};

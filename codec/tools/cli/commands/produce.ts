@@ -1,0 +1,61 @@
+import { type Command, CONNECTION_OPTIONS } from "../command.ts";
+
+/** `kafka-wire produce` writes the lines of standard input to a topic. */
+export const produceCommand: Command = {
+  name: "produce",
+  operands: "",
+  summary: "Write the lines of standard input to a topic.",
+  description: `Usage: kafka-wire produce --bootstrap-server HOST:PORT --topic NAME [OPTIONS]
+
+Sends each line of standard input as a record, and waits until the brokers have acknowledged them.
+It stops reading at the first record that fails, and prints its line number.
+
+With --ndjson, each line is an object as "kafka-wire consume --ndjson" prints it. Only the value is
+required. For bytes that are not UTF-8, use keyBase64 and valueBase64.
+  {"key": "42", "value": "paid", "headers": [{"key": "source", "value": "shop"}]}`,
+  options: [
+    {
+      name: "topic",
+      value: "NAME",
+      description: "The topic to write to. With --ndjson, it defaults to each line's topic.",
+    },
+    {
+      name: "key-separator",
+      value: "TEXT",
+      description: "Split each line into a key and a value at the first TEXT.",
+    },
+    { name: "ndjson", description: "Read one JSON object per line." },
+    {
+      name: "ignore-partition",
+      description: "With --ndjson, choose partitions by key instead of using each line's.",
+    },
+    {
+      name: "canary-interval",
+      value: "N",
+      description: "Treat every Nth partition as a canary (KIP-1095), and write to the others. " +
+        "Implies --ignore-partition.",
+    },
+    { name: "canary", description: "With --canary-interval, write to the canaries instead." },
+    ...CONNECTION_OPTIONS,
+    {
+      name: "timeout",
+      value: "MS",
+      description: "The time limit for connecting (default: 30000) and for delivering a record, " +
+        "including retries (default: 120000).",
+    },
+  ],
+  epilogue: `Examples:
+  echo '42:paid' | kafka-wire produce --bootstrap-server b1:9092 --topic orders --key-separator :
+  kafka-wire produce --bootstrap-server b1:9092 --topic logs \\
+    --command-property compression.type=lz4 < app.log
+
+Exit status:
+  0  Every line was written.
+  1  The connection or a record failed, or a line is invalid.
+  2  The arguments are invalid.
+130  SIGINT or SIGTERM ended the input early. The records sent until then were written.`,
+
+  // Loaded on demand, so that the other commands start without the client.
+  run: async (args, io, output) =>
+    (await import("../client/run_produce.ts")).runProduce(args, io, output),
+};

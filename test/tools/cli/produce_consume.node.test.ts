@@ -1,0 +1,342 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import process from "node:process";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { startCluster, type StartClusterOptions } from "../../../codec/testing/mod.ts";
+import type { CliIo } from "../../../codec/tools/cli/io.ts";
+import { connectProducer, ErrorCode } from "../../../mod.ts";
+import { eventually } from "../../interop/eventually.ts";
+import { runCli, splitLines, systemError, utf8 } from "./run_cli.ts";
+
+const GROUP = "--topic orders --group billing --from-beginning";
+
+/** Starts a cluster, and returns functions that run the commands against it in this process. */
+async function setUp(options: StartClusterOptions = {}) {
+  const cluster = await startCluster({
+    topics: [{ name: "orders" }],
+    defaultConfigs: { "group.initial.rebalance.delay.ms": "0" },
+    ...options,
+  });
+  onTestFinished(() => cluster.close());
+  const toArgs = (line: string) => [
+    ...line.split(" ").filter(Boolean),
+    ...["--bootstrap-server", cluster.bootstrapServers],
+  ];
+  const produce = (line: string, input: string | Uint8Array | AsyncIterable<Uint8Array>) =>
+    runCli(toArgs(`produce ${line}`), {
+      "-": { source: typeof input === "string" ? utf8(input) : input },
+    });
+  const consume = (line: string, io?: Partial<CliIo>) => runCli(toArgs(`consume ${line}`), {}, io);
+  return {
+    cluster,
+    produce,
+    consume,
+    /** Starts `consume`, whose output can be read while it runs. */
+    follow(line: string, io?: Partial<CliIo>) {
+      const printed = { out: "", err: "" };
+      const result = consume(line, {
+        writeOutput: (bytes) => Promise.resolve(void (printed.out += Buffer.from(bytes))),
+        writeError: (text) => void (printed.err += text),
+        ...io,
+      });
+      return { printed, stop: () => (sendSignal("SIGTERM"), result) };
+    },
+    readValues: async () => (await cluster.readRecords("orders")).map(({ value }) => value),
+    getCommitted: () => cluster.offsets.get("billing", "orders", 0)?.offset,
+    listRequests: (api: string) =>
+      cluster.brokers.flatMap(({ requests }) => requests).filter(({ apiName }) => apiName === api),
+  };
+}
+
+/** Only the command's listener is called, because the test runner may have one too. */
+function sendSignal(signal: NodeJS.Signals): void {
+  process.listeners(signal).at(-1)!(signal);
+}
+
+/** Yields the text and then stays open, like a terminal. */
+async function* keepOpen(text: string): AsyncGenerator<Uint8Array> {
+  yield utf8(text);
+  await new Promise(() => {});
+}
+
+describe("kafka-wire produce", () => {
+  it("sends each line, however it ends and is split into chunks", async () => {
+    const { produce, readValues } = await setUp();
+    const input = async function* () {
+      yield* ["a\r", "\n\nb", "", "c\nd"].map(utf8);
+    };
+    expect(await produce("--topic orders", input())).toMatchObject({ status: 0, out: "", err: "" });
+    expect(await readValues()).toEqual(["a", "", "bc", "d"]);
+  });
+
+  it("applies --command-property over --command-config", async () => {
+    const { produce, listRequests } = await setUp();
+    mkdirSync("build/properties", { recursive: true });
+    const file = "build/properties/produce.properties";
+    writeFileSync(file, "acks=all\nclient.id=shop\ngroup.id=billing\n");
+    await produce(`--topic orders --command-config ${file} --command-property acks=1`, "a");
+    expect(listRequests("Produce")).toMatchObject([{ clientId: "shop", body: { acks: 1 } }]);
+  });
+
+  it("stops at an invalid line without waiting for more input, and names it", async () => {
+    const { cluster, produce } = await setUp();
+    const { status, err } = await produce(
+      "--topic orders --key-separator ::",
+      keepOpen("a:b::c::d\nsecret\ne::f\n"),
+    );
+    expect([status, ...splitLines(err)]).toEqual([
+      1,
+      "Line 2: It does not contain the --key-separator.",
+      "Stopped after line 2: 1 record written, 1 failed.",
+    ]);
+    expect(await cluster.readRecords("orders")).toMatchObject([{ key: "a:b", value: "c::d" }]);
+  });
+
+  it("names the lines that the broker rejects", async () => {
+    const { cluster, produce } = await setUp();
+    const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    cluster.injectFault({ kind: "error", api: "Produce", errorCode, times: Infinity });
+    const { status, err } = await produce("--topic orders", keepOpen("a\n".repeat(20)));
+    expect([status, splitLines(err).length]).toEqual([1, 6]);
+    expect(err).toMatch(/^Line 1: .*"orders", partition 0.*TOPIC_AUTHORIZATION_FAILED/);
+    expect(err).toContain("0 records written, 20 failed");
+  });
+
+  it("rejects a record that is too large, and a line that never ends", async () => {
+    const { produce, readValues } = await setUp();
+    const args = "--topic orders --command-property max.request.size=200";
+    expect((await produce(args, `a\n${"x".repeat(200)}\nb`)).err)
+      .toMatch(/^Line 2: .* more than max\.request\.size \(200\)/);
+    expect(await readValues()).toEqual(["a"]);
+    const endless = async function* () {
+      for (;;) yield new Uint8Array(100);
+    };
+    expect((await produce(args, endless())).err).toMatch(/^Line 1: It is much longer/);
+  });
+
+  it("explains what is wrong with a line of NDJSON", async () => {
+    const { produce, readValues } = await setUp();
+    for (
+      const [line, problem] of [
+        ["{", "not valid JSON"],
+        ["[]", "A record must be an object"],
+        ["{}", "The value must be"],
+        ['{"value": {}}', "The value must be"],
+        ['{"value": "\\ud800"}', "The value must be"],
+        ['{"vaule": ""}', "Did you mean value?"],
+        ['{"valueBase64": "?"}', "must be padded base64"],
+        ['{"value": "", "valueBase64": ""}', "both value and valueBase64"],
+        ['{"value": "", "headers": {}}', "must be an array"],
+        ['{"value": "", "headers": [{"value": ""}]}', "key must be a string"],
+        ['{"value": "", "timestamp": "now"}', "timestamp must be an integer"],
+        ['{"value": "", "partition": 1}', "Use --ignore-partition"],
+      ] as const
+    ) {
+      const { status, err } = await produce("--topic orders --ndjson", `\n${line}\n`);
+      expect([status, err.slice(0, 7)]).toEqual([1, "Line 2:"]);
+      expect(err).toContain(problem);
+    }
+    expect(await readValues()).toEqual([]);
+  });
+
+  it("reads no further while the buffer is full", async () => {
+    const { cluster, produce, readValues } = await setUp();
+    cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 200 });
+    let maxAhead = 0;
+    const input = async function* () {
+      for (let i = 0; i < 100; i++) {
+        maxAhead = Math.max(maxAhead, i - (await readValues()).length);
+        yield utf8(`${"x".repeat(1_000)}\n`);
+      }
+    };
+    await produce("--topic orders --command-property buffer.memory=10000", input());
+    expect(await readValues()).toHaveLength(100);
+    expect(maxAhead).toBeLessThan(15);
+  });
+
+  it("sends what it has read on SIGINT, but not an unfinished line", async () => {
+    const { produce, readValues } = await setUp();
+    const input = async function* () {
+      yield utf8("a\nb");
+      sendSignal("SIGINT");
+    };
+    expect(await produce("--topic orders --command-property linger.ms=60000", input()))
+      .toMatchObject({ status: 130, err: "" });
+    expect(await readValues()).toEqual(["a"]);
+  });
+});
+
+describe("kafka-wire consume", () => {
+  it("prints NDJSON that produce copies without loss", async () => {
+    const topics = [{ name: "orders", partitions: 3 }, { name: "copy", partitions: 3 }];
+    const { cluster, produce, consume } = await setUp({ topics });
+    const data = [null, "", "null", "\ufeffa\r\n\x1b\u2028😀", Uint8Array.of(0, 0xff, 10)];
+    const producer = await connectProducer({ bootstrapServers: cluster.bootstrapServers });
+    await Promise.all(data.flatMap((key, i) =>
+      data.map((value, timestamp) => {
+        const headers = [{ key: "h", value }, { key: "h", value: key }];
+        return producer.send({ topic: "orders", partition: i % 3, key, value, headers, timestamp });
+      })
+    ));
+    await producer.close();
+
+    const { out } = await consume("--topic orders --until-end --ndjson");
+    expect(out).not.toMatch(/[^\n\P{Cc}]|\u2028/u);
+    expect(await produce("--topic copy --ndjson", out)).toMatchObject({ status: 0, err: "" });
+    const read = async (topic: string) =>
+      (await cluster.readRecords(topic)).map(({ partition, raw }) => {
+        return [partition, raw.timestamp, raw.key, raw.value, raw.headers];
+      });
+    expect(await read("copy")).toHaveLength(25);
+    expect(await read("copy")).toEqual(await read("orders"));
+  });
+
+  it("prints bytes unchanged to a pipe, and escapes control characters on a terminal", async () => {
+    const { cluster, consume } = await setUp();
+    cluster.appendRecords("orders", [{ key: "\x07", value: Uint8Array.of(0x1b, 0xff) }, {}]);
+    const args = "--topic orders --until-end --key-separator \t";
+    const bytes: number[] = [];
+    await consume(args, { writeOutput: (chunk) => Promise.resolve(void bytes.push(...chunk)) });
+    expect(bytes).toEqual([7, 9, 0x1b, 0xff, ...utf8("\nnull\tnull\n")]);
+    expect((await consume(args, { isTerminal: { output: true, error: true } })).out)
+      .toBe("\\u0007\t\\u001b\ufffd\nnull\tnull\n");
+  });
+
+  it("starts at the end by default, or at --offset", async () => {
+    const { cluster, consume } = await setUp();
+    cluster.appendRecords("orders", ["a", "b", "c"]);
+    expect(await consume("--topic orders --timeout-ms 200")).toMatchObject({ status: 0, out: "" });
+    expect((await consume("--topic orders --partition 0 --offset 1 --until-end")).out)
+      .toBe("b\nc\n");
+  });
+
+  for (const protocol of ["classic", "consumer"]) {
+    it(`commits exactly the --max-messages that it printed, in a ${protocol} group`, async () => {
+      const { cluster, consume, getCommitted } = await setUp();
+      cluster.appendRecords("orders", [..."abcdefgh"]);
+      const args = `${GROUP} --max-messages 3 --command-property group.protocol=${protocol}`;
+      expect(await consume(args)).toMatchObject({ status: 0, out: "a\nb\nc\n", err: "" });
+      expect(getCommitted()).toBe(3n);
+      expect((await consume(`${args} --command-property max.poll.records=2`)).out)
+        .toBe("d\ne\nf\n");
+      expect(getCommitted()).toBe(6n);
+    });
+  }
+
+  it("commits no record that standard output has not accepted, and leaves on EPIPE", async () => {
+    const { cluster, consume, getCommitted, listRequests } = await setUp();
+    cluster.appendRecords("orders", [..."abcdef"]);
+    let writes = 0;
+    const properties = "--command-property max.poll.records=2 " +
+      "--command-property auto.commit.interval.ms=1";
+    const result = await consume(`${GROUP} ${properties}`, {
+      async writeOutput() {
+        if (++writes === 1) return;
+        await eventually(() => expect(getCommitted()).toBe(2n));
+        throw systemError("EPIPE");
+      },
+    });
+    expect(result).toMatchObject({ status: 0, err: "" });
+    expect([writes, getCommitted(), listRequests("LeaveGroup").length]).toEqual([2, 2n, 1]);
+  });
+
+  it("commits and leaves the group on SIGTERM", async () => {
+    const { cluster, follow, getCommitted, listRequests } = await setUp();
+    cluster.appendRecords("orders", ["a", "b"]);
+    const { printed, stop } = follow(GROUP);
+    await eventually(() => expect(printed.out).toBe("a\nb\n"));
+    expect([(await stop()).status, printed.err]).toEqual([0, ""]);
+    expect([getCommitted(), listRequests("LeaveGroup").length]).toEqual([2n, 1]);
+  });
+
+  it("fails if it cannot commit what it has printed", async () => {
+    const { cluster, follow } = await setUp();
+    cluster.appendRecords("orders", ["a"]);
+    const errorCode = ErrorCode.INVALID_COMMIT_OFFSET_SIZE;
+    cluster.injectFault({ kind: "error", api: "OffsetCommit", errorCode, times: Infinity });
+    const { printed, stop } = follow(GROUP);
+    await eventually(() => expect(printed.out).toBe("a\n"));
+    expect((await stop()).status).toBe(1);
+    expect(printed.err).toContain('Cannot commit offsets for group "billing"');
+  });
+
+  it("reports lost partitions", async () => {
+    const { cluster, follow } = await setUp();
+    const { printed, stop } = follow(
+      `${GROUP} --verbose --command-property heartbeat.interval.ms=20`,
+    );
+    await eventually(() => expect(printed.err).toBe("Assigned orders-0.\n"));
+    cluster.injectFault({
+      kind: "error",
+      api: "Heartbeat",
+      errorCode: ErrorCode.UNKNOWN_MEMBER_ID,
+    });
+    await eventually(() => expect(printed.err).toContain("Lost orders-0, so records may be"));
+    await stop();
+  });
+
+  it("reports a truncated log", async () => {
+    const { cluster, follow } = await setUp({ brokers: 2 });
+    cluster.appendRecords("orders", ["a"]);
+    cluster.appendRecords("orders", ["b", "c"]);
+    const { printed, stop } = follow("--topic orders --from-beginning");
+    await eventually(() => expect(printed.out).toBe("a\nb\nc\n"));
+    cluster.truncate("orders", 0, 1n);
+    await eventually(() => expect(printed.err).toMatch(/^orders-0 was truncated: .* 1 to 2\./));
+    await stop();
+  });
+
+  it("reports an outage, and continues after it", async () => {
+    const { cluster, follow } = await setUp();
+    cluster.appendRecords("orders", ["a"]);
+    const { printed, stop } = follow("--topic orders --from-beginning");
+    await eventually(() => expect(printed.out).toBe("a\n"));
+    cluster.stop(1);
+    await eventually(() => expect(printed.err).toContain("No broker is reachable."));
+    cluster.start(1);
+    cluster.appendRecords("orders", ["b"]);
+    await eventually(() => expect(printed.out).toBe("a\nb\n"));
+    expect(printed.err).toContain("Connected again.");
+    await stop();
+  });
+
+  it("reports retries only once they have gone on for a while", async () => {
+    const { cluster, follow, listRequests } = await setUp();
+    const errorCode = ErrorCode.KAFKA_STORAGE_ERROR;
+    cluster.injectFault({ kind: "error", api: "Fetch", errorCode, times: Infinity });
+    let nowMs = 0;
+    const { printed, stop } = follow("--topic orders", { nowMs: () => nowMs });
+    await eventually(() => expect(listRequests("Fetch").length).toBeGreaterThan(2));
+    expect(printed.err).toBe("");
+    nowMs = 10_000;
+    await eventually(() => expect(printed.err).toMatch(/^Still retrying: .*KAFKA_STORAGE_ERROR/));
+    await stop();
+  });
+});
+
+describe("the arguments of produce and consume", () => {
+  for (
+    const [line, problem] of [
+      ["produce", "Missing --topic."],
+      ["produce --topic a/b", "Invalid --topic"],
+      ["produce --topic a --canary", "--canary requires --canary-interval."],
+      ["produce --topic a --command-property secret", "expected NAME=VALUE. Run"],
+      ["produce --topic a --command-property lingerms=1", "Did you mean linger.ms?"],
+      ["produce --topic a --command-property linger.ms=x", "Invalid linger.ms: expected an"],
+      ["produce --topic a --command-property transactional.id=t", "Remove transactional.id."],
+      [
+        "produce --topic a --command-property acks=1 --command-property enable.idempotence=true",
+        "because enable.idempotence is set",
+      ],
+      ["consume", "Missing --topic."],
+      ["consume --topic a --command-property acks=1", "Unknown property acks."],
+      ["consume --topic a --group g --until-end", "--until-end cannot be used with --group"],
+      ["consume --topic a --canary-interval 5", "--canary-interval requires --group"],
+      ["consume --topic a --command-property group.instance.id=i", "id: it requires --group"],
+    ] as const
+  ) {
+    it(`are rejected in terms of flags and properties: ${line}`, async () => {
+      const { status, err } = await runCli([...line.split(" "), "--bootstrap-server", "b:1"]);
+      expect([status, err]).toEqual([2, expect.stringContaining(problem)]);
+    });
+  }
+});
