@@ -147,12 +147,19 @@ export class Sender {
 
   /** Returns when a queue's next batch is due, or `Infinity` if it waits for something else. */
   #getReadyMs(queue: PartitionQueue, nowMs: number): number {
-    const batch = queue.peek(nowMs);
-    if (!batch || queue.leaderId < 0 || !this.policy.maySend(queue)) return Infinity;
+    const batch = this.#findSendable(queue, nowMs);
+    if (!batch) return Infinity;
     const { isFull, flushedId } = this.#accumulator;
     const lingers = !batch.isSealed && !isFull && batch.first.id > flushedId;
     const lingerMs = lingers ? this.#context.settings.lingerMs : 0;
     return Math.max(batch.createdMs + lingerMs, queue.retryAtMs);
+  }
+
+  /** An overdue batch stays in its queue for a moment after a pause, but is not sent any more. */
+  #findSendable(queue: PartitionQueue, nowMs: number): ProducerBatch | undefined {
+    const batch = queue.peek(nowMs);
+    if (!batch || batch.first.deadlineMs <= nowMs || queue.leaderId < 0) return undefined;
+    return this.policy.maySend(queue) ? batch : undefined;
   }
 
   #expire(queue: PartitionQueue, nowMs: number): void {
@@ -215,8 +222,8 @@ export class Sender {
     let size = 0;
     for (const queue of activeQueues) {
       if (queue.leaderId !== nodeId || queue.retryAtMs > nowMs) continue;
-      const batch = queue.peek(nowMs);
-      if (!batch || batch.first.deadlineMs <= nowMs || !this.policy.maySend(queue)) continue;
+      const batch = this.#findSendable(queue, nowMs);
+      if (!batch) continue;
       size += batch.size;
       if (size > settings.maxRequestSize && entries.length > 0) break;
       queue.start(batch);
