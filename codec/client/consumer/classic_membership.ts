@@ -64,6 +64,10 @@ export class ClassicMembership extends Membership {
     return this.#isJoining;
   }
 
+  protected override get isRebalancing(): boolean {
+    return this.#needsJoin;
+  }
+
   /** The coordinator keeps a member that is joining, so only one with partitions needs its lease. */
   protected override get canSendHeartbeat(): boolean {
     return this.identity !== undefined && (!this.#isJoining || this.parts.assignment.size > 0);
@@ -239,7 +243,7 @@ export class ClassicMembership extends Membership {
     this.#isJoining = false;
     this.#joined = { topics, sessionTimeoutMs };
     this.setIdentity({ memberId, generation: generationId });
-    this.renewLease(sentMs);
+    this.renewLease(sentMs, true);
     rebalancer.setTarget(target);
     this.handleMetadata();
   }

@@ -57,6 +57,10 @@ export class ConsumerMembership extends Membership {
     return false;
   }
 
+  protected override get isRebalancing(): boolean {
+    return [...this.parts.assignment].some(({ status }) => status === "revoking");
+  }
+
   protected override get canSendHeartbeat(): boolean {
     return true;
   }

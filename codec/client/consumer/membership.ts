@@ -27,6 +27,10 @@ const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
  * The coordinator keeps a member for one session timeout after each heartbeat that it receives. So
  * until then, counted from when that was sent, nobody else can own the member's partitions. After
  * this lease, records are held back, and the partitions are lost as soon as a heartbeat fails.
+ *
+ * The coordinator also removes a member that takes longer than `maxPollIntervalMs` to follow a
+ * rebalance, whatever its heartbeats. So the lease ends that long after the last sign that none had
+ * begun.
  */
 export abstract class Membership implements CommitAuthority {
   protected readonly parts: MembershipParts;
@@ -38,6 +42,8 @@ export abstract class Membership implements CommitAuthority {
   #isActive = false;
   #identity: MemberIdentity | undefined;
   #heartbeatDueMs = -Infinity;
+  /** A rebalance that still waits for this member cannot have begun before this time. */
+  #stableMs = -Infinity;
   #sentCount = 0;
   /** The number of the last heartbeat that the coordinator has responded to. */
   #answeredCount = 0;
@@ -54,6 +60,8 @@ export abstract class Membership implements CommitAuthority {
   protected abstract get heartbeatIntervalMs(): number;
   /** Whether a rebalance is about to change the identity. */
   protected abstract get isJoining(): boolean;
+  /** Whether the coordinator may be waiting for the member to join or to release partitions. */
+  protected abstract get isRebalancing(): boolean;
   protected abstract get canSendHeartbeat(): boolean;
   /** Sends a heartbeat and applies its response. Returns whether it has renewed the session. */
   protected abstract sendHeartbeat(timeoutMs: number): Promise<boolean>;
@@ -143,9 +151,14 @@ export abstract class Membership implements CommitAuthority {
     this.parts.context.notify();
   }
 
-  protected renewLease(sentMs: number): void {
-    this.parts.delivery.leaseEndMs = sentMs + this.sessionTimeoutMs;
-    this.parts.context.notify();
+  protected renewLease(sentMs: number, isStable: boolean): void {
+    const { context, delivery } = this.parts;
+    if (isStable) this.#stableMs = sentMs;
+    delivery.leaseEndMs = Math.min(
+      sentMs + this.sessionTimeoutMs,
+      this.#stableMs + context.settings.maxPollIntervalMs,
+    );
+    context.notify();
   }
 
   /** Reports a failed request and waits before the next. It throws if a retry cannot help. */
@@ -166,7 +179,7 @@ export abstract class Membership implements CommitAuthority {
 
   async #sendHeartbeats(): Promise<never> {
     const { context, delivery, assignment } = this.parts;
-    const { clock } = context;
+    const { clock, settings } = context;
     for (let failures = 0;;) {
       const dueMs = this.#heartbeatDueMs;
       await context.waitUntil(() => this.#heartbeatDueMs < dueMs, dueMs);
@@ -180,15 +193,16 @@ export abstract class Membership implements CommitAuthority {
       const limitMs = Math.min(
         this.sessionTimeoutMs / 3,
         remainingMs,
-        context.settings.requestTimeoutMs,
+        settings.requestTimeoutMs,
       );
       try {
         if (await this.sendHeartbeat(Math.max(limitMs, MIN_HEARTBEAT_TIMEOUT_MS))) {
-          this.renewLease(sentMs);
+          this.renewLease(sentMs, !this.isRebalancing);
         }
         failures = 0;
         this.#answeredCount = number;
-        this.#heartbeatDueMs = Math.min(this.#heartbeatDueMs, sentMs + this.heartbeatIntervalMs);
+        const intervalMs = Math.min(this.heartbeatIntervalMs, settings.maxPollIntervalMs / 3);
+        this.#heartbeatDueMs = Math.min(this.#heartbeatDueMs, sentMs + intervalMs);
         context.notify();
       } catch (error) {
         this.#heartbeatDueMs = -Infinity;
