@@ -60,14 +60,18 @@ export function createResponseError(
   });
 }
 
-/** Returns a copy of `error` whose message starts by saying what failed: "Cannot `action`." */
+/**
+ * Returns a copy of `error` whose message starts by saying what failed, "Cannot `action`.", and ends
+ * with `remark`. A later change of the message would be missing from the stack, which runtimes print.
+ */
 export function addContext(
   action: string,
   error: ClientError,
   details?: ErrorDetails,
+  remark = "",
 ): ClientError {
   const { name: _, ...properties } = error;
-  return new ClientError(`Cannot ${action}. ${error.message}`, {
+  return new ClientError(`Cannot ${action}. ${error.message} ${remark}`.trimEnd(), {
     ...properties,
     cause: error.cause,
     ...details,

@@ -103,7 +103,7 @@ export class Accumulator implements QueueOwner {
         memory,
         deadlineMs: Math.min(deadlineMs, nowMs + settings.maxBlockMs),
       });
-      if (!this.#topicsBeingLookedUp.has(topic)) this.#context.spawn(() => this.#lookUp(topic));
+      this.#startLookUp(topic);
     });
   }
 
@@ -140,8 +140,7 @@ export class Accumulator implements QueueOwner {
     const countBefore = this.#topicsInUse.size;
     for (const topic of this.#topicsInUse) {
       const isWanted = topic.lastUsedMs > idleSinceMs && view.partitionsOf(topic.name).length > 0;
-      if (isWanted || topic.waiting.length > 0) continue;
-      if (topic.allQueues.some(({ batches }) => batches.length > 0)) continue;
+      if (isWanted || this.#topicsBeingLookedUp.has(topic) || hasBatches(topic)) continue;
       this.#topicsInUse.delete(topic);
       topic.queues = [];
       if (topic.allQueues.length === 0) this.#topics.delete(topic.name);
@@ -206,12 +205,22 @@ export class Accumulator implements QueueOwner {
     const leaderIds = new Map(partitions.map(({ partition, leaderId }) => [partition, leaderId]));
     for (const queue of allQueues) queue.setLeader(leaderIds.get(queue.partition) ?? -1);
     const errorCode = view.errorCodeOf(name);
-    if (errorCode === undefined || !isFatalLookupError(errorCode)) return;
-    for (const queue of allQueues) queue.failAll(createResponseError(errorCode));
-    topic.queues = [];
+    if (errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+      // It is missing or has been deleted. The lookup lets the broker create it.
+      topic.queues = [];
+      this.#startLookUp(topic);
+    } else if (errorCode !== undefined && isFatalLookupError(errorCode)) {
+      for (const queue of allQueues) queue.failAll(createResponseError(errorCode));
+      topic.queues = [];
+    }
   }
 
-  /** Fetches a topic's metadata until its waiting records have been queued or have failed. */
+  #startLookUp(topic: Topic): void {
+    if (this.#topicsBeingLookedUp.has(topic) || !needsMetadata(topic)) return;
+    this.#context.spawn(() => this.#lookUp(topic));
+  }
+
+  /** Fetches a topic's metadata for as long as records need it. */
   async #lookUp(topic: Topic): Promise<void> {
     const context = this.#context;
     this.#topicsBeingLookedUp.add(topic);
@@ -219,17 +228,22 @@ export class Accumulator implements QueueOwner {
       this.#topicsInUse.add(topic);
       context.client.useTopics(Array.from(this.#topicsInUse, ({ name }) => name));
     }
-    for (let failures = 0; topic.waiting.length > 0; failures++) {
+    const { clock, settings } = context;
+    const getDeadlineMs = () => topic.waiting[0]?.deadlineMs ?? clock.nowMs() + settings.maxBlockMs;
+    let error = createMetadataTimeout();
+    for (let failures = 0; needsMetadata(topic); failures++) {
       try {
-        await this.#loadMetadata(topic);
+        // A request outlasts the records that expire, or a steady stream of them would end each one.
+        const loading = this.#loadMetadata(topic);
+        while (!await context.waitFor(loading, getDeadlineMs())) {
+          this.#failWaiting(topic, error, clock.nowMs());
+        }
         this.#enqueueWaiting(topic);
       } catch (thrown) {
-        const error = toClientError(thrown);
+        error = toClientError(thrown);
         const delayMs = context.getBackoffMs(failures);
-        const expiryMs = isTransient(error) ? context.clock.nowMs() + delayMs : Infinity;
-        this.#failWaiting(topic, error, expiryMs);
-        context.notify();
-        if (topic.waiting.length === 0) break;
+        this.#failWaiting(topic, error, isTransient(error) ? clock.nowMs() + delayMs : Infinity);
+        if (!needsMetadata(topic)) break;
         context.emit({ type: "retrying", error });
         await context.sleep(delayMs);
       }
@@ -242,21 +256,18 @@ export class Accumulator implements QueueOwner {
   /** The cluster client never creates a topic, so the producer sends its own Metadata request. */
   async #loadMetadata(topic: Topic): Promise<void> {
     const context = this.#context;
-    const { name, waiting } = topic;
-    const deadlineMs = Math.min(
-      waiting[0]!.deadlineMs,
-      context.clock.nowMs() + context.settings.requestTimeoutMs,
-    );
-    const timeoutMs = Math.max(deadlineMs - context.clock.nowMs(), 1);
+    const { name } = topic;
     const request = { topics: [{ name }], allowAutoTopicCreation: true };
-    const { topics: [found] } = await context.call(Metadata, request, "any", timeoutMs);
+    const { topics: [found] } = await context.call(Metadata, request, "any");
     if (found?.errorCode !== ErrorCode.NONE || found.partitions.length === 0) {
       throw createResponseError(found?.errorCode || ErrorCode.LEADER_NOT_AVAILABLE);
     }
     const isLoaded = () => context.view.partitionsOf(name).length >= found.partitions.length;
     if (!isLoaded()) context.refreshMetadata().catch(() => {});
-    if (await context.waitUntil(isLoaded, deadlineMs)) return this.#updateTopic(topic);
-    throw new ClientError("Its metadata has not arrived.", { reason: "CALL_TIMEOUT" });
+    // That refresh can reach a broker that lags behind, so the next attempt must follow soon.
+    const deadlineMs = context.clock.nowMs() + context.settings.retryBackoffMaxMs;
+    if (!await context.waitUntil(isLoaded, deadlineMs)) throw createMetadataTimeout();
+    this.#updateTopic(topic);
   }
 
   #enqueueWaiting(topic: Topic): void {
@@ -274,12 +285,26 @@ export class Accumulator implements QueueOwner {
 
   /** Rejects the waiting records whose deadline is not after `expiryMs`. */
   #failWaiting(topic: Topic, cause: ClientError, expiryMs: number): void {
-    topic.waiting = topic.waiting.filter(({ record, receipt, memory, deadlineMs }) => {
-      if (deadlineMs > expiryMs) return true;
+    const count = topic.waiting.findIndex(({ deadlineMs }) => deadlineMs > expiryMs);
+    for (
+      const { record, receipt, memory } of topic.waiting.splice(0, count < 0 ? Infinity : count)
+    ) {
       this.usedMemory -= memory;
       const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
       receipt.reject(addContext(`send to ${describeDestination(record)}`, cause, details));
-      return false;
-    });
+    }
+    this.#context.notify();
   }
+}
+
+function hasBatches({ allQueues }: Topic): boolean {
+  return allQueues.some(({ batches }) => batches.length > 0);
+}
+
+function needsMetadata(topic: Topic): boolean {
+  return topic.waiting.length > 0 || topic.queues.length === 0 && hasBatches(topic);
+}
+
+function createMetadataTimeout(): ClientError {
+  return new ClientError("Its metadata has not arrived in time.", { reason: "CALL_TIMEOUT" });
 }

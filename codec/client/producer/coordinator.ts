@@ -32,6 +32,8 @@ const FIRST_V2_VERSIONS: { readonly [apiKey: number]: number } = /* @__PURE__ */
 }))();
 /** The first version of InitProducerId that raises an epoch without fencing a successor (KIP-360). */
 const FIRST_RENEWAL_VERSION = 3;
+/** The first version of TxnOffsetCommit that identifies the group member (KIP-447). */
+const FIRST_MEMBER_VERSION = 3;
 /** Later versions of AddPartitionsToTxn are for brokers. */
 const LAST_CLIENT_VERSION = 3;
 
@@ -43,6 +45,7 @@ export class TransactionCoordinator {
   #id = NO_PRODUCER_ID;
   #version: 1 | 2 = 1;
   #canRenewEpoch = false;
+  #canFenceMembers = false;
 
   constructor(context: ProducerContext, transactionalId: string) {
     this.#context = context;
@@ -83,6 +86,7 @@ export class TransactionCoordinator {
         Object.entries(FIRST_V2_VERSIONS).every(([key, first]) => getMaxVersion(+key) >= first);
       this.#version = hasV2 ? 2 : 1;
       this.#canRenewEpoch = getMaxVersion(ApiKey.InitProducerId) >= FIRST_RENEWAL_VERSION;
+      this.#canFenceMembers = getMaxVersion(ApiKey.TxnOffsetCommit) >= FIRST_MEMBER_VERSION;
     }, deadlineMs);
     const request = { ...this.#fields, transactionTimeoutMs };
     const { producerId, producerEpoch } = await context.retry(
@@ -126,6 +130,12 @@ export class TransactionCoordinator {
     timeoutMs: number,
   ): Promise<void> {
     const { groupId } = member;
+    if (!this.#canFenceMembers) {
+      const message =
+        "The input option requires Kafka 2.5 or later. An older broker would accept " +
+        "the offsets of a consumer that has lost its partitions (KIP-447).";
+      throw new ClientError(message, { reason: "UNSUPPORTED_VERSION" });
+    }
     if (this.#version === 1) {
       await this.#call(AddOffsetsToTxn, { ...this.#fields, groupId }, timeoutMs);
     }

@@ -189,12 +189,12 @@ export class PartitionQueue {
     const { topic, partition } = this;
     const { mayBeWritten, state, producer, receipts } = this.#batches[0]!;
     const sent = mayBeWritten || state === "inFlight" ? "maybe" : "no";
-    const error = addContext(`send to ${describeDestination(this)}`, cause, {
-      topic,
-      partition,
-      sent,
-    });
-    error.message += sent === "no" ? " The record was not written." : " It may have been written.";
+    const error = addContext(
+      `send to ${describeDestination(this)}`,
+      cause,
+      { topic, partition, sent },
+      sent === "no" ? "The record was not written." : "It may have been written.",
+    );
     if (producer) this.#owner.epochs.abandon(this.#producerId);
     this.#removeOldest();
     for (const receipt of receipts) receipt.reject(error);

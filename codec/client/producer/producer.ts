@@ -144,7 +144,7 @@ class ProducerImpl {
 
   send(record: ProducerRecord): Promise<RecordMetadata> {
     try {
-      this.#checkUsable();
+      this.#checkUsable("send");
       if (this.#transactions) {
         const message = "Cannot send: a producer with a transactionalId sends only in a " +
           "transaction. Use producer.transaction((transaction) => transaction.send(record)).";
@@ -164,7 +164,8 @@ class ProducerImpl {
         await this.#context.waitUntil(() => !this.#accumulator.isFull);
       }
       // A transaction that was running when `close` was called may still send.
-      if (!this.#transactions || this.#context.isClosed) this.#checkUsable();
+      const isClosing = this.#failure?.reason === "CLOSED" && !this.#context.isClosed;
+      if (!this.#transactions || !isClosing) this.#checkUsable("send");
     };
     return this.#lastReady = this.#lastReady.then(wait, wait);
   }
@@ -179,14 +180,15 @@ class ProducerImpl {
     callback: (transaction: Transaction) => Result | Promise<Result>,
     options: TransactionOptions = {},
   ): Promise<Result> {
-    validateOptions({ callback, ...options }, { callback: required(aFunction), input: anyValue });
+    validateOptions({ callback }, { callback: required(aFunction) });
+    validateOptions(options, { input: anyValue });
     if (!this.#transactions) {
       const message = "set it in connectProducer() to use transactions";
       throw new OptionsError([settingError("REQUIRED", "transactionalId", message)]);
     }
     const inputs = [options.input ?? []].flat().map(toTransactionInput);
     try {
-      this.#checkUsable();
+      this.#checkUsable("start a transaction");
     } catch (error) {
       for (const input of inputs) input.end("aborted");
       throw error;
@@ -211,9 +213,9 @@ class ProducerImpl {
     await context.close();
   }
 
-  #checkUsable(): void {
-    if (this.#failure) throw addContext("send", this.#failure, { sent: "no" });
-    this.#context.checkRequest("send");
+  #checkUsable(action: string): void {
+    if (this.#failure) throw addContext(action, this.#failure, { sent: "no" });
+    this.#context.checkRequest(action);
   }
 
   #fail(error: unknown): void {

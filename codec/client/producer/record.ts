@@ -4,6 +4,7 @@
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
 import { EMPTY, isBytes } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
+import { aTopicName } from "../cluster/validate_input.ts";
 import type { ProducerRecord, RecordMetadata } from "./types.ts";
 
 /** A record between `send` and its batch. */
@@ -32,7 +33,7 @@ const encoder = /* @__PURE__ */ new TextEncoder();
 /** @throws {ClientError} With the reason `INVALID_RECORD`. */
 export function serializeRecord(record: ProducerRecord): OutgoingRecord {
   const { topic, key = null, value, headers, partition, timestamp = Date.now() } = Object(record);
-  if (typeof topic !== "string" || topic === "" || topic.length > MAX_TOPIC_LENGTH) {
+  if (!aTopicName.test(topic) || topic.length > MAX_TOPIC_LENGTH) {
     const message =
       "Cannot send a record: it must be an object whose topic is the name of a topic.";
     throw new ClientError(message, { reason: "INVALID_RECORD" });

@@ -7,7 +7,7 @@ import type { Accumulator } from "./accumulator.ts";
 import type { ProducerContext } from "./context.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
-import { serializeRecord } from "./record.ts";
+import { describeDestination, serializeRecord } from "./record.ts";
 import type { Sender, SendPolicy } from "./sender.ts";
 import type { ProducerRecord, RecordMetadata, Transaction } from "./types.ts";
 
@@ -18,6 +18,13 @@ export interface TransactionParts {
   readonly sender: Sender;
   readonly coordinator: TransactionCoordinator;
 }
+
+/** The last means that the transactional ID has expired, perhaps after a successor had it. */
+const FENCING_ERRORS: readonly number[] = /* @__PURE__ */ (() => [
+  ErrorCode.PRODUCER_FENCED,
+  ErrorCode.INVALID_PRODUCER_EPOCH,
+  ErrorCode.INVALID_PRODUCER_ID_MAPPING,
+])();
 
 /**
  * Runs a producer's transactions one after another.
@@ -106,9 +113,8 @@ export class TransactionManager {
     } catch (thrown) {
       const isRejected = !context.isClosed && (thrown as ClientError).sent === "no";
       const cause = await this.#waitFor(this.#cleanup).then(() => thrown, (fatal) => fatal);
-      const error = addContext("commit", cause, { sent: isRejected ? "no" : "maybe" });
-      if (!isRejected) error.message += ` ${unknown}`;
-      throw error;
+      if (isRejected) throw addContext("commit", cause, { sent: "no" });
+      throw addContext("commit", cause, { sent: "maybe" }, unknown);
     }
     if (hasEnded) return;
     const message = `The coordinator has not confirmed the commit within maxBlockMs. ${unknown}`;
@@ -116,21 +122,24 @@ export class TransactionManager {
   }
 
   async #abort(transaction: OpenTransaction): Promise<void> {
-    const { coordinator } = this.#parts;
-    await transaction.discard();
+    const { coordinator, accumulator: { epochs } } = this.#parts;
+    const cause = await transaction.discard();
     if (!transaction.hasStarted) return;
+    // In version 1, late requests of this transaction could become part of the next.
+    let needsEpoch = coordinator.version === 1;
     try {
       await coordinator.end(false);
-      // In version 1, late requests of this transaction could become part of the next.
-      await this.#renewEpoch(coordinator.version === 1);
     } catch (error) {
-      // The coordinator may have aborted by itself, or may never have seen the transaction start.
-      // The request for a new epoch shows whether the producer can continue.
-      if (!(error instanceof ClientError) || error.reason === "PRODUCER_FENCED") throw error;
-      const isFenced = hasErrorCode(error, ErrorCode.INVALID_PRODUCER_EPOCH);
-      if (isFenced && !coordinator.canRenewEpoch) throw this.#createFatalError(error);
-      await this.#renewEpoch(true);
+      // A request for a new epoch would make Kafka abort the open transaction of the successor.
+      if (hasErrorCode(error, ...FENCING_ERRORS)) throw this.#createFatalError(error);
+      // The coordinator may never have seen the transaction start.
+      needsEpoch = true;
     }
+    if (epochs.current === undefined && !coordinator.canRenewEpoch) {
+      const why = "Brokers before Kafka 2.5 cannot continue after a failed write (KIP-360).";
+      throw this.#createFatalError(cause, why);
+    }
+    await this.#renewEpoch(needsEpoch);
   }
 
   /** Makes the coordinator's epoch the current one, after requesting a new one if `isNeeded`. */
@@ -140,24 +149,22 @@ export class TransactionManager {
       await coordinator.init(Infinity).catch((error) => {
         throw this.#createFatalError(error);
       });
-    } else if (isNeeded && epochs.current === undefined) {
-      const message = "Brokers before Kafka 2.5 cannot continue after a failed write (KIP-360).";
-      throw this.#createFatalError(new ClientError(message, { reason: "UNSUPPORTED_VERSION" }));
     }
     epochs.current = coordinator.id;
   }
 
-  #createFatalError(cause: ClientError): ClientError {
+  #createFatalError(
+    cause: ClientError,
+    why = "Another producer may have that ID, or a transaction has timed out.",
+  ): ClientError {
     const { settings, isClosed } = this.#parts.context;
     if (isClosed) return cause;
-    const id = JSON.stringify(settings.transactionalId);
-    const error = addContext(`use the transactional ID ${id} any longer`, cause, {
-      reason: "PRODUCER_FENCED",
-      sent: "no",
-    });
-    error.message += " Another producer may have that ID, or a transaction has timed out. " +
-      "Close this producer.";
-    return error;
+    return addContext(
+      `use the transactional ID ${JSON.stringify(settings.transactionalId)} any longer`,
+      cause,
+      { reason: "PRODUCER_FENCED", sent: "no" },
+      `${why} Close this producer.`,
+    );
   }
 
   #setCleanup(cleanup: Promise<void>): void {
@@ -183,7 +190,7 @@ class OpenTransaction implements SendPolicy {
   #hasStarted = false;
   #isAddingPartitions = false;
   #pendingCount = 0;
-  /** The first failure of a send. */
+  /** Why it aborts, usually the first failure of a send. */
   #failure: ClientError | undefined;
 
   constructor(parts: TransactionParts) {
@@ -222,12 +229,15 @@ class OpenTransaction implements SendPolicy {
     return await running;
   }
 
-  /** Stops sending, waits for the requests in flight, and fails the remaining records. */
-  async discard(): Promise<void> {
+  /** Stops sending, waits for the requests in flight, fails the other records and returns the cause. */
+  async discard(): Promise<ClientError> {
     const { context, accumulator, sender } = this.#parts;
     this.#state = "ended";
+    const message = "Its callback or its commit has failed.";
+    this.#failure ??= new ClientError(message, { reason: "TRANSACTION_ABORTED" });
     await context.waitUntil(() => sender.isIdle && !this.#isAddingPartitions);
     accumulator.failAll(this.#createAbortError());
+    return this.#failure;
   }
 
   maySend(queue: PartitionQueue): boolean {
@@ -305,16 +315,20 @@ class OpenTransaction implements SendPolicy {
   }
 
   #createAbortError(): ClientError {
-    const message = `The transaction is aborted.${
-      this.#failure ? ` ${this.#failure.message}` : ""
-    }`;
+    const message = `The transaction is aborted. ${this.#failure!.message}`;
     return new ClientError(message, { reason: "TRANSACTION_ABORTED", cause: this.#failure });
   }
 
   #createTimeoutError(): ClientError {
-    const { transactionTimeoutMs } = this.#parts.context.settings;
-    const message = "The transaction is aborted, because it has not finished within " +
-      `transactionTimeoutMs (${transactionTimeoutMs} ms).`;
-    return this.#failure ??= new ClientError(message, { reason: "TRANSACTION_ABORTED" });
+    const { context: { settings }, accumulator: { activeQueues: [queue] } } = this.#parts;
+    const cause = queue?.batches[0]?.lastError;
+    const message = [
+      `The transaction has not finished within transactionTimeoutMs (${settings.transactionTimeoutMs} ms).`,
+      queue && `Records for ${describeDestination(queue)} are not acknowledged.`,
+      cause?.message,
+    ].filter(Boolean).join(" ");
+    const { topic, partition } = queue ?? {};
+    const details = { reason: "TRANSACTION_ABORTED", topic, partition, cause } as const;
+    return this.#failure ??= new ClientError(message, details);
   }
 }

@@ -1,0 +1,384 @@
+// Order, duplicates and `sent` when requests fail. With `batchSize: 0`, each record is a batch.
+
+import { describe, expect, it } from "vitest";
+import { ProducerBatch } from "../../../codec/client/producer/batch.ts";
+import { InitProducerIdServer } from "../../../codec/protocol/messages/init-producer-id.ts";
+import { ErrorCode } from "../../../mod.ts";
+import {
+  catchError,
+  type ErrorName,
+  placeOn,
+  range,
+  runRelease,
+  type Setup,
+  summarize,
+  withProducer,
+} from "./kit.ts";
+
+describe("an idempotent producer", () => {
+  for (const batchSize of [0, 16_384]) {
+    it(
+      `writes its first 20 concurrent records once and in order, with batchSize ${batchSize}`,
+      withProducer({ batchSize }, async (t) => {
+        expect(await t.send("abcdefghijklmnopqrst")).toEqual(range(20));
+        expect(await t.readLog()).toBe("abcdefghijklmnopqrst");
+        expect(t.listRequests("InitProducerId")).toHaveLength(1);
+      }),
+    );
+  }
+
+  for (const kind of ["close", "reset", "silence", "truncate", "garbage"] as const) {
+    it(
+      `writes no duplicate after the fault "${kind}"`,
+      withProducer({ batchSize: 0 }, async (t) => {
+        await t.send("a");
+        t.cluster.injectFault({ kind, api: "Produce", times: 2 });
+        expect(await t.send("bcdefghi")).toEqual(range(8, 1));
+        expect(await t.readLog()).toBe("abcdefghi");
+      }),
+    );
+  }
+
+  it(
+    "takes a new epoch when the broker has forgotten it",
+    withProducer({ cluster: runRelease("2.1.1"), batchSize: 0 }, async (t) => {
+      await t.send("a");
+      t.cluster.expireProducers("orders", 0);
+      expect(await t.send("bc")).toEqual([1, 2]);
+      expect(t.listSequences()).toMatch(/ 1:0 1:1$/);
+      expect(await t.readLog()).toBe("abc");
+    }),
+  );
+
+  it(
+    "does not resend in a new epoch what may be in the log",
+    withProducer({}, async (t) => {
+      t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
+      t.fail("Produce", "UNKNOWN_PRODUCER_ID");
+      expect(await t.send("a")).toEqual(["UNKNOWN_PRODUCER_ID maybe"]);
+      expect(await t.send("b")).toEqual([1]);
+      expect(await t.readLog()).toBe("ab");
+    }),
+  );
+
+  it(
+    "writes once what the old leader appended before it returned NOT_LEADER_OR_FOLLOWER",
+    withProducer({}, async (t) => {
+      await t.send("a");
+      t.fail("Produce", "NOT_LEADER_OR_FOLLOWER", { applied: true });
+      t.network.onRequest = () => {
+        t.network.onRequest = undefined;
+        t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+      };
+      expect(await t.send("bc")).toEqual([1, 2]);
+      expect(await t.readLog()).toBe("abc");
+
+      t.fail("Produce", "NOT_LEADER_OR_FOLLOWER", { applied: true });
+      t.fail("Produce", "TOPIC_AUTHORIZATION_FAILED");
+      expect(await t.send("d")).toEqual(["TOPIC_AUTHORIZATION_FAILED maybe"]);
+    }),
+  );
+
+  // https://github.com/apache/kafka/pull/13796
+  it(
+    "keeps the epoch of an uncertain batch when a later one is rejected",
+    withProducer({ batchSize: 0 }, async (t) => {
+      await t.send("a");
+      t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
+      t.fail("Produce", "INVALID_RECORD");
+      t.cluster.injectFault({ kind: "slow", api: "Produce", delayMs: 0 });
+      t.fail("Produce", "INVALID_RECORD");
+      expect(await t.send("bc")).toEqual([1, "INVALID_RECORD no"]);
+      expect(await t.send("d")).toEqual([2]);
+      expect(t.listSequences()).toBe("0:0 0:1 0:2 0:1 0:2 1:0");
+      expect(await t.readLog()).toBe("abd");
+    }),
+  );
+
+  // https://github.com/confluentinc/librdkafka/pull/4438
+  it(
+    "resends unchanged the batches that were out of order behind a lost one",
+    withProducer({ batchSize: 0 }, async (t) => {
+      await t.send("a");
+      t.fail("Produce", "REQUEST_TIMED_OUT");
+      expect(await t.send("bcd")).toEqual([1, 2, 3]);
+      expect(t.listSequences()).toBe("0:0 0:1 0:2 0:3 0:1 0:2 0:3");
+    }),
+  );
+
+  // https://github.com/apache/kafka/pull/9832, https://github.com/apache/kafka/pull/6883
+  it(
+    "starts a new epoch at sequence 0 in every partition, after its uncertain batches",
+    withProducer({ cluster: placeOn(1, 2, 3) }, async (t) => {
+      for (const partition of range(3)) await t.send("ab", { partition });
+      t.cluster.broker(3).injectFault({ kind: "silence", api: "Produce" });
+      const late = t.send("c", { partition: 2 });
+      await t.sleep(100);
+      t.fail("Produce", "INVALID_RECORD");
+      expect(await t.send("x", { partition: 0 })).toEqual(["INVALID_RECORD no"]);
+      await Promise.all([late, ...range(3).map((partition) => t.send("d", { partition }))]);
+      expect(range(3).map((partition) => t.listSequences(partition)))
+        .toEqual(["0:0 0:2 1:0", "0:0 1:0", "0:0 0:2 0:2 1:0"]);
+      expect(await t.readLog()).toBe("abdabdabcd");
+    }),
+  );
+
+  // https://github.com/twmb/franz-go/issues/216, https://github.com/tulios/kafkajs/issues/1790
+  it("wraps its sequence numbers around to 0, also when it splits a batch", () => {
+    const batch = new ProducerBatch(0);
+    const receipt = { id: 0, deadlineMs: 0, timestamp: 0, resolve() {}, reject() {} };
+    const record = { timestamp: 0, key: null, value: null, headers: [] };
+    for (const _ of range(5)) batch.tryAppend(record, receipt, Infinity);
+    const baseSequence = 2 ** 31 - 3;
+    batch.producer = { producerId: 1n, producerEpoch: 0, baseSequence, isTransactional: false };
+    expect(batch.nextSequence).toBe(2);
+    expect(batch.split().map(({ producer }) => producer!.baseSequence)).toEqual([baseSequence, 0]);
+  });
+
+  // https://github.com/confluentinc/librdkafka/issues/3720
+  it(
+    "requests a new producer ID after the last epoch",
+    withProducer({}, async (t) => {
+      let producerId = 100n;
+      for (const broker of t.cluster.brokers) {
+        broker.on(InitProducerIdServer, () => ({
+          throttleTimeMs: 0,
+          errorCode: 0,
+          producerId: producerId++,
+          producerEpoch: 32_767,
+        }));
+      }
+      t.producer = await t.connectProducer();
+      t.fail("Produce", "INVALID_RECORD");
+      expect([await t.send("a"), await t.send("b")]).toEqual([["INVALID_RECORD no"], [0]]);
+      expect(t.listBatches().map(({ producerId }) => producerId)).toEqual([100n, 101n]);
+    }),
+  );
+
+  // https://github.com/twmb/franz-go/pull/846
+  for (const errorCode of [ErrorCode.NONE, ErrorCode.DUPLICATE_SEQUENCE_NUMBER]) {
+    it(
+      `invents no offsets for a duplicate that has none, with error code ${errorCode}`,
+      withProducer({}, async (t) => {
+        let count = 0;
+        t.editResults(() => ++count === 2 ? { errorCode, baseOffset: -1n } : undefined);
+        t.cluster.injectFault({ kind: "close", api: "Produce" });
+        expect([await t.send("abc"), await t.send("d")]).toEqual([[-1, -1, -1], [3]]);
+        expect(t.listSequences()).toBe("0:0 0:0 0:3");
+      }),
+    );
+  }
+
+  // https://github.com/confluentinc/confluent-kafka-python/issues/1335
+  for (const name of ["REQUEST_TIMED_OUT", "COORDINATOR_LOAD_IN_PROGRESS"] as const) {
+    it(
+      `requests its ID from another broker after ${name}`,
+      withProducer({}, async (t) => {
+        const fault = { api: "InitProducerId", errorCode: ErrorCode[name], times: Infinity };
+        t.cluster.broker(1).injectFault({ kind: "error", ...fault });
+        t.producer = await t.connectProducer({ bootstrapServers: "broker-1:9092" });
+        expect(await t.send("a")).toEqual([0]);
+      }),
+    );
+  }
+
+  // https://github.com/apache/kafka/pull/12149
+  it(
+    "fails to connect if it may not request an ID, and names the option that needs one",
+    withProducer({}, async (t) => {
+      t.fail("InitProducerId", "CLUSTER_AUTHORIZATION_FAILED");
+      const error = await catchError(t.connectProducer());
+      expect(summarize(error)).toBe("CLUSTER_AUTHORIZATION_FAILED no");
+      expect(error.message).toContain("enableIdempotence");
+    }),
+  );
+});
+
+describe("a producer's retries", () => {
+  // https://github.com/aio-libs/aiokafka/issues/228
+  for (const enableIdempotence of [true, false]) {
+    it(
+      `keep the order when the leader moves, with enableIdempotence ${enableIdempotence}`,
+      withProducer({ enableIdempotence, metadataMaxAgeMs: 200 }, async (t) => {
+        t.fail("Produce", "NOT_LEADER_OR_FOLLOWER");
+        t.network.held.add("Produce");
+        const first = t.send("a");
+        await t.sleep(500);
+        t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+        await t.sleep(1_000);
+        const second = t.send("b");
+        await t.sleep(500);
+        t.release();
+        expect([await first, await second]).toEqual([[0], [1]]);
+      }),
+    );
+  }
+
+  // https://github.com/tulios/kafkajs/issues/22
+  it(
+    "resend only the partitions that have a retriable error",
+    withProducer({ cluster: placeOn(1, 1, 1, 2), enableIdempotence: false }, async (t) => {
+      const codes = [0, ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.TOPIC_AUTHORIZATION_FAILED];
+      t.editResults((partition) => {
+        const errorCode = codes[partition] ?? 0;
+        codes[partition] = 0;
+        return { errorCode, baseOffset: BigInt(partition) };
+      });
+      const outcomes = await Promise.all(range(4).map((partition) => t.send("a", { partition })));
+      expect(outcomes.flat()).toEqual([0, 1, "TOPIC_AUTHORIZATION_FAILED no", 3]);
+      expect(range(4).map((partition) => t.listBatches(partition).length)).toEqual([1, 2, 1, 1]);
+    }),
+  );
+
+  for (const retries of [0, 3]) {
+    it(
+      `end after ${retries} with the last error`,
+      withProducer({ retries }, async (t) => {
+        t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: retries + 1 });
+        expect([await t.send("a"), await t.send("b")]).toEqual([["NOT_ENOUGH_REPLICAS no"], [0]]);
+        expect(t.listBatches()).toHaveLength(retries + 2);
+      }),
+    );
+  }
+
+  it(
+    "are reported as events",
+    withProducer({}, async (t) => {
+      const events = t.producer.events();
+      t.fail("Produce", "NOT_ENOUGH_REPLICAS");
+      await t.send("a");
+      await t.producer.close();
+      const errors = [];
+      for await (const event of events) if (event.type === "retrying") errors.push(event.error);
+      expect(errors.map(summarize)).toEqual(["NOT_ENOUGH_REPLICAS no"]);
+    }),
+  );
+
+  it(
+    "follow the leader when its broker stops or freezes",
+    withProducer({ batchSize: 0 }, async (t) => {
+      await t.send("a");
+      t.cluster.stop(t.leader.node.nodeId);
+      expect(await t.send("bc")).toEqual([1, 2]);
+      t.cluster.freeze(t.leader.node.nodeId);
+      t.cluster.controller.fence(t.leader.node.nodeId);
+      expect(await t.send("de")).toEqual([3, 4]);
+    }),
+  );
+
+  it(
+    "back off or end after every error code, and later records are written",
+    withProducer({ deliveryTimeoutMs: 500, cluster: { brokers: 1 } }, async (t) => {
+      for (const name of Object.keys(ErrorCode) as ErrorName[]) {
+        if (name === "NONE" || name === "DUPLICATE_SEQUENCE_NUMBER") continue;
+        // Without a backoff, a later attempt would succeed.
+        const heal = t.fail("Produce", name, { times: 6 });
+        expect(await t.send("a"), name).toEqual([expect.any(String)]);
+        heal();
+        await t.sleep(1_000);
+        expect(await t.send("b"), name).toEqual([expect.any(Number)]);
+      }
+    }),
+  );
+});
+
+describe("a producer's delivery timeout", () => {
+  const options = { cluster: placeOn(1), deliveryTimeoutMs: 5_000 };
+
+  for (
+    const [situation, disturb, sent, explanation] of [
+      ["a frozen leader", (t) => t.cluster.freeze(1), "maybe", /node 1, is unreachable/],
+      ["no leader", (t) => t.cluster.stop(1), "no", /no leader/],
+      [
+        "too few replicas",
+        (t) => t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity }),
+        "no",
+        /NOT_ENOUGH_REPLICAS/,
+      ],
+    ] as [string, (t: Setup) => void, string, RegExp][]
+  ) {
+    it(
+      `fails a record on time with ${situation}, and explains why`,
+      withProducer(options, async (t) => {
+        await t.send("a");
+        disturb(t);
+        await t.sleep(100);
+        const failing = catchError(t.producer.send({ topic: "orders", value: "b" }));
+        expect(await t.measure(failing)).toBe(5_000);
+        const error = await failing;
+        expect(error).toMatchObject({ reason: "DELIVERY_TIMEOUT", topic: "orders", partition: 0 });
+        expect(error.sent).toBe(sent);
+        expect(error.message).toMatch(explanation);
+        // Runtimes print the stack, which has the message as it was when the error was created.
+        expect(error.stack).toContain(error.message);
+      }),
+    );
+  }
+
+  it(
+    "does not let a batch that arrives late change or follow later ones",
+    withProducer({ ...options, requestTimeoutMs: 1_000, bufferMemory: 1_000 }, async (t) => {
+      await t.send("a");
+      t.network.listener("broker-1:9092").mode = "down";
+      t.listRequests("Produce")[0]!.socket.delay(20_000);
+      expect(await t.send("b")).toEqual(["DELIVERY_TIMEOUT maybe"]);
+      t.network.heal();
+      expect(await t.send("c")).toEqual([1]);
+      await t.sleep(20_000);
+      expect(t.listSequences()).toBe("0:0 1:0 0:1");
+      expect(await t.readLog()).toBe("ac");
+    }),
+  );
+
+  it(
+    "does not duplicate an uncertain batch behind one that has expired",
+    withProducer({ ...options, requestTimeoutMs: 6_000 }, async (t) => {
+      await t.send("a");
+      t.network.held.add("Produce");
+      const expired = t.send("b");
+      await t.sleep(3_000);
+      const uncertain = t.send("c");
+      expect(await expired).toEqual(["DELIVERY_TIMEOUT maybe"]);
+      t.network.held.clear();
+      expect([await uncertain, await t.send("d")]).toEqual([[2], [3]]);
+      expect(await t.readLog()).toBe("abcd");
+    }),
+  );
+
+  it(
+    "reads the responses that arrived during a pause of the process before it fails records",
+    withProducer({ ...options, cluster: placeOn(1, 2), lingerMs: 1_000 }, async (t) => {
+      await Promise.all([t.send("a", { partition: 0 }), t.send("a", { partition: 1 })]);
+      const inFlight = t.send("b", { partition: 0 });
+      await t.sleep(500);
+      const lingering = t.send("c", { partition: 1 });
+      t.network.onRequest = () => {
+        t.network.onRequest = undefined;
+        t.network.pause(10_000);
+      };
+      expect([await inFlight, await lingering]).toEqual([[1], ["DELIVERY_TIMEOUT no"]]);
+    }),
+  );
+});
+
+describe("a batch that is too large for its topic", () => {
+  const cluster = { topics: [{ name: "orders", configs: { "max.message.bytes": "500" } }] };
+  const values = range(100).map((i) => i === 40 ? "x".repeat(600) : `${i},`.repeat(5));
+
+  // https://github.com/apache/kafka/pull/20358, https://github.com/apache/kafka/pull/20254
+  for (const enableIdempotence of [true, false]) {
+    it(
+      `is split until only the large record fails, with enableIdempotence ${enableIdempotence}`,
+      withProducer({ cluster, batchSize: 4_000, enableIdempotence }, async (t) => {
+        const fields = { key: "k", headers: { "\uFEFFé": "h", empty: null }, timestamp: 7 };
+        const sending = t.send(values, fields);
+        await t.producer.flush();
+        expect(await t.readLog()).toBe(values.filter((_, i) => i !== 40).join(""));
+        expect(await sending).toEqual([...range(40), "MESSAGE_TOO_LARGE no", ...range(59, 40)]);
+        for (const { key, headers, raw } of await t.cluster.readRecords("orders")) {
+          expect({ key, headers, timestamp: Number(raw.timestamp) }).toEqual(fields);
+        }
+      }),
+    );
+  }
+});

@@ -1,0 +1,152 @@
+// A producer on a fake cluster in virtual time, and ways to observe and disturb it.
+
+import { expect } from "vitest";
+import { type ProduceRequest, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
+import { type Batch, readBatches } from "../../../codec/protocol/records/mod.ts";
+import type { FakeBroker, FakeClusterOptions } from "../../../codec/testing/mod.ts";
+import {
+  ApiKey,
+  ClientError,
+  ErrorCode,
+  type Producer,
+  type ProducerOptions,
+  type ProducerRecord,
+  type RecordMetadata,
+} from "../../../mod.ts";
+import { MAX_VERSIONS, RELEASES } from "../../fixtures/old_brokers.ts";
+import { Deployment } from "../../support/deployment.ts";
+import type { Network, SeenRequest } from "../../support/network.ts";
+
+export type ErrorName = keyof typeof ErrorCode;
+export type Options = ProducerOptions & { readonly cluster?: FakeClusterOptions };
+
+/** Returns a test of a connected producer. It also checks that closing leaves nothing behind. */
+export function withProducer(
+  { cluster, ...options }: Options,
+  scenario: (setup: Setup) => Promise<void>,
+): () => Promise<void> {
+  return async () => {
+    const setup = new Setup(cluster);
+    await setup.run(async () => {
+      setup.producer = await setup.connectProducer(options);
+      await scenario(setup);
+    });
+    await setup.clock.advance(10);
+    for (const network of setup.networks.values()) {
+      expect(network.countLeaks()).toEqual({ timers: 0, dials: 0, sockets: 0 });
+    }
+  };
+}
+
+export class Setup extends Deployment {
+  producer!: Producer;
+
+  get network(): Network {
+    return this.networks.get(this.producer)!;
+  }
+
+  /** The leader of `orders-0`. */
+  get leader(): FakeBroker {
+    return this.cluster.broker(this.cluster.findLeader("orders", 0));
+  }
+
+  /** Sends each value to `orders`, and returns the outcomes. */
+  send(values: Iterable<string>, record: Partial<ProducerRecord> = {}): Promise<Outcome[]> {
+    const sends = Array.from(
+      values,
+      (value) => this.producer.send({ topic: "orders", value, ...record }),
+    );
+    return Promise.all(sends.map(toOutcome));
+  }
+
+  /** Returns the committed values of `orders`, joined. */
+  async readLog(): Promise<string> {
+    return (await this.cluster.readRecords("orders")).map(({ value }) => value).join("");
+  }
+
+  /** Returns the producer's requests of one API, in the order of their arrival. */
+  listRequests(api: string): SeenRequest[] {
+    return this.network.sockets.flatMap(({ requests }) => requests)
+      .filter(({ apiName }) => apiName === api).sort((a, b) => a.atMs - b.atMs);
+  }
+
+  /** Returns the batches that the brokers have received for a partition. */
+  listBatches(partition = 0): Batch[] {
+    return this.listRequests("Produce")
+      .flatMap(({ body }) => (body as ProduceRequest).topicData)
+      .flatMap(({ partitionData }) => partitionData.filter(({ index }) => index === partition))
+      .flatMap(({ records }) => [...readBatches(records!)]);
+  }
+
+  /** Returns `epoch:sequence` of those batches. */
+  listSequences(partition = 0): string {
+    return this.listBatches(partition).map((it) => `${it.producerEpoch}:${it.baseSequence}`)
+      .join(" ");
+  }
+
+  /** Makes the next request fail. Returns a function that removes the fault. */
+  fail(api: string, name: ErrorName, more?: { times?: number; applied?: boolean }): () => void {
+    return this.cluster.injectFault({ kind: "error", api, errorCode: ErrorCode[name], ...more });
+  }
+
+  /** Overrides fields of each partition's result in Produce responses. */
+  editResults(edit: (partition: number) => object | undefined): void {
+    for (const broker of this.cluster.brokers) {
+      broker.on(ProduceServer, (request, context) => {
+        const response = context.next(request)!;
+        for (const { partitionResponses } of response.responses) {
+          for (const result of partitionResponses) Object.assign(result, edit(result.index));
+        }
+        return response;
+      });
+    }
+  }
+
+  /** Delivers the responses that `network.held` has held back, and holds no more. */
+  release(): void {
+    this.network.held.clear();
+    for (const socket of this.network.listOpenSockets()) socket.release();
+  }
+
+  /** Returns the virtual time that passes until the promise resolves. */
+  async measure(promise: Promise<unknown>): Promise<number> {
+    const startMs = this.clock.nowMs();
+    await promise;
+    return this.clock.nowMs() - startMs;
+  }
+}
+
+/** An offset, or a failure such as `"DELIVERY_TIMEOUT maybe"`. */
+export type Outcome = number | string;
+
+export function toOutcome(sending: Promise<RecordMetadata>): Promise<Outcome> {
+  return sending.then(({ offset }) => Number(offset), summarize);
+}
+
+/** Returns the reason, or the name of the broker's error code, followed by `sent`. */
+export function summarize(error: unknown): string {
+  if (!(error instanceof ClientError)) return String(error);
+  const name = Object.entries(ErrorCode).find(([, code]) => code === error.errorCode)?.[0];
+  return `${error.reason === "ERROR_RESPONSE" ? name : error.reason} ${error.sent}`;
+}
+
+export function catchError(promise: Promise<unknown>): Promise<ClientError> {
+  return promise.then(() => Promise.reject(new Error("Expected a rejection.")), (error) => error);
+}
+
+export function range(length: number, start = 0): number[] {
+  return Array.from({ length }, (_, i) => start + i);
+}
+
+/** A cluster in which `orders` has one partition on each of these brokers, and no other replica. */
+export function placeOn(...nodeIds: number[]): FakeClusterOptions {
+  return { topics: [{ name: "orders", assignments: nodeIds.map((id) => [id]) }] };
+}
+
+export function runRelease(release: typeof RELEASES[number]): FakeClusterOptions {
+  const versions = Object.keys(ApiKey).map((name) => {
+    const max = MAX_VERSIONS[name]?.[RELEASES.indexOf(release)] ?? null;
+    return [name, max === null ? null : { min: 0, max }];
+  });
+  return { versions: Object.fromEntries(versions) };
+}

@@ -1,0 +1,628 @@
+import { describe, expect, it } from "vitest";
+import type { ProduceRequest } from "../../../codec/protocol/messages/produce.ts";
+import { readBatches } from "../../../codec/protocol/records/mod.ts";
+import { FakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
+import { connectProducer, OptionsError, type ProducerRecord } from "../../../mod.ts";
+import { RELEASES } from "../../fixtures/old_brokers.ts";
+import {
+  catchError,
+  placeOn,
+  range,
+  runRelease,
+  type Setup,
+  summarize,
+  toOutcome,
+  withProducer,
+} from "./kit.ts";
+
+const ORDER = { topic: "orders", value: "a" };
+
+async function findPartitions(t: Setup, records: Partial<ProducerRecord>[]): Promise<number[]> {
+  const results = await Promise.all(records.map((it) => t.producer.send({ ...ORDER, ...it })));
+  return results.map(({ partition }) => partition);
+}
+
+describe("a producer's batches", () => {
+  it(
+    "wait for lingerMs, unless they are full or flushed",
+    withProducer({ lingerMs: 1_000, batchSize: 200 }, async (t) => {
+      await t.send("a");
+      const first = t.measure(t.send("b"));
+      await t.sleep(500);
+      await t.send("cd");
+      expect(await first).toBeGreaterThanOrEqual(1_000);
+      expect(await t.measure(t.send(["x".repeat(200)]))).toBeLessThan(100);
+      expect(await t.measure(Promise.all([t.send("ef"), t.producer.flush()]))).toBeLessThan(100);
+      expect(t.listBatches().map(({ count }) => count)).toEqual([1, 3, 1, 2]);
+    }),
+  );
+
+  it(
+    "share a request up to maxRequestSize, and no partition starves",
+    withProducer({ cluster: placeOn(1, 1, 1), maxRequestSize: 1_000, batchSize: 0 }, async (t) => {
+      const values = range(4).map(() => "x".repeat(400));
+      await Promise.all(range(3).map((partition) => t.send(values, { partition })));
+      const requests = t.listRequests("Produce")
+        .map(({ body }) => (body as ProduceRequest).topicData[0]!.partitionData);
+      expect(Math.max(...requests.map(({ length }) => length))).toBe(2);
+      expect(requests.slice(0, 2).flat().map(({ index }) => index)).toContain(2);
+    }),
+  );
+
+  for (const [enableIdempotence, limit] of [[true, 5], [false, 1]] as const) {
+    it(
+      `are in flight ${limit} at a time, with enableIdempotence ${enableIdempotence}`,
+      withProducer({ enableIdempotence, batchSize: 0 }, async (t) => {
+        await t.send("a");
+        t.network.held.add("Produce");
+        const sending = t.send("bcdefghi");
+        await t.sleep(1_000);
+        expect(t.listBatches()).toHaveLength(1 + limit);
+        t.release();
+        expect(await sending).toEqual(range(8, 1));
+      }),
+    );
+  }
+
+  for (const [acks, offsets] of [[0, [-1, -1]], [1, [0, 1]]] as const) {
+    it(
+      `have no producer ID with acks ${acks}`,
+      withProducer({ acks }, async (t) => {
+        expect(await t.send("ab")).toEqual(offsets);
+        await t.producer.close();
+        expect(await t.readLog()).toBe("ab");
+        expect(t.listRequests("Produce")[0]!.body).toMatchObject({ acks });
+        expect(t.listSequences()).toBe("-1:-1");
+      }),
+    );
+  }
+
+  it(
+    "reach a new leader with acks 0, although no response reports the change",
+    withProducer({ acks: 0 }, async (t) => {
+      await t.send("a");
+      t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+      await Promise.all([t.send("b"), t.sleep(1_000)]);
+      await Promise.all([t.send("c"), t.sleep(1_000)]);
+      expect(await t.readLog()).toBe("ac");
+    }),
+  );
+
+  for (const codec of ["gzip", "snappy", "lz4", "zstd"] as const) {
+    it(`are compressed with ${codec}, also after a split`, async () => {
+      const topics = [{ name: "orders", configs: { "max.message.bytes": "1000" } }];
+      const cluster = new FakeCluster({ brokers: 1, topics });
+      // Not every runtime has zstd.
+      const reverse = { zstd: (bytes: Uint8Array) => bytes.slice().reverse() };
+      const producer = await connectProducer({
+        bootstrapServers: cluster.bootstrapServers,
+        dialer: memoryDial(cluster.brokers),
+        compressionType: codec,
+        compressors: reverse,
+      });
+      const values = range(300).map((i) => `${i ** 5}`);
+      await Promise.all(values.map((value) => producer.send({ topic: "orders", value })));
+      await producer.close();
+      const records = await cluster.readRecords("orders", { decompressors: reverse });
+      expect(records.map(({ value }) => value)).toEqual(values);
+      const { log } = cluster.topic("orders")!.partitions[0]!;
+      expect([...readBatches(log.read(0n, {}))].at(-1)).toMatchObject({ codec });
+    });
+  }
+
+  it(
+    "fail if the compressor throws",
+    withProducer({
+      compressionType: "lz4",
+      compressors: { lz4: () => Promise.reject(new Error("broken")) },
+    }, async (t) => {
+      const error = await catchError(t.producer.send(ORDER));
+      expect(error).toMatchObject({ sent: "no", partition: 0, cause: { message: "broken" } });
+    }),
+  );
+
+  for (const release of RELEASES) {
+    for (const acks of [0, "all"] as const) {
+      it(
+        `reach Kafka ${release} with acks ${acks}`,
+        withProducer({ cluster: runRelease(release), acks, compressionType: "lz4" }, async (t) => {
+          await t.send("ab", { headers: { a: "b" } });
+          await t.producer.close();
+          expect(await t.readLog()).toBe("ab");
+        }),
+      );
+    }
+  }
+});
+
+describe("a producer's records", () => {
+  it(
+    "keep their key, value, headers and timestamp",
+    withProducer({}, async (t) => {
+      const headers = [{ key: "a", value: "1" }, { key: "a", value: null }];
+      const sent = await t.producer.send({ ...ORDER, key: "é", headers, timestamp: 5n });
+      expect(sent).toEqual({ topic: "orders", partition: 0, offset: 0n, timestamp: 5 });
+      const startMs = Date.now();
+      await t.producer.send({ topic: "orders", key: "", value: null });
+      const [first, second] = await t.cluster.readRecords("orders");
+      expect(first).toMatchObject({ key: "é", value: "a", raw: { timestamp: 5n } });
+      expect(first!.raw.headers.map(({ value }) => value?.[0])).toEqual([49, undefined]);
+      expect(second).toMatchObject({ key: "", value: null });
+      expect(second!.raw.timestamp).toBeGreaterThanOrEqual(startMs);
+    }),
+  );
+
+  it(
+    "report the broker's time if the topic has LogAppendTime",
+    withProducer({}, async (t) => {
+      t.editResults(() => ({ logAppendTimeMs: 99n }));
+      expect(await t.producer.send({ ...ORDER, timestamp: 5 })).toMatchObject({ timestamp: 99 });
+    }),
+  );
+
+  it(
+    "are copied before send returns, with and without metadata",
+    withProducer({}, async (t) => {
+      for (const _ of range(2)) {
+        const bytes = Uint8Array.of(97);
+        const sending = t.send("x", { key: bytes, value: bytes, headers: { h: bytes } });
+        bytes.fill(0);
+        await sending;
+      }
+      const record = { key: "a", value: "a", headers: { h: "a" } };
+      expect(await t.cluster.readRecords("orders")).toMatchObject([record, record]);
+    }),
+  );
+
+  const detached = new Uint8Array(8);
+  structuredClone(detached, { transfer: [detached.buffer] });
+  for (
+    const [problem, fields, message] of [
+      ["no topic", { topic: undefined }, /whose topic is/],
+      ["an illegal topic", { topic: "a b" }, /topic "a b".*INVALID_TOPIC/],
+      ["a topic that is not Unicode", { topic: "\uD800" }, /whose topic is/],
+      ["no value", { value: undefined }, /"orders", partition 0: value .* undefined/],
+      ["an object as its value", { value: { secret: 1 } }, /JSON.stringify/],
+      ["a transferred value", { value: detached }, /"orders", partition 0: value/],
+      ["a number as its key", { key: 1 }, /key must be/],
+      ["a Map of headers", { headers: new Map() }, /headers must be/],
+      ["a header without a key", { headers: [{ value: "secret" }] }, /header's key/],
+      ["a Date", { timestamp: new Date() }, /timestamp must be/],
+      ["a negative partition", { partition: -1 }, /partition must be/],
+      ["a missing partition", { partition: 1 }, /partition 1: the partitions are 0 to 0/],
+      ["an unknown field", { messages: ["secret"] }, /"messages" is not one of/],
+      ["a huge value", { value: "secret".repeat(200_000) }, /partition 0: .* maxRequestSize/],
+    ] as const
+  ) {
+    it(
+      `are rejected alone if they have ${problem}`,
+      withProducer({}, async (t) => {
+        await t.send("a");
+        const record = { topic: "orders", partition: 0, key: "secret", value: "secret", ...fields };
+        const [before, error, after] = await Promise.all([
+          t.send("b"),
+          catchError(t.producer.send(record as never)),
+          t.send("c"),
+        ]);
+        expect(error).toMatchObject({ name: "ClientError", sent: "no" });
+        expect(error.message).toMatch(message);
+        expect(error.message + JSON.stringify(error)).not.toContain("secret");
+        expect([before, after, await t.readLog()]).toEqual([[1], [2], "abc"]);
+      }),
+    );
+  }
+
+  // https://github.com/confluentinc/librdkafka/issues/993
+  for (const limit of ["maxRequestSize", "bufferMemory"]) {
+    it(
+      `are written or rejected at once near ${limit}`,
+      withProducer({ [limit]: 1_000 }, async (t) => {
+        const outcomes = new Set();
+        for (const size of range(100, 901)) {
+          const [outcome] = await t.send(["x".repeat(size)]);
+          outcomes.add(typeof outcome === "number" ? "written" : outcome);
+          expect(await t.send("a")).toEqual([expect.any(Number)]);
+        }
+        expect([...outcomes]).toEqual(["written", "RECORD_TOO_LARGE no"]);
+      }),
+    );
+  }
+});
+
+describe("a producer's partitioning", () => {
+  // https://github.com/tulios/kafkajs/issues/357, https://github.com/nodefluent/node-sinek/issues/40
+  for (
+    const [key, partitions, expected] of [["100:48069", 12, 9], ["thingäöüÄÖÜ", 10, 2], [
+      "",
+      12,
+      9,
+    ]] as const
+  ) {
+    it(
+      `hashes the key "${key}" as Java does, unless the record has a partition`,
+      withProducer({ cluster: { topics: [{ name: "orders", partitions }] } }, async (t) => {
+        expect(await findPartitions(t, [{ key }, { key, partition: 0 }])).toEqual([expected, 0]);
+      }),
+    );
+  }
+
+  it(
+    "fills one batch at a time with records without keys, and uses all partitions",
+    withProducer({ cluster: placeOn(1, 2, 3), batchSize: 1_000 }, async (t) => {
+      const chosen = await findPartitions(t, range(300).map(() => ({ value: "x".repeat(93) })));
+      expect(new Set(chosen).size).toBe(3);
+      expect(chosen).toEqual(chosen.map((_, i) => chosen[i - i % 10]));
+    }),
+  );
+
+  for (const state of ["slow", "stopped"]) {
+    it(
+      `avoids a ${state} broker for records without keys, but not for those with keys`,
+      withProducer({ cluster: placeOn(1, 2, 3), batchSize: 0 }, async (t) => {
+        const keyed = range(9).map((i) => ({ key: `${i}` }));
+        const before = await findPartitions(t, keyed);
+        expect(before).toContain(0);
+        if (state === "slow") t.network.listener("broker-1:9092").latencyMs = 10_000;
+        else t.cluster.stop(1);
+        const during = findPartitions(t, keyed);
+        await t.sleep(2_000);
+        expect(new Set(await findPartitions(t, range(50).map(() => ({}))))).toEqual(
+          new Set([1, 2]),
+        );
+        t.network.heal();
+        t.cluster.start(1);
+        expect(await during).toEqual(before);
+      }),
+    );
+  }
+
+  it(
+    "follows a partitioner that returns a partition or a list",
+    withProducer({
+      cluster: placeOn(1, 2, 3),
+      batchSize: 0,
+      partitioner: ({ key }, count) => key ? count - 1 : [0, 1],
+    }, async (t) => {
+      expect(await findPartitions(t, [{ key: "k" }, { key: "k", partition: 1 }])).toEqual([2, 1]);
+      expect(new Set(await findPartitions(t, range(30).map(() => ({}))))).toEqual(new Set([0, 1]));
+    }),
+  );
+
+  for (const result of [1, -1, 0.5, "0", undefined, null, [], [1], Promise.resolve(0), Error()]) {
+    const partitioner = () => {
+      if (result instanceof Error) throw result;
+      return result as never;
+    };
+    it(
+      `rejects a record if the partitioner's result is ${typeof result} ${result}`,
+      withProducer({ partitioner }, async (t) => {
+        const error = await catchError(t.producer.send(ORDER));
+        expect(error.message).toMatch(/^Cannot send to topic "orders": the partitioner/);
+        expect(await t.send("a", { partition: 0 })).toEqual([0]);
+      }),
+    );
+  }
+});
+
+describe("a producer's topics", () => {
+  const NO_TOPICS = { topics: [], defaultConfigs: { "auto.create.topics.enable": "false" } };
+
+  it(
+    "are created if the broker allows that",
+    withProducer({
+      cluster: { topics: [], defaultConfigs: { "auto.create.topics.enable": "true" } },
+    }, async (t) => expect(await t.send("ab")).toEqual([0, 1])),
+  );
+
+  it(
+    "can be missing for maxBlockMs, without delaying others or being requested for ever",
+    withProducer({ cluster: { ...NO_TOPICS, ...placeOn(1) }, maxBlockMs: 5_000 }, async (t) => {
+      const failing = catchError(t.producer.send({ topic: "odrers", value: "a" }));
+      expect(await t.measure(t.send("a"))).toBeLessThan(500);
+      expect(await t.measure(failing)).toBeLessThanOrEqual(5_000);
+      expect((await failing).message).toMatch(/"odrers".*UNKNOWN_TOPIC_OR_PARTITION/);
+      await t.sleep(1_000);
+      const count = t.listRequests("Metadata").length;
+      await t.sleep(60_000);
+      expect(t.listRequests("Metadata")).toHaveLength(count);
+    }),
+  );
+
+  it(
+    "are found while a stream of waiting records expires faster than the broker responds",
+    withProducer({ cluster: NO_TOPICS, maxBlockMs: 2_000 }, async (t) => {
+      for (const id of [1, 2, 3]) t.network.listener(`broker-${id}:9092`).latencyMs = 50;
+      const sends = [];
+      for (const i of range(500)) {
+        if (i === 200) t.cluster.createTopic({ name: "orders" });
+        sends.push(t.send("a"));
+        await t.sleep(20);
+      }
+      const outcomes = (await Promise.all(sends)).flat();
+      expect(new Set(outcomes.filter((it) => typeof it === "string")))
+        .toEqual(new Set(["UNKNOWN_TOPIC_OR_PARTITION no"]));
+      expect(outcomes[250]).toEqual(expect.any(Number));
+    }),
+  );
+
+  it(
+    "fail after maxBlockMs if no broker responds",
+    withProducer({ maxBlockMs: 5_000 }, async (t) => {
+      for (const id of [1, 2, 3]) t.cluster.freeze(id);
+      const sending = t.send("a");
+      expect(await t.measure(sending)).toBe(5_000);
+      expect(await sending).toEqual(["CALL_TIMEOUT no"]);
+    }),
+  );
+
+  it(
+    "fail at once while they are denied, and work again afterwards",
+    withProducer({ metadataMaxAgeMs: 1_000 }, async (t) => {
+      for (const offset of range(2)) {
+        const allow = t.fail("Metadata", "TOPIC_AUTHORIZATION_FAILED", { times: Infinity });
+        await t.sleep(2_000);
+        const sending = t.send("a");
+        expect(await t.measure(sending)).toBeLessThan(500);
+        expect(await sending).toEqual(["TOPIC_AUTHORIZATION_FAILED no"]);
+        allow();
+        expect(await t.send("b")).toEqual([offset]);
+      }
+    }),
+  );
+
+  for (const release of [undefined, "2.1.1"] as const) {
+    const cluster = { ...NO_TOPICS, ...release && runRelease(release) };
+    // https://github.com/apache/kafka/pull/11552, https://github.com/confluentinc/librdkafka/issues/4898
+    for (const gapMs of [1, 5_000]) {
+      it(
+        `can be recreated after ${gapMs} ms with fewer partitions, on Kafka ${release ?? "4"}`,
+        withProducer({ cluster, batchSize: 0, metadataMaxAgeMs: 4_000 }, async (t) => {
+          t.cluster.createTopic({ name: "orders", assignments: [[1, 2], [1, 2]] });
+          for (const id of [2, 1, 2, 1]) t.cluster.setLeader("orders", 0, id);
+          await t.send("ab", { partition: 0 });
+          t.cluster.deleteTopic("orders");
+          await t.sleep(gapMs);
+          t.cluster.createTopic({ name: "orders", assignments: [[3]] });
+          // An old broker rejects an unknown producer, and the attempt at the old leader is uncertain.
+          const first = release && gapMs === 1 ? "UNKNOWN_PRODUCER_ID maybe" : 0;
+          expect(await t.send("c", { partition: 0 })).toEqual([first]);
+          expect(await t.send("defghij")).toEqual(range(7, first === 0 ? 1 : 0));
+        }),
+      );
+    }
+  }
+
+  it(
+    "are reported as missing after they have been deleted",
+    withProducer({ cluster: { ...NO_TOPICS, ...placeOn(1) } }, async (t) => {
+      await t.send("a");
+      t.cluster.deleteTopic("orders");
+      const error = await catchError(t.producer.send(ORDER));
+      expect(error.message).toMatch(/"orders", partition 0.*UNKNOWN_TOPIC/);
+      expect(t.listRequests("Metadata").length).toBeLessThan(400);
+    }),
+  );
+
+  it(
+    "are created again after they have been deleted, if the broker allows that",
+    withProducer(
+      { cluster: { defaultConfigs: { "auto.create.topics.enable": "true" } } },
+      async (t) => {
+        await t.send("a");
+        t.cluster.deleteTopic("orders");
+        expect(await t.send("bc")).toEqual([0, 1]);
+      },
+    ),
+  );
+
+  it(
+    "can get more partitions",
+    withProducer({ batchSize: 0 }, async (t) => {
+      await t.send("a");
+      t.cluster.addPartitions({ name: "orders", partitions: 2 }, false);
+      expect(await findPartitions(t, [{ partition: 1 }])).toEqual([1]);
+      t.cluster.addPartitions({ name: "orders", partitions: 3 }, false);
+      for (const _ of range(6)) await Promise.all([t.send("a"), t.sleep(60_000)]);
+      expect(await findPartitions(t, range(30).map(() => ({})))).toContain(2);
+    }),
+  );
+
+  it(
+    "keep their sequence numbers while they are idle",
+    withProducer({}, async (t) => {
+      await t.send("a");
+      await t.sleep(3_600_000);
+      t.cluster.setLeader("orders", 0, t.leader.node.nodeId % 3 + 1);
+      expect(await t.send("b")).toEqual([1]);
+      expect(t.listSequences()).toBe("0:0 0:1");
+    }),
+  );
+});
+
+describe("a producer's buffer", () => {
+  const value = "x".repeat(800);
+  const options = { bufferMemory: 10_000, cluster: placeOn(1) };
+
+  it(
+    "lets many callers of ready() send without overflowing, and without lingering when it is full",
+    withProducer({ ...options, lingerMs: 60_000 }, async (t) => {
+      const sends: Promise<unknown>[] = [];
+      const callers = range(50).map(async () => {
+        for (const _ of range(4)) {
+          await t.producer.ready();
+          sends.push(toOutcome(t.producer.send({ topic: "orders", value })));
+        }
+      });
+      expect(await t.measure(Promise.all(callers))).toBeLessThan(1_000);
+      expect(await Promise.all(sends)).toEqual(range(200));
+    }),
+  );
+
+  // https://github.com/apache/kafka/pull/1314
+  it(
+    "has the same room after records have failed in every way",
+    withProducer({
+      ...options,
+      cluster: { topics: [{ name: "orders", configs: { "max.message.bytes": "2000" } }] },
+    }, async (t) => {
+      const countAccepted = async (record = {}) => {
+        const sending = t.send(range(100).map(() => value), record);
+        await Promise.all(range(3).map(() => t.producer.ready()));
+        return (await sending).indexOf("QUEUE_FULL no");
+      };
+      await t.send("a");
+      expect(await countAccepted()).toBe(10);
+      await countAccepted({ topic: "a b" });
+      await countAccepted({ partition: 7 });
+      await countAccepted({ value: "x".repeat(3_000) });
+      for (const id of [1, 2, 3]) t.cluster.freeze(id);
+      await countAccepted();
+      await countAccepted({ topic: "other" });
+      for (const id of [1, 2, 3]) t.cluster.start(id);
+      expect(await countAccepted()).toBe(10);
+      expect(await countAccepted({ value: null })).toBeLessThan(50);
+    }),
+  );
+
+  // https://github.com/tulios/kafkajs/issues/1278
+  it(
+    "fills with acks 0 when the broker stops reading",
+    withProducer({ ...options, acks: 0 }, async (t) => {
+      await t.send("a");
+      const unblock = t.listRequests("Produce")[0]!.socket.blockWrites();
+      let count = 0;
+      const producing = (async () => {
+        for (; count < 100; count++) {
+          await t.producer.ready();
+          t.send([value]);
+        }
+      })();
+      await t.sleep(10_000);
+      expect(count).toBeLessThan(15);
+      unblock();
+      await producing;
+      await t.producer.close();
+      expect(t.listBatches().reduce((sum, { count }) => sum + count!, 0)).toBe(101);
+    }),
+  );
+
+  it(
+    "is flushed up to the call, whether records fail or more arrive",
+    withProducer({ cluster: placeOn(1, 2) }, async (t) => {
+      t.cluster.stop(2);
+      const settled: unknown[] = [];
+      for (const partition of [0, 7]) t.send("a", { partition }).then((it) => settled.push(...it));
+      const flushing = t.producer.flush();
+      t.send("b", { partition: 1 });
+      expect(await t.measure(flushing)).toBeLessThan(1_000);
+      await t.sleep(1);
+      expect(settled).toEqual(["INVALID_RECORD no", 0]);
+    }),
+  );
+});
+
+describe("closing a producer", () => {
+  const { asyncDispose } = Symbol as unknown as { asyncDispose: symbol };
+  for (const way of ["close", "two calls", "a signal", "asyncDispose"]) {
+    it(
+      `with ${way} writes the buffered records, and rejects new ones`,
+      withProducer({}, async (t) => {
+        const controller = new AbortController();
+        const producer = t.producer = await t.connectProducer({
+          lingerMs: 60_000,
+          signal: controller.signal,
+        });
+        const sending = t.send("ab");
+        if (way === "a signal") controller.abort();
+        else if (way === "asyncDispose") Reflect.get(producer, asyncDispose)();
+        else for (const _ of range(way === "close" ? 1 : 2)) producer.close();
+        expect(await t.send("c")).toEqual(["CLOSED no"]);
+        expect(summarize(await catchError(producer.ready()))).toBe("CLOSED no");
+        expect(await sending).toEqual([0, 1]);
+        await t.sleep(100);
+        expect(t.network.listOpenSockets()).toEqual([]);
+        await Promise.all([producer.flush(), producer.close()]);
+      }),
+    );
+  }
+
+  for (
+    const [during, prepare, outcome] of [
+      ["a Metadata request", () => {}, "CLOSED no"],
+      ["a Produce request", (t) => t.send("a"), "CLOSED maybe"],
+      ["a reconnection", async (t) => {
+        await t.send("a");
+        t.cluster.start(1);
+        await t.sleep(10);
+      }, "CLOSED no"],
+    ] as [string, (t: Setup) => unknown, string][]
+  ) {
+    for (const timeoutMs of [0, 500]) {
+      it(
+        `ends after ${timeoutMs} ms if the brokers freeze during ${during}`,
+        withProducer({ cluster: placeOn(1), bufferMemory: 100 }, async (t) => {
+          await prepare(t);
+          for (const id of [1, 2, 3]) t.cluster.freeze(id);
+          const waits = Promise.all([
+            t.send("b"),
+            t.producer.ready().catch(summarize),
+            t.producer.flush(),
+            t.producer.close(),
+          ]);
+          await t.sleep(100);
+          expect(await t.measure(t.producer.close({ timeoutMs }))).toBe(timeoutMs);
+          expect(t.network.countLeaks()).toEqual({ timers: 0, dials: 0, sockets: 0 });
+          expect(await waits).toEqual([[outcome], "CLOSED no", undefined, undefined]);
+        }),
+      );
+    }
+  }
+
+  it(
+    "ends at its time limit during a backoff",
+    withProducer({ retryBackoffMs: 10_000, retryBackoffMaxMs: 10_000 }, async (t) => {
+      t.fail("Produce", "NOT_ENOUGH_REPLICAS");
+      const sending = t.send("a");
+      expect(await t.measure(t.producer.close({ timeoutMs: 500 }))).toBe(500);
+      expect(await sending).toEqual(["CLOSED no"]);
+    }),
+  );
+});
+
+describe("connectProducer", () => {
+  for (
+    const [options, message] of [
+      [{ acks: 2 }, /acks/],
+      [{ acks: 1, enableIdempotence: true }, /acks.*enableIdempotence/],
+      [{ retries: 0, transactionalId: "t" }, /retries.*transactionalId/],
+      [{ enableIdempotence: false, transactionalId: "t" }, /enableIdempotence.*transactionalId/],
+      [{ transactionalId: "" }, /transactionalId/],
+      [{ lingerMs: 120_000 }, /lingerMs.*deliveryTimeoutMs/],
+      [{ linger: 1 }, /linger/],
+      [{ compressionType: "brotli" }, /compressionType/],
+      [{ partitioner: "murmur2" }, /partitioner/],
+      [{ requestTimeoutMs: -1 }, /requestTimeoutMs/],
+      [{ bootstrapServers: undefined }, /bootstrapServers/],
+    ] as const
+  ) {
+    it(`rejects ${Object.entries(options).map((it) => it.join(": ")).join(" with ")}`, async () => {
+      const common = { bootstrapServers: "a:1", dialer: memoryDial([]) };
+      const error = await catchError(connectProducer({ ...common, ...options } as never));
+      expect(error).toBeInstanceOf(OptionsError);
+      expect(error.message).toMatch(message);
+    });
+  }
+
+  it(
+    "ends when its signal is aborted, or after maxBlockMs with the broker's error",
+    withProducer({}, async (t) => {
+      t.fail("InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });
+      const controller = new AbortController();
+      t.clock.schedule(500, () => controller.abort());
+      const aborted = await catchError(t.connectProducer({ signal: controller.signal }));
+      expect(summarize(aborted)).toBe("ABORTED no");
+      const expired = await catchError(t.connectProducer({ maxBlockMs: 5_000 }));
+      expect(summarize(expired)).toBe("COORDINATOR_LOAD_IN_PROGRESS no");
+    }),
+  );
+});

@@ -1,0 +1,488 @@
+import { describe, expect, it } from "vitest";
+import { TxnOffsetCommitServer } from "../../../codec/protocol/messages/txn-offset-commit.ts";
+import {
+  type ConsumerBatch,
+  ErrorCode,
+  OptionsError,
+  type Producer,
+  type Transaction,
+  type TransactionOptions,
+} from "../../../mod.ts";
+import { RELEASES } from "../../fixtures/old_brokers.ts";
+import {
+  catchError,
+  type Options,
+  range,
+  runRelease,
+  type Setup,
+  summarize,
+  toOutcome,
+  withProducer,
+} from "./kit.ts";
+
+const TOPICS = [{ name: "orders", assignments: [[1], [2]] }, { name: "input", partitions: 3 }];
+const MISTAKE = new Error("mistake");
+
+/** Sends each value to `orders-0`, and ignores the promises. */
+function write(transaction: Transaction, values: string, partition = 0): void {
+  for (const value of values) transaction.send({ topic: "orders", partition, value });
+}
+
+/** Runs a transaction, and returns `"committed"` or a summary of its error. */
+function transact(
+  producer: Producer,
+  work: string | ((transaction: Transaction) => unknown),
+  options?: TransactionOptions,
+): Promise<string> {
+  const callback = typeof work === "string" ? (it: Transaction) => write(it, work) : work;
+  return producer.transaction(callback, options).then(() => "committed", summarize);
+}
+
+async function writeAndThrow(transaction: Transaction): Promise<never> {
+  await transaction.send({ topic: "orders", partition: 0, value: "x" });
+  write(transaction, "y");
+  throw MISTAKE;
+}
+
+/** Returns a function that reads the next batch of `input`, which has one record per partition. */
+async function readInput(t: Setup, partitions = 1): Promise<() => Promise<ConsumerBatch>> {
+  t.cluster.appendRecords("input", range(partitions).map((partition) => ({ partition })));
+  const options = { groupId: "g", topics: ["input"], enableAutoCommit: false };
+  const batches = (await t.connectConsumer(options)).batches()[Symbol.asyncIterator]();
+  return async () => (await batches.next()).value;
+}
+
+function listCommitted(t: Setup): string[] {
+  return t.cluster.offsets.list("g").map(({ partition, offset }) => `${partition}@${offset}`);
+}
+
+for (const transactionVersion of [1, 2] as const) {
+  /** Broker 3 coordinates the transactions, and leads no partition of `orders`. */
+  const withTransactions = (options: Options, scenario: (t: Setup) => Promise<void>) =>
+    withProducer({ cluster: { topics: TOPICS, transactionVersion } }, async (t) => {
+      t.cluster.setCoordinator("t", 3);
+      await t.producer.close();
+      t.producer = await t.connectProducer({ transactionalId: "t", ...options });
+      await scenario(t);
+    });
+
+  describe(`a transaction of version ${transactionVersion}`, () => {
+    it(
+      "commits its records in all partitions at once, and returns the callback's result",
+      withTransactions({ lingerMs: 1_000 }, async (t) => {
+        const result = await t.producer.transaction(async (transaction) => {
+          await transaction.send({ topic: "orders", partition: 0, value: "a" });
+          write(transaction, "bc", 1);
+          return await t.readLog();
+        });
+        expect([result, await t.readLog()]).toEqual(["", "abc"]);
+        expect(t.listRequests("AddPartitionsToTxn").length > 0).toBe(transactionVersion === 1);
+        expect(await t.measure(transact(t.producer, "d"))).toBeLessThan(100);
+      }),
+    );
+
+    it(
+      "runs after the concurrent ones before it, whether they commit or abort",
+      withTransactions({}, async (t) => {
+        const works = ["ab", writeAndThrow, "cd", writeAndThrow, "ef"];
+        const outcomes = Promise.all(works.map((work) => transact(t.producer, work)));
+        await t.producer.close();
+        expect((await outcomes).map((it) => it[0]).join("")).toBe("cEcEc");
+        expect(await t.readLog()).toBe("abcdef");
+      }),
+    );
+
+    for (
+      const [api, name, outcome] of [
+        ["Produce", "INVALID_RECORD", "INVALID_RECORD no"],
+        ["Produce", "OUT_OF_ORDER_SEQUENCE_NUMBER", "OUT_OF_ORDER_SEQUENCE_NUMBER no"],
+        ["Produce", "UNKNOWN_PRODUCER_ID", "UNKNOWN_PRODUCER_ID no"],
+        ["Produce", "TRANSACTION_ABORTABLE", "TRANSACTION_ABORTABLE no"],
+        ["Produce", "CONCURRENT_TRANSACTIONS", "committed"],
+        ["Produce", "NOT_LEADER_OR_FOLLOWER", "committed"],
+        ["AddPartitionsToTxn", "CONCURRENT_TRANSACTIONS", "committed"],
+        ["AddPartitionsToTxn", "TOPIC_AUTHORIZATION_FAILED", "TOPIC_AUTHORIZATION_FAILED no"],
+        ["AddOffsetsToTxn", "NOT_COORDINATOR", "committed"],
+        ["AddOffsetsToTxn", "GROUP_AUTHORIZATION_FAILED", "GROUP_AUTHORIZATION_FAILED no"],
+        ["TxnOffsetCommit", "COORDINATOR_LOAD_IN_PROGRESS", "committed"],
+        ["TxnOffsetCommit", "GROUP_AUTHORIZATION_FAILED", "GROUP_AUTHORIZATION_FAILED no"],
+        ["EndTxn", "NOT_COORDINATOR", "committed"],
+        ["EndTxn", "CONCURRENT_TRANSACTIONS", "committed"],
+        ["EndTxn", "TRANSACTION_ABORTABLE", "TRANSACTION_ABORTABLE no"],
+      ] as const
+    ) {
+      if (api.startsWith("Add") && transactionVersion === 2) continue;
+      it(
+        `keeps its input and output together when ${api} returns ${name}`,
+        withTransactions({}, async (t) => {
+          const read = await readInput(t);
+          await transact(t.producer, "a");
+          t.fail(api, name);
+          expect(await transact(t.producer, "b", { input: await read() })).toBe(outcome);
+          if (outcome !== "committed") {
+            expect([await t.readLog(), listCommitted(t)]).toEqual(["a", []]);
+            expect(await transact(t.producer, "b", { input: await read() })).toBe("committed");
+          }
+          expect([await t.readLog(), listCommitted(t)]).toEqual(["ab", ["0@1"]]);
+        }),
+      );
+    }
+
+    it(
+      "delivers its input again after the callback has thrown",
+      withTransactions({}, async (t) => {
+        const read = await readInput(t);
+        const input = await read();
+        expect(await catchError(t.producer.transaction(writeAndThrow, { input }))).toBe(MISTAKE);
+        expect(await transact(t.producer, "z", { input })).toBe("NOT_ASSIGNED no");
+        expect(await transact(t.producer, "a", { input: await read() })).toBe("committed");
+        expect([await t.readLog(), listCommitted(t)]).toEqual(["a", ["0@1"]]);
+      }),
+    );
+
+    // Vitest and Deno fail a run that has an unhandled rejection.
+    it(
+      "aborts after an ignored or caught failure, and its ignored sends are no unhandled rejections",
+      withTransactions({}, async (t) => {
+        const invalid = { topic: "orders", value: 1 as never };
+        expect(await transact(t.producer, (it) => [write(it, "x"), it.send(invalid)]))
+          .toBe("INVALID_RECORD no");
+        expect(await transact(t.producer, (it) => it.send(invalid).catch(() => write(it, "x"))))
+          .toBe("INVALID_RECORD no");
+        const race = (it: Transaction) =>
+          Promise.all([t.sleep(100).then(() => write(it, "x")), Promise.reject(MISTAKE)]);
+        expect(await transact(t.producer, race)).toBe("Error: mistake");
+        await t.sleep(200);
+        expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
+      }),
+    );
+
+    it(
+      "rejects a record that is sent after it has committed",
+      withTransactions({}, async (t) => {
+        const ended = await t.producer.transaction((transaction) => transaction);
+        await t.producer.transaction(async () => {
+          const outcome = await toOutcome(ended.send({ topic: "orders", value: "x" }));
+          expect(outcome).toBe("TRANSACTION_ABORTED no");
+        });
+      }),
+    );
+
+    it(
+      "aborts at transactionTimeoutMs if the callback hangs",
+      withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
+        const hang = (it: Transaction) => new Promise(() => write(it, "x"));
+        const error = await catchError(t.producer.transaction(hang));
+        expect(error.message).toContain("transactionTimeoutMs (5000 ms)");
+        expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
+      }),
+    );
+
+    it(
+      "does not commit after the coordinator has aborted it during a pause of the process",
+      withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
+        const outcome = await transact(t.producer, async (transaction) => {
+          await transaction.send({ topic: "orders", partition: 0, value: "x" });
+          t.network.pause(10_000);
+          await t.sleep(10_000);
+        });
+        expect(outcome).toMatch(/ no$/);
+        // Before version 2, a producer cannot distinguish this from being replaced.
+        expect([await transact(t.producer, "a"), await t.readLog()])
+          .toEqual(transactionVersion === 2 ? ["committed", "a"] : ["PRODUCER_FENCED no", ""]);
+      }),
+    );
+
+    it(
+      "has an unknown outcome while the commit is not confirmed, and the next waits for it",
+      withTransactions({ maxBlockMs: 5_000 }, async (t) => {
+        const read = await readInput(t);
+        const heal = t.fail("EndTxn", "REQUEST_TIMED_OUT", { applied: true, times: Infinity });
+        expect(await transact(t.producer, "a", { input: await read() }))
+          .toBe("OUTCOME_UNKNOWN maybe");
+        expect(await transact(t.producer, "x")).toBe("CALL_TIMEOUT no");
+        heal();
+        t.cluster.appendRecords("input", ["second"]);
+        const input = await read();
+        expect(input.records.map(({ offset }) => offset)).toEqual([1n]);
+        expect(await transact(t.producer, "b", { input })).toBe("committed");
+        expect([await t.readLog(), listCommitted(t)]).toEqual(["ab", ["0@2"]]);
+      }),
+    );
+
+    it(
+      "has an unknown outcome if the producer is fenced between two attempts to commit",
+      withTransactions({}, async (t) => {
+        t.cluster.injectFault({ kind: "silence", api: "EndTxn" });
+        const outcome = transact(t.producer, "a");
+        await t.sleep(1_000);
+        await t.connectProducer({ transactionalId: "t" });
+        expect([await outcome, await t.readLog()]).toEqual(["PRODUCER_FENCED maybe", "a"]);
+      }),
+    );
+
+    for (
+      const [api, sent] of [["Produce", "no"], ["EndTxn", "maybe"], ["nothing", "no"]] as const
+    ) {
+      it(
+        `ends when the time limit of close() expires while it waits for ${api}`,
+        withTransactions({}, async (t) => {
+          t.network.held.add(api);
+          const outcome = transact(t.producer, async (transaction) => {
+            write(transaction, "a");
+            if (api === "nothing") await new Promise(() => {});
+          });
+          const queued = transact(t.producer, "x");
+          expect(await t.measure(t.producer.close({ timeoutMs: 1_000 }))).toBe(1_000);
+          expect([await outcome, await queued]).toEqual([`CLOSED ${sent}`, "CLOSED no"]);
+        }),
+      );
+    }
+
+    // https://jepsen.io/analyses/bufstream-0.1.0
+    it(
+      "is not ended by a delayed EndTxn of the previous one",
+      withTransactions({ requestTimeoutMs: 1_000 }, async (t) => {
+        await t.producer.transaction(async (transaction) => {
+          await transaction.send({ topic: "orders", partition: 0, value: "a" });
+          t.listRequests("InitProducerId")[0]!.socket.delay(5_000);
+        });
+        await transact(t.producer, async (transaction) => {
+          write(transaction, "x");
+          await t.sleep(10_000);
+          throw MISTAKE;
+        });
+        expect(t.listRequests("EndTxn").map(({ body }) => body))
+          .toMatchObject([{ committed: true }, { committed: true }, { committed: false }]);
+        expect(await t.readLog()).toBe("a");
+      }),
+    );
+
+    // https://github.com/apache/kafka/pull/12392, https://github.com/apache/kafka/pull/17022
+    for (const delayMs of [5_000, 15_000]) {
+      it(
+        `is not joined or failed by a record of an aborted one that arrives after ${delayMs} ms`,
+        withTransactions({ requestTimeoutMs: 2_000, deliveryTimeoutMs: 1_000 }, async (t) => {
+          await transact(t.producer, "a");
+          t.listRequests("Produce")[0]!.socket.delay(delayMs);
+          expect(await transact(t.producer, "x")).toBe("DELIVERY_TIMEOUT no");
+          await t.sleep(8_000);
+          const slow = (it: Transaction) => Promise.all([write(it, "b"), t.sleep(10_000)]);
+          expect([await transact(t.producer, slow), await t.readLog()]).toEqual([
+            "committed",
+            "ab",
+          ]);
+          expect(t.listBatches()).toHaveLength(3);
+        }),
+      );
+    }
+
+    // https://github.com/apache/kafka/pull/3252
+    for (const limit of ["deliveryTimeoutMs", "transactionTimeoutMs"]) {
+      it(
+        `does not commit if a partition has no leader for ${limit}, and names that partition`,
+        withTransactions({ [limit]: 5_000 }, async (t) => {
+          t.cluster.stop(2);
+          const input = await (await readInput(t))();
+          const both = (it: Transaction) => [write(it, "x", 0), write(it, "y", 1)];
+          const error = await catchError(t.producer.transaction(both, { input }));
+          expect(error).toMatchObject({ sent: "no", topic: "orders", partition: 1 });
+          expect(error.message).toContain(limit);
+          expect(t.listRequests("EndTxn")).toMatchObject([{ body: { committed: false } }]);
+          expect([await t.readLog(), listCommitted(t)]).toEqual(["", []]);
+        }),
+      );
+    }
+
+    // https://github.com/apache/kafka/pull/18448, https://github.com/typelevel/fs2-kafka/issues/1099
+    it(
+      "sends nothing if it is empty, but commits its input even without records",
+      withTransactions({}, async (t) => {
+        expect(await transact(t.producer, "", { input: [] })).toBe("committed");
+        expect(await transact(t.producer, () => Promise.reject(MISTAKE))).toBe("Error: mistake");
+        expect(t.listRequests("EndTxn")).toEqual([]);
+        const input = await (await readInput(t))();
+        expect(await transact(t.producer, "", { input })).toBe("committed");
+        expect(listCommitted(t)).toEqual(["0@1"]);
+      }),
+    );
+
+    for (const moment of ["before it", "before its commit", "before its abort"]) {
+      it(
+        `fails for good if its producer is replaced ${moment}, and does not fence the successor`,
+        withTransactions({}, async (t) => {
+          let succeeding!: Promise<string>;
+          const replace = async () => {
+            const successor = await t.connectProducer({ transactionalId: "t" });
+            succeeding = transact(successor, (it) => Promise.all([write(it, "a"), t.sleep(9_000)]));
+            await t.sleep(1_000);
+          };
+          if (moment === "before it") await replace();
+          const outcome = await transact(t.producer, async (transaction) => {
+            await transaction.send({ topic: "orders", partition: 0, value: "x" });
+            await replace();
+            if (moment === "before its abort") throw MISTAKE;
+          });
+          expect(outcome).toBe(moment.endsWith("abort") ? "Error: mistake" : "PRODUCER_FENCED no");
+          const error = await catchError(t.producer.transaction(() => {}));
+          expect(summarize(error)).toBe("PRODUCER_FENCED no");
+          expect(error.message).toMatch(/^Cannot start a transaction.*Close this producer/);
+          expect(summarize(await catchError(t.producer.ready()))).toBe("PRODUCER_FENCED no");
+          expect([await succeeding, await t.readLog()]).toEqual(["committed", "a"]);
+        }),
+      );
+    }
+
+    // https://github.com/apache/kafka/pull/17822
+    it(
+      "fails for good if the transactional ID has expired, because it may have had a successor",
+      withTransactions({}, async (t) => {
+        for (const api of ["AddPartitionsToTxn", "Produce", "EndTxn"]) {
+          t.fail(api, "INVALID_PRODUCER_ID_MAPPING");
+        }
+        for (const _ of range(2)) {
+          expect(await transact(t.producer, "x")).toBe("PRODUCER_FENCED no");
+        }
+        expect(t.listRequests("InitProducerId")).toHaveLength(1);
+      }),
+    );
+
+    // https://github.com/confluentinc/confluent-kafka-python/issues/1125
+    it(
+      "fails for good if the request for a new epoch is fenced",
+      withTransactions({}, async (t) => {
+        t.fail("EndTxn", "INVALID_TXN_STATE", { times: 2 });
+        t.fail("InitProducerId", "PRODUCER_FENCED");
+        for (const _ of range(2)) {
+          expect(await transact(t.producer, "x")).toBe("PRODUCER_FENCED no");
+        }
+        expect(t.listRequests("InitProducerId")).toHaveLength(2);
+      }),
+    );
+
+    // https://github.com/apache/kafka/pull/5514, https://github.com/apache/kafka/pull/22239
+    for (
+      const name of [
+        "ILLEGAL_GENERATION",
+        "UNKNOWN_MEMBER_ID",
+        "STALE_MEMBER_EPOCH",
+        "GROUP_ID_NOT_FOUND",
+      ] as const
+    ) {
+      it(
+        `passes no offsets to the next after ${name}`,
+        withTransactions({}, async (t) => {
+          const read = await readInput(t, 3);
+          const [first, second, third] = [await read(), await read(), await read()];
+          let codes = [ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, ErrorCode[name]] as number[];
+          for (const broker of t.cluster.brokers) {
+            broker.on(TxnOffsetCommitServer, (request, context) => {
+              const response = context.next(request)!;
+              const errorCode = codes.shift() ?? ErrorCode.NONE;
+              Object.assign(response.topics[0]!.partitions.at(-1)!, { errorCode });
+              return response;
+            });
+          }
+          expect(await transact(t.producer, "x", { input: [first, second] })).toBe(`${name} no`);
+          codes = [];
+          expect(await transact(t.producer, "a", { input: third })).toBe("committed");
+          expect(listCommitted(t)).toEqual([`${third.partition}@1`]);
+        }),
+      );
+    }
+
+    // https://github.com/confluentinc/librdkafka/issues/5511
+    for (const isReplaced of [true, false]) {
+      it(
+        `${isReplaced ? "finds a new" : "aborts in time without a"} group coordinator`,
+        withTransactions({ transactionTimeoutMs: 10_000 }, async (t) => {
+          t.cluster.setCoordinator("g", 2);
+          const read = await readInput(t, 2);
+          const [first, second] = [await read(), await read()];
+          await transact(t.producer, "a", { input: first });
+          t.cluster.stop(2);
+          if (!isReplaced) t.fail("FindCoordinator", "COORDINATOR_NOT_AVAILABLE", { times: 999 });
+          const outcome = transact(t.producer, "b", { input: second });
+          expect(await t.measure(outcome)).toBeLessThan(11_000);
+          expect(await outcome).toMatch(isReplaced ? "committed" : / no$/);
+          expect(await t.readLog()).toBe(isReplaced ? "ab" : "a");
+        }),
+      );
+    }
+
+    // https://github.com/confluentinc/librdkafka/pull/3272
+    for (const [ending, offset] of [["commit", 1n], ["abort", 0n]] as const) {
+      it(
+        `makes the next owner of its input wait for its ${ending}`,
+        withTransactions({ transactionTimeoutMs: 600_000, maxBlockMs: 600_000 }, async (t) => {
+          const input = await (await readInput(t))();
+          const heal = t.fail("EndTxn", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });
+          const outcome = transact(t.producer, "a", { input });
+          await t.sleep(1_000);
+          await [...t.networks.keys()].at(-1)!.close({ timeoutMs: 1_000 });
+          const reading = (await readInput(t))();
+          expect(await Promise.race([reading, t.sleep(70_000)])).toBeUndefined();
+          if (ending === "abort") await t.connectProducer({ transactionalId: "t" });
+          heal();
+          expect((await reading).records[0]!.offset).toBe(offset);
+          expect(await outcome === "committed").toBe(ending === "commit");
+        }),
+      );
+    }
+  });
+}
+
+describe("a transactional producer", () => {
+  for (const release of RELEASES) {
+    const options = { transactionalId: "t", cluster: { ...runRelease(release), topics: TOPICS } };
+    const isOld = release === "2.1.1";
+    it(
+      `commits and aborts on Kafka ${release}, and ${
+        isOld ? "cannot survive" : "survives"
+      } a failed write`,
+      withProducer(options, async (t) => {
+        for (const work of ["a", writeAndThrow, "b"]) await transact(t.producer, work);
+        t.fail("Produce", "INVALID_RECORD");
+        const error = await catchError(t.producer.transaction((it) => write(it, "x")));
+        expect(error.message).toContain("INVALID_RECORD");
+        expect(await transact(t.producer, "c")).toBe(isOld ? "PRODUCER_FENCED no" : "committed");
+        expect(await t.readLog()).toBe(isOld ? "ab" : "abc");
+      }),
+    );
+
+    it(
+      `${isOld ? "rejects" : "commits"} input on Kafka ${release}`,
+      withProducer(options, async (t) => {
+        const input = await (await readInput(t))();
+        const outcome = await t.producer.transaction(() => "committed", { input }).catch(String);
+        expect(outcome).toMatch(isOld ? /input.*Kafka 2\.5/ : "committed");
+        expect(await transact(t.producer, "a")).toBe("committed");
+      }),
+    );
+  }
+
+  it(
+    "explains how it is misused",
+    withProducer({}, async (t) => {
+      const producer = await t.connectProducer({ transactionalId: "t" });
+      for (
+        const [misuse, message] of [
+          [() => t.producer.transaction(() => {}), /transactionalId/],
+          [() => producer.transaction(undefined as never), /callback/],
+          [() => producer.transaction(() => {}, { inputs: [] } as never), /inputs/],
+          [() => producer.transaction(() => {}, null as never), /options/],
+          [() => producer.transaction(() => {}, { input: {} as never }), /enableAutoCommit/],
+          [() => producer.close({ timeoutMs: -1 }), /timeoutMs/],
+        ] as const
+      ) {
+        const error = await catchError(misuse());
+        expect(error).toBeInstanceOf(OptionsError);
+        expect(error.message).toMatch(message);
+      }
+      const outside = await catchError(producer.send({ topic: "orders", value: "x" }));
+      expect(outside.message).toContain("only in a transaction");
+      const tooLong = t.connectProducer({ transactionalId: "u", transactionTimeoutMs: 3_600_000 });
+      expect((await catchError(tooLong)).message).toMatch(/"u".*INVALID_TRANSACTION_TIMEOUT/);
+    }),
+  );
+});

@@ -1,0 +1,70 @@
+import { describe, expect, it } from "vitest";
+import {
+  BatchBuilder,
+  estimateBatchSize,
+  type SerializedRecord,
+  setProducerFields,
+} from "../../../codec/protocol/records/batch_builder.ts";
+import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
+import { toHex } from "../../support/hex.ts";
+import { Random } from "../../support/random.ts";
+
+/** Differences between these are on both sides of each size of a varint, with both signs. */
+const TIMESTAMPS = [-1, 0, 1, Number.MAX_SAFE_INTEGER, 1_700_000_000_000]
+  .concat([6, 13, 20, 27, 31, 34, 41, 48].flatMap((bits) => [2 ** bits - 1, 2 ** bits]));
+
+function createRecord(random: Random): SerializedRecord {
+  const createBytes = () =>
+    random.chance(20) ? null : random.bytes(random.chance(1) ? 8_192 : random.one([0, 1, 63, 64]));
+  return {
+    timestamp: random.one(TIMESTAMPS),
+    key: createBytes(),
+    value: createBytes(),
+    headers: Array.from({ length: random.chance(2) ? 64 : random.below(3) }, () => ({
+      key: new TextEncoder().encode(random.one(["", "é", "k".repeat(64)])),
+      value: createBytes(),
+    })),
+  };
+}
+
+describe("BatchBuilder", () => {
+  it("writes the same bytes as encodeBatch", async () => {
+    for (let seed = 0; seed < 200; seed++) {
+      const random = new Random(seed);
+      const records = Array.from({ length: random.one([1, 2, 9, 70]) }, () => createRecord(random));
+      const fields = {
+        producerId: random.one([-1n, 0n, 2n ** 63n - 1n]),
+        producerEpoch: random.one([-1, 32_767]),
+        baseSequence: random.one([-1, 0, 2 ** 31 - 1]),
+        isTransactional: random.chance(50),
+      };
+      const builder = new BatchBuilder();
+      for (const record of records) builder.tryAppend(record, Infinity);
+      const built = builder.build();
+      setProducerFields(built, fields, 0);
+      const expected = await encodeBatch({
+        ...fields,
+        records: records.map((record) => ({
+          ...record,
+          timestamp: BigInt(record.timestamp),
+          headers: record.headers.map((it) => ({ ...it, key: new TextDecoder().decode(it.key) })),
+        })),
+      });
+      expect(toHex(built), `seed ${seed}`).toBe(toHex(expected));
+    }
+  });
+
+  it("accepts the first record whatever its size, and others only up to the limit", () => {
+    const random = new Random(1);
+    for (let i = 0; i < 200; i++) {
+      const [first, second] = [createRecord(random), createRecord(random)];
+      const [unlimited, builder] = [new BatchBuilder(), new BatchBuilder()];
+      for (const record of [first, second]) unlimited.tryAppend(record, Infinity);
+      expect(builder.tryAppend(first, 0)).toBe(true);
+      expect(builder.size).toBeLessThanOrEqual(estimateBatchSize(first));
+      expect(builder.tryAppend(second, unlimited.size - 1)).toBe(false);
+      expect(builder.tryAppend(second, unlimited.size)).toBe(true);
+      expect(toHex(builder.build())).toBe(toHex(unlimited.build()));
+    }
+  });
+});
