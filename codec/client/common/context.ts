@@ -12,7 +12,7 @@ import { Random } from "../machine/random.ts";
 import { type Clock, systemClock } from "../promises/clock.ts";
 import { type ClusterClient, connectCluster } from "../promises/cluster_client.ts";
 import { EventHub } from "../promises/event_hub.ts";
-import { randomSeed } from "../promises/options.ts";
+import { MAX_TIMEOUT_MS, randomSeed } from "../promises/options.ts";
 import { isTransient, toClientError } from "./errors.ts";
 import type { CommonEvent } from "./events.ts";
 import type { CommonSettings } from "./options.ts";
@@ -188,7 +188,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
         route,
         retries: 0,
         idempotent: true,
-        timeoutMs,
+        timeoutMs: Math.min(timeoutMs, MAX_TIMEOUT_MS),
       });
     } catch (error) {
       throw toClientError(error);

@@ -1,13 +1,13 @@
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { decodeAssignment } from "../../protocol/consumer/consumer_protocol.ts";
 import { Heartbeat } from "../../protocol/messages/heartbeat.ts";
 import { JoinGroup, type JoinGroupResponse } from "../../protocol/messages/join-group.ts";
 import { LeaveGroup } from "../../protocol/messages/leave-group.ts";
 import { SyncGroup } from "../../protocol/messages/sync-group.ts";
+import { ClientError } from "../client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { createResponseError, formatPartition, hasErrorCode } from "../common/errors.ts";
 import type { ConfigFollower } from "../dynamic_config/follow_config.ts";
-import { MAX_TIMEOUT_MS } from "../promises/options.ts";
 import { throwOnError } from "../toolkit/response_errors.ts";
 import {
   assignPartitions,
@@ -21,6 +21,10 @@ import { Membership, type MembershipParts } from "./membership.ts";
 
 /** What the Java consumer adds to the rebalance timeout when it waits for a JoinGroup response. */
 const JOIN_MARGIN_MS = 5_000;
+/** How long a member that leaves waits for the response to its first JoinGroup. */
+const MEMBER_ID_WAIT_MS = 1_000;
+/** The first version of JoinGroup with static members (KIP-345). */
+const FIRST_STATIC_VERSION = 5;
 
 /**
  * A member of a classic group, in which every change makes all members join again. An eager member
@@ -33,6 +37,7 @@ export class ClassicMembership extends Membership {
   #needsJoin = true;
   /** From the first attempt to join until one has succeeded. */
   #isJoining = false;
+  #lastJoin: Promise<void> = Promise.resolve();
   /** What the member last joined with. */
   #joined: { readonly topics: readonly string[]; readonly sessionTimeoutMs: number } | undefined;
   /** For the leader, the partition counts that it has assigned from. */
@@ -47,6 +52,16 @@ export class ClassicMembership extends Membership {
       { role: "consumer", config: { sessionTimeoutMs, heartbeatIntervalMs } },
       () => this.handleMetadata(),
     );
+  }
+
+  /** @throws {ClientError} If the member is static, and the brokers do not support that. */
+  static async checkSupport({ client, settings }: MembershipParts["context"]): Promise<void> {
+    if (settings.groupInstanceId === undefined) return;
+    const { versions } = await client.ready("any");
+    if ((versions[ApiKey.JoinGroup]?.max ?? 0) >= FIRST_STATIC_VERSION) return;
+    const message = "Cannot use groupInstanceId: the broker does not support it (KIP-345). " +
+      "Remove it, or use Kafka 2.3 or later.";
+    throw new ClientError(message, { reason: "UNSUPPORTED_VERSION" });
   }
 
   protected override get sessionTimeoutMs(): number {
@@ -129,10 +144,15 @@ export class ClassicMembership extends Membership {
   /** A static member does not leave, so that it finds its partitions again after a restart. */
   protected override async sendLeave(timeoutMs: number): Promise<void> {
     this.#needsJoin = true;
-    if (this.groupInstanceId !== null || this.#memberId === "") return;
+    if (this.groupInstanceId !== null) return;
+    const { context } = this.parts;
+    // An ID that is on its way would hold up the group's next rebalance until it expires.
+    const deadlineMs = context.clock.nowMs() + Math.min(timeoutMs, MEMBER_ID_WAIT_MS);
+    if (this.#memberId === "") await context.waitFor(this.#lastJoin, deadlineMs).catch(() => {});
+    if (this.#memberId === "") return;
     const request = { groupId: this.groupId, memberId: this.#memberId };
     const route = await this.findRoute(timeoutMs);
-    throwOnError(await this.parts.context.call(LeaveGroup, request, route, timeoutMs));
+    throwOnError(await context.call(LeaveGroup, request, route, timeoutMs));
     this.#memberId = "";
   }
 
@@ -147,12 +167,15 @@ export class ClassicMembership extends Membership {
         continue;
       }
       const { term } = this;
+      const hadId = this.#memberId !== "";
       this.#isJoining = true;
       try {
-        await this.#join();
+        await (this.#lastJoin = this.#join());
         failures = 0;
       } catch (error) {
         if (term !== this.term) continue;
+        // A new ID could expire during a backoff.
+        if (hasErrorCode(error, ErrorCode.MEMBER_ID_REQUIRED) && !hadId && this.#memberId) continue;
         if (this.#handleJoinError(error)) {
           await context.sleep(failures++ && context.getBackoffMs(failures));
         } else await this.backOff(error, failures++);
@@ -184,13 +207,10 @@ export class ClassicMembership extends Membership {
     const { sessionTimeoutMs } = this.#config.values;
     const oldGeneration = this.identity?.generationIdOrMemberEpoch ?? -1;
     // The coordinator waits for the member with the longest timeout, which may not be this one.
-    const timeoutMs = Math.min(
-      Math.max(
-        maxPollIntervalMs + JOIN_MARGIN_MS,
-        sessionTimeoutMs + JOIN_MARGIN_MS,
-        requestTimeoutMs,
-      ),
-      MAX_TIMEOUT_MS,
+    const timeoutMs = Math.max(
+      maxPollIntervalMs + JOIN_MARGIN_MS,
+      sessionTimeoutMs + JOIN_MARGIN_MS,
+      requestTimeoutMs,
     );
     const joined = await context.call(
       JoinGroup,

@@ -55,13 +55,14 @@ export class Committer {
   }
 
   /** Commits the finished records of all partitions. */
-  commitFinished(timeoutMs?: number): Promise<void> {
+  commitFinished(include: (partition: AssignedPartition) => boolean = () => true): Promise<void> {
     return this.#commit(() =>
-      [...this.#assignment].flatMap((partition) => {
+      [...this.#assignment].filter(include).flatMap((partition) => {
         const offset = partition.finishedOffset;
         const isNew = offset !== undefined && offset !== partition.committed;
         return isNew && partition.status !== "starting" ? partition.describeOffset(offset) : [];
-      }), timeoutMs);
+      })
+    );
   }
 
   /** Marks a record as finished, and commits it. Concurrent calls for a partition share a request. */
@@ -79,11 +80,12 @@ export class Committer {
   }
 
   /** Commits the finished records if that is enabled. Only a denied group or topic is fatal. */
-  async commitAutomatically(timeoutMs?: number): Promise<void> {
+  async commitAutomatically(): Promise<void> {
     const context = this.#context;
     if (!context.settings.enableAutoCommit) return;
     try {
-      await this.commitFinished(timeoutMs);
+      // The broker would reject a deleted topic until the time limit, which holds up a rebalance.
+      await this.commitFinished(({ topic }) => context.view.partitionsOf(topic).length > 0);
     } catch (error) {
       if (!(error instanceof ClientError) || context.isClosed) throw error;
       context.emit({ type: "commitFailed", error });
@@ -138,10 +140,9 @@ export class Committer {
   /** `select` is called for each attempt, so that it has the latest offsets of the current partitions. */
   #commit(
     select: () => readonly PartitionOffset[],
-    timeoutMs: number = this.#context.settings.defaultApiTimeoutMs,
   ): Promise<void> {
     const context = this.#context;
-    const deadlineMs = context.clock.nowMs() + timeoutMs;
+    const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
     const commit = async () => {
       if (select().length === 0) return;
       try {

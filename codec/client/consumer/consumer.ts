@@ -55,6 +55,7 @@ import type {
   Position,
 } from "./types.ts";
 
+const MEMBERSHIPS = { classic: ClassicMembership, consumer: ConsumerMembership };
 const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
 /** The time that committing and leaving get, after the wait for the records in progress. */
 const LEAVE_TIMEOUT_MS = 5_000;
@@ -89,9 +90,7 @@ export async function connectConsumer(options: ConsumerOptions): Promise<Consume
   const settings = resolveOptions(options, CONSUMER_SETTINGS, findConsumerConflicts);
   return await Context.open(settings, async (context: ConsumerContext) => {
     const { groupId, groupProtocol, autoOffsetReset, until, from, partitions = [] } = settings;
-    if (groupId !== undefined && groupProtocol === "consumer") {
-      await ConsumerMembership.checkSupport(context);
-    }
+    if (groupId !== undefined) await MEMBERSHIPS[groupProtocol].checkSupport(context);
     const subscription = new Subscription(context);
     await subscription.load();
     const first = subscription.listPartitions();
@@ -138,7 +137,7 @@ class ConsumerImpl {
     });
     this.#context = context;
     assignment.onChange = () => fetcher.wake();
-    delivery.onDecoded = () => fetcher.handleBufferSpace();
+    delivery.onBufferSpace = () => fetcher.handleBufferSpace();
     context.onFailure = (error) => {
       this.#failure ??= { error };
       void this.close();
@@ -157,9 +156,7 @@ class ConsumerImpl {
       rebalancer.setTarget(firstPartitions);
     } else {
       const parts = { context, subscription, assignment, delivery, rebalancer };
-      const membership = groupProtocol === "classic"
-        ? new ClassicMembership(parts)
-        : new ConsumerMembership(parts);
+      const membership = new MEMBERSHIPS[groupProtocol](parts);
       const committer = new Committer(context, assignment, membership, positions);
       this.#group = { membership, committer };
       membership.start();
@@ -266,7 +263,8 @@ class ConsumerImpl {
   async #shutDown(graceEndMs: number, deadlineMs: number): Promise<void> {
     this.#fetcher.stop();
     await this.#context.waitUntil(() => this.#delivery.isIdle, graceEndMs);
-    await this.#rebalancer.close();
+    // A listener or a commit that is stuck must not keep the partitions from the other members.
+    await this.#rebalancer.close(deadlineMs - (deadlineMs - graceEndMs) / 5);
     await this.#group?.membership.leave(deadlineMs);
   }
 
@@ -290,14 +288,21 @@ class ConsumerImpl {
   async #enforceMaxPollInterval(membership: Membership, committer: Committer): Promise<never> {
     const context = this.#context;
     const { clock, settings: { maxPollIntervalMs } } = context;
-    const getRemainingMs = () => this.#delivery.busySinceMs + maxPollIntervalMs - clock.nowMs();
+    const getRemainingMs = () =>
+      Math.min(this.#delivery.busySinceMs, this.#rebalancer.listenerSinceMs) + maxPollIntervalMs -
+      clock.nowMs();
     for (;;) {
       await context.sleep(getRemainingMs());
       if (getRemainingMs() > 0 || this.#closing) continue;
-      await context.waitFor(committer.commitAutomatically(), clock.nowMs() + LEAVE_TIMEOUT_MS);
-      membership.lose(
-        `the application has not requested a record within maxPollIntervalMs (${maxPollIntervalMs} ms)`,
-      );
+      const isInListener = this.#rebalancer.listenerSinceMs !== Infinity;
+      // The listener may not have stored the results of the finished records yet.
+      if (!isInListener) {
+        await context.waitFor(committer.commitAutomatically(), clock.nowMs() + LEAVE_TIMEOUT_MS);
+      }
+      const why = isInListener
+        ? "a rebalance listener has not returned"
+        : "the application has not requested a record";
+      membership.lose(`${why} within maxPollIntervalMs (${maxPollIntervalMs} ms)`);
       await membership.leave(clock.nowMs() + LEAVE_TIMEOUT_MS);
       await context.waitUntil(() => getRemainingMs() > 0 && !this.#closing);
       membership.resume();

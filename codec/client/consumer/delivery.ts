@@ -15,8 +15,8 @@ const TURN_MS = 100;
 export class Delivery {
   /** Until when the consumer is certainly a member of its group. Later, records are held back. */
   leaseEndMs: number = Infinity;
-  /** Called when decoding has made room in a buffer. */
-  onDecoded: () => void = () => {};
+  /** Called when there may be new room in a buffer. */
+  onBufferSpace: () => void = () => {};
   /** Checked while a loop waits. If it returns `true`, the consumer is about to stop. */
   isComplete: () => boolean = () => false;
   readonly #context: ConsumerContext;
@@ -114,7 +114,8 @@ export class Delivery {
     partition.endDelivery(isFinished);
     this.#inProgress.delete(partition.key);
     this.#lastActiveMs = this.#context.clock.nowMs();
-    if (!isFinished) this.#assignment.onChange();
+    if (isFinished) this.onBufferSpace();
+    else this.#assignment.onChange();
     this.#context.notify();
   }
 
@@ -160,7 +161,7 @@ export class Delivery {
       const limits = { count: wanted, maxBytes: settings.maxPartitionFetchBytes, endOffset };
       const { decompressors } = settings;
       await buffer.decode(pass, limits, { decompressors, replaceInvalidUtf8: true });
-      this.onDecoded();
+      this.onBufferSpace();
     }
     turn.deliveredMs = clock.nowMs();
     turn.endMs = turn.deliveredMs + TURN_MS;

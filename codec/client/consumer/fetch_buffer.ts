@@ -16,6 +16,8 @@ export class FetchBuffer {
   fetchOffset: bigint;
   /** The size of the batches that have not been decoded. */
   bytes = 0;
+  /** The size of the decoded batches, until their last record is taken. */
+  decodedBytes = 0;
   readonly #batches: { batch: Batch; isVisible: boolean; bytes: number }[] = [];
   #batchIndex = 0;
   #records: FetchedRecord[] = [];
@@ -54,6 +56,8 @@ export class FetchBuffer {
 
   /** Adds a partition of a Fetch response, and calls `onBatch` for each new batch. */
   add(fetched: FetchedPartition, onBatch: (batch: Batch) => void): void {
+    // The Fetch was sent before `decode` failed, so these batches follow a gap.
+    if (this.#error) return;
     let overhead = RESPONSE_OVERHEAD;
     try {
       for (const { batch, isVisible } of scanBatches(fetched, {})) {
@@ -80,22 +84,25 @@ export class FetchBuffer {
     options: OpenBatchOptions,
   ): Promise<void> {
     const { count, maxBytes, endOffset } = limits;
+    // The records that are left over keep their share.
+    this.decodedBytes *= this.decodedCount / (this.#records.length || 1);
     this.#records = this.#records.slice(this.#recordIndex);
     this.#recordIndex = 0;
-    let decodedBytes = 0;
+    let newBytes = 0;
     try {
-      while (this.hasBatches && this.decodedCount < count && decodedBytes < maxBytes) {
+      while (this.hasBatches && this.decodedCount < count && newBytes < maxBytes) {
         const { batch, isVisible, bytes } = this.#batches[this.#batchIndex]!;
         const records = isVisible ? decompressAndRead(batch, options) : [];
         for (const record of records instanceof Promise ? await records : records) {
           if (record.offset < this.#decodedOffset) continue;
           if (endOffset !== undefined && record.offset >= endOffset) break;
           this.#records.push(new FetchedRecord(pass, record));
-          decodedBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0);
+          newBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0);
         }
         this.#decodedOffset = batch.lastOffset + 1n;
         this.#batchIndex++;
         this.bytes -= bytes;
+        if (this.decodedCount > 0) this.decodedBytes += bytes;
       }
     } catch (cause) {
       this.#error = { cause };
@@ -108,7 +115,7 @@ export class FetchBuffer {
   /** Removes and returns the next decoded record. */
   take(): FetchedRecord {
     const record = this.#records[this.#recordIndex++]!;
-    if (this.decodedCount === 0) this.#records.length = this.#recordIndex = 0;
+    if (this.decodedCount === 0) this.#records.length = this.#recordIndex = this.decodedBytes = 0;
     return record;
   }
 }

@@ -84,17 +84,23 @@ export class Fetcher {
     const nowMs = this.#context.clock.nowMs();
     const hasRoom = this.#makeRoom();
     this.#isHeldBack = !hasRoom;
+    const { groupId } = this.#context.settings;
     let wakeMs = Infinity;
     const due = [...this.#assignment].filter((partition) => {
+      // This lookup remains after `NO_OFFSET`, and without a group there is no committer to do it.
+      if (groupId === undefined && partition.lookup?.type === "committed" && !partition.error) {
+        this.#positions.startWithoutOffset(partition);
+      }
       if (partition.error || partition.buffer?.error) this.#assignment.readable.add(partition);
       else if (partition.retryAtMs > nowMs) wakeMs = Math.min(wakeMs, partition.retryAtMs);
-      else return partition.leaderId >= 0 && partition.status !== "revoking";
+      else return partition.status !== "revoking";
     });
     for (const [nodeId, partitions] of groupBy(due, ({ leaderId }) => leaderId)) {
       if (this.#busyNodes.has(nodeId)) continue;
       const unknown = partitions.filter(({ lookup }) => lookup && lookup.type !== "committed");
       const unconfirmed = partitions.filter(({ needsValidation }) => needsValidation);
-      if (unknown.length > 0) this.#lookUp(nodeId, unknown);
+      if (nodeId < 0) this.#findLeaders(nodeId, partitions);
+      else if (unknown.length > 0) this.#lookUp(nodeId, unknown);
       else if (unconfirmed.length > 0) this.#validate(nodeId, unconfirmed);
       else if (hasRoom) wakeMs = Math.min(wakeMs, this.#maybeFetch(nodeId, partitions, nowMs));
     }
@@ -104,14 +110,16 @@ export class Fetcher {
 
   /** Returns whether all buffers together have room, after dropping those of paused partitions. */
   #makeRoom(): boolean {
+    const getSize = ({ buffer }: AssignedPartition) =>
+      buffer ? buffer.bytes + buffer.decodedBytes : 0;
     let bytes = 0;
-    for (const { buffer } of this.#assignment) bytes += buffer?.bytes ?? 0;
+    for (const partition of this.#assignment) bytes += getSize(partition);
     const { fetchMaxBytes } = this.#context.settings;
     for (const partition of this.#assignment) {
       if (bytes < fetchMaxBytes) break;
-      if (!partition.buffer?.bytes || !this.#assignment.isPaused(partition)) continue;
-      bytes -= partition.buffer.bytes;
-      partition.refetch(partition.buffer.position);
+      if (getSize(partition) === 0 || !this.#assignment.isPaused(partition)) continue;
+      bytes -= getSize(partition);
+      partition.refetch(partition.position!);
     }
     return bytes < fetchMaxBytes;
   }
@@ -152,6 +160,7 @@ export class Fetcher {
         ? lastStableOffset
         : highWatermark;
       partition.isSought = false;
+      partition.failures = 0;
       if (!result.records?.length) return;
       partition.buffer!.add(result, ({ partitionLeaderEpoch, baseOffset }) => {
         partition.recordEpoch(partitionLeaderEpoch, baseOffset);
@@ -160,6 +169,30 @@ export class Fetcher {
       // A broker fills its response in the order of the request.
       this.#assignment.moveToEnd(partition);
     });
+  }
+
+  /** Refreshes the metadata, which would otherwise show a new leader only after `metadataMaxAgeMs`. */
+  #findLeaders(nodeId: number, partitions: readonly AssignedPartition[]): void {
+    const context = this.#context;
+    const { view, settings } = context;
+    // Without a group, a deleted topic that a pattern has matched stays assigned for ever.
+    const isExpected = ({ topic }: AssignedPartition) =>
+      settings.groupId !== undefined || view.errorCodeOf(topic) !== undefined ||
+      view.topics.includes(topic);
+    const expected = partitions.filter(isExpected);
+    if (expected.length === 0) return;
+    this.#busyNodes.add(nodeId);
+    context.spawn(async () => {
+      await context.refreshMetadata().catch(toClientError);
+      for (const partition of expected) if (partition.leaderId < 0) this.#backOff(partition);
+      this.#busyNodes.delete(nodeId);
+      this.wake();
+    });
+  }
+
+  #backOff(partition: AssignedPartition): void {
+    const context = this.#context;
+    partition.retryAtMs = context.clock.nowMs() + context.getBackoffMs(partition.failures++);
   }
 
   #lookUp(nodeId: number, partitions: readonly AssignedPartition[]): void {
@@ -203,10 +236,7 @@ export class Fetcher {
           if (this.#handleError(partition, result)) {
             retriedError ??= describeReadError(partition, result);
           }
-        } else {
-          partition.failures = 0;
-          apply(partition, result);
-        }
+        } else apply(partition, result);
       }
       if (retriedError) context.emit({ type: "retrying", error: retriedError });
       this.#busyNodes.delete(nodeId);
@@ -216,18 +246,18 @@ export class Fetcher {
 
   /** Returns whether the request will be repeated. */
   #handleError(partition: AssignedPartition, error: ClientError): boolean {
-    const context = this.#context;
     const { buffer } = partition;
     const isOutOfRange = error.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE && buffer !== undefined;
     // The records that are buffered already are delivered first.
     if (isOutOfRange && buffer.isEmpty) {
       this.#positions.handleOutOfRange(partition);
+      this.#backOff(partition);
       return false;
     }
     // Kafka marks CORRUPT_MESSAGE as retriable, but in a Fetch it means that the log is damaged.
     const isCorrupt = error.errorCode === ErrorCode.CORRUPT_MESSAGE;
     if (isOutOfRange || isTransient(error) && !isCorrupt || buffer?.isEmpty === false) {
-      partition.retryAtMs = context.clock.nowMs() + context.getBackoffMs(partition.failures++);
+      this.#backOff(partition);
       return true;
     }
     partition.error = describeReadError(partition, error, partition.position);

@@ -28,15 +28,21 @@ export async function fetchRecords(
 ): Promise<Results<FetchResult>> {
   const { fetchMinBytes, fetchMaxBytes, maxPartitionFetchBytes, requestTimeoutMs } =
     context.settings;
-  const topics = nestByTopic(partitions, ({ partition, leaderEpoch, buffer }) => ({
-    partition,
-    currentLeaderEpoch: leaderEpoch,
-    fetchOffset: buffer!.fetchOffset,
-    partitionMaxBytes: maxPartitionFetchBytes,
-  }), (topic, partitions) => ({
-    topic,
-    topicId: context.view.topicIdOf(topic) ?? ZERO_UUID,
-    partitions,
+  // The order decides which partitions get records, so as in Java, a topic can occur more than once.
+  const runs: AssignedPartition[][] = [];
+  for (const [i, partition] of partitions.entries()) {
+    if (partition.topic !== partitions[i - 1]?.topic) runs.push([]);
+    runs.at(-1)!.push(partition);
+  }
+  const topics = runs.map((run) => ({
+    topic: run[0]!.topic,
+    topicId: context.view.topicIdOf(run[0]!.topic) ?? ZERO_UUID,
+    partitions: run.map(({ partition, leaderEpoch, buffer }) => ({
+      partition,
+      currentLeaderEpoch: leaderEpoch,
+      fetchOffset: buffer!.fetchOffset,
+      partitionMaxBytes: maxPartitionFetchBytes,
+    })),
   }));
   const request = {
     maxWaitMs,

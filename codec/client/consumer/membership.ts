@@ -21,6 +21,18 @@ export interface MembershipParts {
 /** A heartbeat gets at least this long, even if the session is about to expire. */
 const MIN_HEARTBEAT_TIMEOUT_MS = 1_000;
 
+const ADVICE: { readonly [errorCode: number]: string } = /* @__PURE__ */ (() => {
+  const useUniqueIds = "Another running consumer has the same groupInstanceId.";
+  return {
+    [ErrorCode.INCONSISTENT_GROUP_PROTOCOL]:
+      "All members need a common assignor in partitionAssignmentStrategy.",
+    [ErrorCode.INVALID_SESSION_TIMEOUT]: "Set sessionTimeoutMs between the broker's " +
+      "group.min.session.timeout.ms and group.max.session.timeout.ms.",
+    [ErrorCode.FENCED_INSTANCE_ID]: useUniqueIds,
+    [ErrorCode.UNRELEASED_INSTANCE_ID]: useUniqueIds,
+  };
+})();
+
 /**
  * What both group protocols share: heartbeats, the session, and the identity for commits.
  *
@@ -168,7 +180,11 @@ export abstract class Membership implements CommitAuthority {
       `consume in group ${JSON.stringify(this.groupId)}`,
       toClientError(thrown),
     );
-    if (!this.isRetriable(error)) throw error;
+    if (!this.isRetriable(error)) {
+      const advice = ADVICE[error.errorCode!];
+      if (advice) error.message += ` ${advice}`;
+      throw error;
+    }
     context.emit({ type: "retrying", error });
     await context.sleep(context.getBackoffMs(failures));
   }

@@ -60,7 +60,7 @@ export interface ConsumerOptions extends CommonOptions {
   readonly sessionTimeoutMs?: number;
   /** With the classic protocol, the time between heartbeats. Default 3000 ms. */
   readonly heartbeatIntervalMs?: number;
-  /** How long one record or batch may take before the partitions are lost. Default 300000 ms. */
+  /** How long a record, batch or listener may take before partitions are lost. Default 300000 ms. */
   readonly maxPollIntervalMs?: number;
   /** The default size limit of `batches()`. Default 500. */
   readonly maxPollRecords?: number;

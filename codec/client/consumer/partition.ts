@@ -69,6 +69,8 @@ export class AssignedPartition implements TopicPartition {
   readonly #controller = new AbortController();
   #pass: Pass = { owner: this };
   #unfinishedOffset: bigint | undefined;
+  /** Where reading began. Its epoch may be only that of the leader at the time, as in ListOffsets. */
+  #start: EpochOffset | undefined;
   /** The leader epochs of the records that have been fetched, and where each starts. */
   #epochs: { readonly leaderEpoch: number; readonly startOffset: bigint }[] = [];
 
@@ -107,12 +109,16 @@ export class AssignedPartition implements TopicPartition {
   /** Returns an offset with the leader epoch of the record before it. */
   describeOffset(offset: bigint): PartitionOffset {
     const earlier = this.#epochs.filter(({ startOffset }) => startOffset < offset).at(-1);
+    const start = offset === this.#start?.offset ? this.#start : undefined;
     const { topic, partition } = this;
-    return { topic, partition, offset, leaderEpoch: earlier?.leaderEpoch ?? -1 };
+    return { topic, partition, offset, leaderEpoch: (earlier ?? start)?.leaderEpoch ?? -1 };
   }
 
+  /** Records the epoch of a fetched batch. If it differs from before, the log has been rewritten. */
   recordEpoch(leaderEpoch: number, startOffset: bigint): void {
-    if (leaderEpoch < 0 || leaderEpoch === this.#epochs.at(-1)?.leaderEpoch) return;
+    const known = this.#epochs.filter((it) => it.startOffset <= startOffset).at(-1);
+    if (leaderEpoch < 0 || leaderEpoch === known?.leaderEpoch) return;
+    this.#epochs = this.#epochs.filter((it) => it.startOffset < startOffset);
     if (this.#epochs.push({ leaderEpoch, startOffset }) > MAX_EPOCHS) this.#epochs.shift();
   }
 
@@ -165,7 +171,11 @@ export class AssignedPartition implements TopicPartition {
 
   /** Continues at an offset, or with a lookup that finds one. */
   continueWith(target: EpochOffset | Lookup): void {
-    this.error = this.lookup = this.buffer = undefined;
+    this.error =
+      this.lookup =
+      this.buffer =
+      this.#start =
+        undefined;
     this.#epochs = [];
     this.isSought = false;
     this.validatedEpoch = -1;
@@ -173,7 +183,7 @@ export class AssignedPartition implements TopicPartition {
     if ("type" in target) this.lookup = target;
     else {
       this.buffer = new FetchBuffer(target.offset);
-      this.recordEpoch(target.leaderEpoch, target.offset - 1n);
+      this.#start = target;
     }
   }
 
@@ -187,7 +197,6 @@ export class AssignedPartition implements TopicPartition {
   refetch(offset: bigint): void {
     this.lookup = undefined;
     this.buffer = new FetchBuffer(offset);
-    this.#epochs = this.#epochs.filter(({ startOffset }) => startOffset < offset);
   }
 
   // Progress

@@ -2,6 +2,7 @@
 
 import { OffsetSpec } from "../../protocol/enums.ts";
 import { ClientError } from "../client_error.ts";
+import type { ClusterView } from "../cluster/view.ts";
 import { formatPartition } from "../common/errors.ts";
 import type { TopicPartition } from "../toolkit/group_by_leader.ts";
 import type { ConsumerContext } from "./context.ts";
@@ -14,6 +15,8 @@ export class Positions {
   readonly #context: ConsumerContext;
   /** The keys of the partitions that existed when the consumer connected. */
   readonly #firstKeys: ReadonlySet<string>;
+  /** The metadata at that time. */
+  readonly #firstView: ClusterView;
   /** Their ends at that time, if an option refers to them. */
   readonly #ends: ReadonlyMap<string, EpochOffset>;
 
@@ -24,6 +27,7 @@ export class Positions {
   ) {
     this.#firstKeys = new Set(partitions.map(formatPartition));
     this.#context = context;
+    this.#firstView = context.view;
     this.#ends = ends;
   }
 
@@ -52,10 +56,13 @@ export class Positions {
 
   /**
    * Looking the end up now would skip what was written while the consumer joined its group, and the
-   * first records of a partition that was added since (KAFKA-12478).
+   * first records of a partition or topic that was created since (KAFKA-12478).
    */
   #startAtFirstEnd(partition: AssignedPartition): void {
-    partition.continueWith(this.#ends.get(partition.key) ?? { type: "start" });
+    const { topic, key } = partition;
+    const firstId = this.#firstView.topicIdOf(topic);
+    const isSameTopic = firstId === (this.#context.view.topicIdOf(topic) ?? firstId);
+    partition.continueWith(isSameTopic && this.#ends.get(key) || { type: "start" });
   }
 
   /** Returns the `timestamp` of the next ListOffsets request for a lookup. */
@@ -85,9 +92,11 @@ export class Positions {
   handleOutOfRange(partition: AssignedPartition, isNewTopic: boolean = false): void {
     const { autoOffsetReset } = this.#context.settings;
     const { position: invalidOffset, isSought } = partition;
+    if (isNewTopic) partition.committed = undefined;
     if (autoOffsetReset === "none") {
-      const message = 'That offset is no longer in the log, and autoOffsetReset is "none".';
-      return this.#fail(partition, message, invalidOffset);
+      if (isNewTopic) partition.restart({ type: "committed" });
+      const why = isNewTopic ? "The topic was created again" : "That offset is not in the log";
+      return this.#fail(partition, `${why}, and autoOffsetReset is "none".`, invalidOffset);
     }
     const type = autoOffsetReset === "latest" && !isSought && !isNewTopic ? "end" : "start";
     const lookup = { type, invalidOffset, wasSought: isSought && !isNewTopic } as const;

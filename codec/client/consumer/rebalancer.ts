@@ -33,6 +33,7 @@ export class Rebalancer {
   readonly #lost: TopicPartition[] = [];
   #isRunning = false;
   #isClosing = false;
+  #listenerSinceMs = Infinity;
 
   constructor(
     context: ConsumerContext,
@@ -48,6 +49,11 @@ export class Rebalancer {
 
   get isSettled(): boolean {
     return !this.#isRunning;
+  }
+
+  /** When the listener that is running was called, or `Infinity`. */
+  get listenerSinceMs(): number {
+    return this.#listenerSinceMs;
   }
 
   setTarget(partitions: readonly TopicPartition[]): void {
@@ -70,11 +76,13 @@ export class Rebalancer {
   }
 
   /** Releases all partitions for good, without waiting for the records in progress. */
-  async close(): Promise<void> {
+  async close(deadlineMs: number): Promise<void> {
     this.setTarget([]);
     this.#isClosing = true;
     this.#context.notify();
-    await this.#context.waitUntil(() => this.isSettled);
+    if (await this.#context.waitUntil(() => this.isSettled, deadlineMs)) return;
+    const message = "The consumer has closed before a listener or a commit had finished.";
+    this.lose(new ClientError(message, { reason: "CLOSED" }));
   }
 
   #start(): void {
@@ -127,6 +135,7 @@ export class Rebalancer {
 
   /** If a listener throws, the consumer fails and commits nothing more. */
   async #call(listener: Listener, partitions: readonly TopicPartition[]): Promise<void> {
+    this.#listenerSinceMs = this.#context.clock.nowMs();
     try {
       await this.#context.settings[listener]?.(partitions, this.#hooks.consumer);
     } catch (cause) {
@@ -134,5 +143,7 @@ export class Rebalancer {
       this.#isClosing = true;
       this.lose(new ClientError(`${listener} has failed.`, { reason: "NOT_ASSIGNED", cause }));
     }
+    this.#listenerSinceMs = Infinity;
+    this.#context.notify();
   }
 }

@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type { ClientError } from "../client_error.ts";
+import { ClientError } from "../client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { addContext, createResponseError } from "../common/errors.ts";
 import type { TopicPartition } from "../toolkit/group_by_leader.ts";
@@ -62,7 +62,12 @@ export class Subscription {
         context.view.errorCodeOf(topic) !== undefined ||
         context.view.partitionsOf(topic).length > 0;
       const deadlineMs = clock.nowMs() + settings.defaultApiTimeoutMs;
-      await context.waitUntil(() => this.#names.every(hasResult), deadlineMs);
+      if (!await context.waitUntil(() => this.#names.every(hasResult), deadlineMs)) {
+        const topic = this.#names.find((name) => !hasResult(name));
+        const message = `Cannot read topic ${JSON.stringify(topic)}: no broker has returned its ` +
+          `metadata within defaultApiTimeoutMs (${settings.defaultApiTimeoutMs} ms).`;
+        throw new ClientError(message, { reason: "CALL_TIMEOUT", topic });
+      }
       const isFinal = () => {
         const error = this.#findError();
         return !error || isFatalLookupError(error.errorCode!);

@@ -139,7 +139,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
   /**
    * Ends the loop, commits the finished records, leaves the group and closes the connections, all
    * within `timeoutMs` (default 10000). It first waits for the records in progress, for half of that
-   * time or until 5 seconds are left. Inside the loop, use `break` instead.
+   * time or until 5 seconds are left. Inside the loop, use `break` instead, and inside a listener, do
+   * not await it.
    */
   close(options?: CloseOptions): Promise<void>;
 }

@@ -1,0 +1,428 @@
+import { describe, expect } from "vitest";
+import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
+import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
+import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
+import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
+import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import { EAGER, encodeOffsets, hang, P0, P1, range, type Scenario, scenario } from "./harness.ts";
+
+const ONE_BATCH_PER_FETCH = { maxPartitionFetchBytes: 1 };
+const ONE_BROKER = { brokers: 1 };
+
+/** Changes what brokers return for the partitions of a Fetch. */
+function editFetches(t: Scenario, edit: (partition: number, offset: number) => object): void {
+  t.on(FetchServer, (request, next) => {
+    const response = next(request);
+    for (const [i, topic] of response?.responses?.entries() ?? []) {
+      for (const [j, result] of topic.partitions!.entries()) {
+        const { partition, fetchOffset } = request.topics[i]!.partitions[j]!;
+        Object.assign(result, edit(partition, Number(fetchOffset)));
+      }
+    }
+    return response;
+  });
+}
+
+/** Appends `r` as a record of one transactional producer, and `C` and `A` as its markers. */
+function appendTransactions(t: Scenario, script: string): void {
+  const producer = { producerId: 7n, producerEpoch: 0, isTransactional: true };
+  let baseSequence = 0;
+  for (const step of script) {
+    const key = Uint8Array.of(0, 0, 0, step === "C" ? 1 : 0);
+    const marker = { isControl: true, records: [{ key, value: new Uint8Array(6), timestamp: 0n }] };
+    const init = step === "r" ? { baseSequence: baseSequence++ } : marker;
+    t.log().append(encodeOffsets([0], { ...producer, ...init }));
+  }
+}
+
+describe("a consumer without a group", () => {
+  const starts: [string, ConsumerOptions, number][] = [
+    ["the log start by default", {}, 2],
+    ["the log start", { from: "start", autoOffsetReset: "latest" }, 2],
+    ["an offset inside a batch", { from: 4n }, 4],
+    ["the log start if its offset is deleted", { from: 1n, autoOffsetReset: "latest" }, 2],
+    ["a time", { from: new Date(4_500) }, 5],
+    ["the end if no record is that recent", { from: new Date(99_000) }, 8],
+    ["the end", { from: "end" }, 8],
+    ['the end with "latest"', { autoOffsetReset: "latest" }, 8],
+    ["the position of a listed partition", { partitions: [{ ...P0, from: 6n }], from: 3n }, 6],
+  ];
+  for (const [name, options, first] of starts) {
+    scenario(`starts at ${name}`, async (t) => {
+      t.cluster.appendRecords("orders", range(0, 8).map((i) => ({ timestamp: 1_000 * i })));
+      t.log().deleteBefore(2n);
+      expect(await t.readAll(options)).toEqual(range(first, 8));
+      const reader = await t.start(options);
+      await t.sleep(1_000);
+      t.append(1);
+      await t.sleep(1_000);
+      expect(reader.offsets()).toEqual(range(first, 9));
+    }, { topics: [{ name: "orders" }] });
+  }
+
+  scenario("reads only the listed partitions, up to their ends when it connected", async (t) => {
+    t.append(3, 0);
+    t.append(3, 1);
+    const reader = await t.connect({ partitions: [P1], until: "end" });
+    t.append(3, 1);
+    await reader.read(undefined, 4);
+    expect([reader.offsets(0), reader.offsets(1)]).toEqual([[], [0, 1, 2]]);
+    expect(reader.network.listOpenSockets()).toEqual([]);
+  });
+
+  const failures: [ConsumerOptions, RegExp][] = [
+    [{ partitions: [P0], from: 9n }, /partition 0 at offset 9.*beyond the end/],
+    [{ partitions: [P0], autoOffsetReset: "none" }, /partition 0.*autoOffsetReset is "none"/],
+  ];
+  for (const [options, message] of failures) {
+    scenario(`throws ${message} from each loop until it seeks`, async (t) => {
+      t.append(2);
+      const reader = await t.connect(options);
+      await expect(reader.read()).rejects.toThrow(message);
+      await expect(reader.read()).rejects.toThrow(message);
+      reader.consumer.seek(P0, "start");
+      reader.read();
+      await t.until(() => reader.records.length === 2);
+    });
+  }
+});
+
+describe("gaps in a log", () => {
+  // https://github.com/tulios/kafkajs/issues/562
+  scenario("are skipped where compaction has removed the end of a batch, or all", async (t) => {
+    for (const count of [10, 10, 10, 1]) t.log().append(encodeOffsets(range(0, count)));
+    const compacted: Record<number, Uint8Array> = {
+      1: encodeOffsets([10, 12], { lastOffset: 19n }),
+      2: encodeOffsets([], { baseOffset: 20n, lastOffset: 29n }),
+    };
+    editFetches(
+      t,
+      (_, offset) => offset < 30 ? { records: compacted[Math.floor(offset / 10)] } : {},
+    );
+    const options = { partitions: [P0], ...ONE_BATCH_PER_FETCH };
+    expect(await t.readAll({ ...options, from: 11n })).toEqual([12, 30]);
+    expect(await t.readAll({ ...options, from: 13n })).toEqual([30]);
+  });
+
+  // https://github.com/confluentinc/librdkafka/pull/3369
+  scenario("hide exactly the aborted records, from every offset", async (t) => {
+    appendTransactions(t, "ArrCrrArCrA");
+    for (const from of range(0, 11)) {
+      const options = { partitions: [P0], from: BigInt(from) };
+      const expected = [1, 2, 7].filter((offset) => offset >= from);
+      expect(await t.readAll(options)).toEqual(expected);
+      expect(await t.readAll({ ...options, ...ONE_BATCH_PER_FETCH })).toEqual(expected);
+    }
+    expect(await t.readAll({ isolationLevel: "read_uncommitted" })).toEqual([1, 2, 4, 5, 7, 9]);
+  });
+
+  // https://github.com/tulios/kafkajs/pull/1256
+  scenario("are committed once the record before them is finished", async (t) => {
+    appendTransactions(t, "rrrrrCrrrrA");
+    const options = { ...EAGER, ...ONE_BATCH_PER_FETCH };
+    await t.start(options, ({ offset }) => offset === 4n && t.sleep(15_000));
+    await t.sleep(14_000);
+    expect(t.committed()).toBe(4);
+    await t.until(() => t.committed() === 11);
+  });
+
+  // https://github.com/segmentio/kafka-go/issues/407
+  scenario("do not include an open transaction, which is where the log ends", async (t) => {
+    t.append(5);
+    appendTransactions(t, "rrr");
+    const reader = await t.start({ autoOffsetReset: "latest" });
+    expect(await t.readAll()).toEqual(range(0, 5));
+    await t.sleep(3_000);
+    expect(reader.consumer.assignment()[0]).toMatchObject({ position: 5n, lag: 0n });
+    appendTransactions(t, "C");
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([5, 6, 7]);
+  });
+});
+
+// https://github.com/criteo/kafka-sharp/issues/46
+describe("a damaged batch", () => {
+  scenario("is fetched again if the response has only cut it off, at any byte", async (t) => {
+    const { length } = encodeOffsets([0]);
+    for (let i = 0; i <= length; i++) t.log().append(encodeOffsets([0]));
+    editFetches(t, (partition, offset) => (
+      { records: t.log(partition).read(BigInt(offset), { maxBytes: length + offset }) }
+    ));
+    expect(await t.readAll()).toEqual(range(0, length + 1));
+  });
+
+  const init = { baseOffset: 1n, records: [{ timestamp: 0n }] };
+  const compressors = { snappy: () => Uint8Array.of(9, 9) };
+  const damages = {
+    "a wrong checksum": () => encodeOffsets([1]).fill(0xff, 17, 21),
+    "bad compression": () => encodeBatch({ ...init, codec: "snappy" }, { compressors }),
+  };
+  for (const [name, damage] of Object.entries(damages)) {
+    scenario(`with ${name} stops the loop there, until the application seeks`, async (t) => {
+      const records = concatBytes([encodeOffsets([0]), await damage(), encodeOffsets([2])]);
+      t.append(3);
+      editFetches(t, (partition, offset) => {
+        const start = offset * encodeOffsets([0]).length;
+        return partition === 0 && offset < 2 ? { records: records.subarray(start) } : {};
+      });
+      const reader = await t.connect(EAGER);
+      // This record arrives in a Fetch that was sent before the damage was found.
+      const appendAndWait = () => (t.append(1), t.sleep(1_000));
+      const error = { reason: "CORRUPT_BATCH", ...P0, offset: 1n };
+      const reading = reader.read(({ offset }) => offset === 0n && appendAndWait());
+      await expect(Promise.race([reading, t.sleep(9_000)])).rejects.toMatchObject(error);
+      await expect(reader.read()).rejects.toMatchObject(error);
+      await reader.consumer.commit();
+      expect(t.committed()).toBe(1);
+      reader.consumer.seek(P0, 2n);
+      reader.read();
+      await t.sleep(1_000);
+      expect(reader.offsets()).toEqual([0, 2, 3]);
+    });
+  }
+});
+
+describe("fetching", () => {
+  // https://github.com/tulios/kafkajs/issues/849
+  for (const [topic, partition] of [["orders", 1], ["refunds", 0]] as const) {
+    scenario(`reaches a large batch in ${topic}-${partition} while orders-0 is busy`, async (t) => {
+      t.append(200);
+      t.append(1, partition, { topic, bytes: 50_000 });
+      // Small responses never fill the buffer of the busy partition.
+      const log = t.log();
+      const read = log.read.bind(log);
+      log.read = (offset, limits) => read(offset, { ...limits, maxBytes: 100 });
+      const options = { topics: ["orders", "refunds"], maxPartitionFetchBytes: 10_000 };
+      const reader = await t.start(options);
+      await t.until(() => reader.records.length === 201);
+      expect(reader.records.findIndex(({ value }) => value!.length > 1)).toBeLessThan(10);
+    }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] });
+  }
+
+  scenario("does not let idle partitions delay a backlog", async (t) => {
+    t.append(200, 0, { bytes: 1_000 });
+    const reader = await t.start({ maxPartitionFetchBytes: 5_000 }, () => t.sleep(5));
+    await t.until(() => reader.records.length === 200, 1_500);
+  }, ONE_BROKER);
+
+  // https://github.com/twmb/franz-go/issues/1272
+  scenario("stays within fetchMaxBytes of a slow handler, however many partitions", async (t) => {
+    for (const partition of range(0, 30)) t.append(20, partition, { bytes: 10_000 });
+    let fetchedBytes = 0;
+    t.on(FetchServer, (request, next) => {
+      const response = next(request);
+      for (const { records } of response?.responses?.[0]?.partitions ?? []) {
+        fetchedBytes += records!.length;
+      }
+      return response;
+    });
+    let maxAhead = 0;
+    const options = { fetchMaxBytes: 200_000, maxPartitionFetchBytes: 10 * 10_072 };
+    const reader = await t.start(options, () => {
+      maxAhead = Math.max(maxAhead, fetchedBytes - 10_072 * reader.records.length);
+      return t.sleep(200);
+    });
+    await t.until(() => reader.records.length === 100, 30_000);
+    expect(maxAhead).toBeLessThan(3 * options.fetchMaxBytes);
+    await t.until(() => reader.records.length === 600, 110_000);
+  }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 30 }] });
+
+  // https://github.com/confluentinc/confluent-kafka-javascript/issues/528
+  scenario(
+    "drops the buffer of a paused partition if it needs room, and loses nothing",
+    async (t) => {
+      t.append(200, 0, { bytes: 100 });
+      const reader = await t.start({ fetchMaxBytes: 10_000 }, (record) => {
+        if (record.partition === 0 && record.offset === 19n) reader.consumer.pause(record);
+      });
+      await t.sleep(1_000);
+      t.append(200, 1, { bytes: 100 });
+      await t.sleep(1_000);
+      expect([reader.offsets(0), reader.offsets(1)]).toEqual([range(0, 20), range(0, 200)]);
+      reader.consumer.resume(P0);
+      await t.sleep(1_000);
+      expect(reader.offsets(0)).toEqual(range(0, 200));
+    },
+  );
+
+  // https://github.com/platformatic/kafka/pull/321
+  scenario("uses no session, and ignores a partition that it has not requested", async (t) => {
+    t.append(2, 0);
+    t.append(2, 1);
+    t.on(FetchServer, (request, next) => {
+      const [topic] = request.topics;
+      const extra = { ...topic!.partitions[0]!, partition: 1, fetchOffset: 0n };
+      return next({
+        ...request,
+        topics: [{ ...topic!, partitions: [...topic!.partitions, extra] }],
+      });
+    });
+    const reader = await t.connect({ partitions: [P0], until: "end" });
+    await reader.read();
+    expect(reader.records).toMatchObject([P0, P0]);
+    expect(reader.requests("Fetch")).toMatchObject([{ sessionId: 0, sessionEpoch: -1 }]);
+  }, ONE_BROKER);
+
+  // https://github.com/apache/kafka/pull/6407
+  for (const api of ["OffsetFetch", "ListOffsets", "Fetch"]) {
+    scenario(`ignores a ${api} response from before a seek`, async (t) => {
+      t.append(60);
+      if (api === "Fetch") t.setCommitted(999);
+      const reader = await t.start(EAGER);
+      reader.network.held.add(api);
+      await t.until(() => reader.requests(api).length > 0);
+      reader.consumer.seek(P0, 50n);
+      reader.release();
+      await t.sleep(2_000);
+      expect(reader.offsets()).toEqual(range(50, 60));
+      expect(reader.events("offsetReset")).toEqual([]);
+    });
+  }
+});
+
+describe("a position that is no longer in the log", () => {
+  const resets = [["earliest", 8], ["latest", 10]] as const;
+  for (const [autoOffsetReset, to] of resets) {
+    scenario(`moves to the ${autoOffsetReset} offset, with an event`, async (t) => {
+      t.append(10);
+      t.setCommitted(3);
+      t.log().deleteBefore(8n);
+      const reader = await t.start({ ...EAGER, autoOffsetReset });
+      await t.until(() => t.committed() === 10);
+      expect(reader.offsets()).toEqual(range(to, 10));
+      expect(reader.events("offsetReset")).toMatchObject([{ ...P0, from: 3n, to: BigInt(to) }]);
+    });
+  }
+
+  scenario('makes the loop throw with "none"', async (t) => {
+    t.append(10);
+    t.setCommitted(3);
+    t.setCommitted(0, 1);
+    t.log().deleteBefore(8n);
+    const reader = await t.connect({ ...EAGER, autoOffsetReset: "none" });
+    await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET", ...P0, offset: 3n });
+  });
+
+  scenario('makes each loop throw with "none" if its topic was created again', async (t) => {
+    t.append(2);
+    const reader = await t.connect({ partitions: [P0], from: "start", autoOffsetReset: "none" });
+    const reading = reader.read();
+    await t.until(() => reader.records.length === 2);
+    t.cluster.deleteTopic("orders");
+    t.cluster.createTopic({ name: "orders" });
+    t.append(5);
+    await expect(reading).rejects.toThrow(/"orders".*created again/);
+    await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET" });
+  });
+
+  for (const end of [90, 120]) {
+    scenario(
+      `moves back to 90 if a new leader has diverged there and ends at ${end}`,
+      async (t) => {
+        t.append(100);
+        const reader = await t.start(EAGER);
+        await t.until(() => t.committed() === 100);
+        t.cluster.truncate("orders", 0, 90n);
+        t.append(end - 90);
+        await t.until(() => t.committed() === end);
+        expect(reader.events("truncated")).toMatchObject([{ ...P0, from: 100n, to: 90n }]);
+        expect(reader.offsets()).toEqual([...range(0, 100), ...range(90, end)]);
+      },
+    );
+  }
+
+  scenario("is detected by the next member, from the epoch of the commit", async (t) => {
+    t.append(10);
+    const first = await t.start(EAGER);
+    await t.until(() => t.committed() === 10);
+    await first.consumer.close();
+    t.cluster.truncate("orders", 0, 8n);
+    t.append(4);
+    const strict = await t.connect({ ...EAGER, autoOffsetReset: "none" });
+    await expect(strict.read()).rejects.toThrow(/lost the records from offset 8/);
+    await strict.consumer.close();
+    const second = await t.start(EAGER);
+    await t.sleep(1_000);
+    expect(second.offsets()).toEqual(range(8, 12));
+  });
+
+  // https://github.com/twmb/franz-go/issues/1331
+  scenario("is detected after a time without a leader", async (t) => {
+    t.append(100);
+    const reader = await t.start();
+    await t.until(() => reader.records.length === 100);
+    let isLeaderless = true;
+    t.on(MetadataServer, (request, next) => {
+      const response = next(request);
+      const partition = isLeaderless && response?.topics?.[0]?.partitions?.[0];
+      if (partition) Object.assign(partition, { leaderId: -1, leaderEpoch: -1 });
+      return response;
+    });
+    const removeFault = t.fail("Fetch", ErrorCode.NOT_LEADER_OR_FOLLOWER, Infinity);
+    await t.sleep(2_000);
+    removeFault();
+    await t.sleep(10_000);
+    t.cluster.truncate("orders", 0, 90n);
+    t.append(30);
+    isLeaderless = false;
+    await t.until(() => reader.records.length === 130, 5_000);
+    expect(reader.events("truncated")).toMatchObject([{ from: 100n, to: 90n }]);
+  });
+
+  scenario("is not reported after elections during which nothing was written", async (t) => {
+    t.append(5);
+    t.moveLeader();
+    // As in Kafka, the end has the current leader's epoch, which the next leader has never seen.
+    const reader = await t.start({ from: "end" });
+    await t.sleep(1_000);
+    t.moveLeader();
+    await t.sleep(2_000);
+    t.append(1);
+    await t.sleep(1_000);
+    expect(reader.events("truncated")).toEqual([]);
+    expect(reader.offsets()).toEqual([5]);
+  });
+
+  scenario("is not reported after a commit of the first record of an epoch", async (t) => {
+    t.append(5);
+    t.moveLeader();
+    t.append(2);
+    const { consumer } = await t.connect(EAGER);
+    let last;
+    for await (last of consumer) if (last.offset === 5n) break;
+    await consumer.commit(last);
+    await consumer.close();
+    const next = await t.start(EAGER);
+    await t.sleep(1_000);
+    expect(next.offsets()).toEqual([6]);
+  });
+
+  scenario("is replaced in the buffer without an event if it was not delivered yet", async (t) => {
+    t.append(10);
+    const reader = await t.start({}, ({ offset }) => offset === 2n && t.sleep(5_000));
+    await t.sleep(1_000);
+    t.cluster.truncate("orders", 0, 6n);
+    t.append(1, 0, { bytes: 2 });
+    await t.sleep(6_000);
+    expect(reader.records.map(({ value }) => value!.length)).toEqual([1, 1, 1, 1, 1, 1, 2]);
+    expect(reader.events("truncated")).toEqual([]);
+  });
+});
+
+describe("a leader that fails", () => {
+  const failures: Record<string, (t: Scenario, leaderId: number) => void> = {
+    "moves": (t) => t.moveLeader(),
+    "stops": (t, id) => t.cluster.stop(id),
+    "freezes": (t, id) => (t.cluster.freeze(id), t.cluster.controller.fence(id)),
+  };
+  for (const [name, fail] of Object.entries(failures)) {
+    scenario(`is replaced when it ${name}, also if the handler is busy`, async (t) => {
+      t.append(1);
+      const reader = await t.start({}, hang);
+      await t.sleep(1_000);
+      fail(t, t.cluster.findLeader("orders", 0));
+      t.append(2);
+      await t.until(() => reader.consumer.assignment()[0]!.lag === 2n, 45_000);
+    });
+  }
+});

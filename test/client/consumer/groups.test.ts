@@ -1,0 +1,402 @@
+import { describe, expect } from "vitest";
+import { assignPartitions, toProtocol } from "../../../codec/client/consumer/group_leader.ts";
+import { decodeAssignment } from "../../../codec/protocol/consumer/consumer_protocol.ts";
+import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import {
+  COOPERATIVE,
+  describeGroups,
+  EAGER,
+  hang,
+  KIP_848,
+  P0,
+  P1,
+  range,
+  type Reader,
+  type Scenario,
+  scenario,
+} from "./harness.ts";
+
+const TWO_TOPICS = { topics: [{ name: "orders", partitions: 2 }, { name: "refunds" }] };
+
+/** Waits until each of two members has one of the two partitions. */
+function untilShared(t: Scenario, a: Reader, b: Reader, withinMs?: number): Promise<void> {
+  return t.until(() => a.owned.length === 1 && a.owned[0]! + b.owned[0]! === 1, withinMs);
+}
+
+function appendToBoth(t: Scenario, count: number): void {
+  t.append(count, 0);
+  t.append(count, 1);
+}
+
+describeGroups("a rebalance", (group) => {
+  scenario("waits for the record in hand, so that each is processed once", async (t) => {
+    appendToBoth(t, 6);
+    const log: string[][] = [[], []];
+    const handle = async ({ partition, offset }: { partition: number; offset: bigint }) => {
+      log[partition]!.push(`start ${offset}`);
+      await t.sleep(7_000);
+      log[partition]!.push(`end ${offset}`);
+    };
+    const a = await t.start(group, handle, 2);
+    await t.sleep(1_000);
+    const b = await t.start(group, handle, 2);
+    await untilShared(t, a, b);
+    await a.consumer.close({ timeoutMs: 20_000 });
+    await t.until(() => t.committed(0) === 6 && t.committed(1) === 6, 60_000);
+    const expected = range(0, 6).flatMap((i) => [`start ${i}`, `end ${i}`]);
+    expect(log).toEqual([expected, expected]);
+  });
+
+  scenario("calls the listeners in order, and commits after onPartitionsRevoked", async (t) => {
+    appendToBoth(t, 5);
+    const calls: string[] = [];
+    const a = await t.start({
+      ...group,
+      autoCommitIntervalMs: 60_000,
+      async onPartitionsAssigned(partitions, consumer) {
+        await t.sleep(1_000);
+        if (calls.length === 0) consumer.seek(P0, 3n);
+        calls.push(`assigned ${partitions.length} after ${a.records.length}`);
+      },
+      async onPartitionsRevoked(partitions) {
+        await t.sleep(1_000);
+        calls.push(`revoked ${partitions.length} at ${t.committed()}`);
+      },
+      onPartitionsLost: () => calls.push("lost"),
+    });
+    await t.sleep(2_000);
+    const b = await t.start(group);
+    await t.sleep(15_000);
+    await a.consumer.close();
+    const moves = group === EAGER
+      ? ["revoked 2 at undefined", "assigned 1 after 7"]
+      : ["revoked 1 at undefined"];
+    expect(calls).toEqual(["assigned 2 after 0", ...moves, "revoked 1 at 5"]);
+    expect([a.offsets(), b.records]).toEqual([[3, 4], []]);
+  });
+
+  for (const listener of ["onPartitionsAssigned", "onPartitionsRevoked"]) {
+    scenario(`fails the loop and commits nothing if ${listener} throws`, async (t) => {
+      t.append(3);
+      const error = new Error("listener failed");
+      const options = { ...group, autoCommitIntervalMs: 60_000 };
+      const a = await t.connect({ ...options, [listener]: () => Promise.reject(error) });
+      const reading = a.read();
+      await t.sleep(1_000);
+      const b = await t.start(options);
+      await expect(reading).rejects.toBe(error);
+      await t.until(() => b.records.length === 3);
+    });
+  }
+
+  // https://github.com/akka/alpakka-kafka/issues/1027
+  scenario("that overtakes an OffsetFetch starts each partition once", async (t) => {
+    appendToBoth(t, 3);
+    t.cluster.injectFault({ kind: "slow", api: "OffsetFetch", delayMs: 8_000 });
+    const a = await t.start(group);
+    await t.sleep(1_000);
+    const b = await t.start(group);
+    await untilShared(t, a, b);
+    await t.sleep(10_000);
+    for (const i of [0, 1]) expect([...a.offsets(i), ...b.offsets(i)]).toEqual([0, 1, 2]);
+  });
+
+  // https://github.com/reactor/reactor-kafka/issues/237
+  scenario("frees the buffer of a revoked partition, and keeps a pause", async (t) => {
+    for (const partition of [0, 1]) t.append(50, partition, { bytes: 1_000 });
+    const a = await t.connect({ ...group, fetchMaxBytes: 10_000 });
+    await t.sleep(1_000);
+    a.consumer.pause([P0, P1]);
+    a.read();
+    const b = await t.connect(group);
+    await untilShared(t, a, b);
+    await b.consumer.close();
+    await t.until(() => a.owned.length === 2);
+    await t.sleep(1_000);
+    expect(a.records).toEqual([]);
+    a.consumer.resume();
+    await t.until(() => a.records.length === 100);
+  });
+
+  // https://github.com/confluentinc/librdkafka/issues/4533
+  scenario("assigns new partitions of a topic that only a follower reads", async (t) => {
+    const options = { ...group, metadataMaxAgeMs: 5_000 };
+    await t.start(options);
+    await t.sleep(1_000);
+    const b = await t.start({ ...options, topics: ["refunds"], autoOffsetReset: "latest" });
+    await t.until(() => b.owned.length === 1);
+    t.cluster.addPartitions({ name: "refunds", partitions: 2 }, false);
+    t.append(2, 2, { topic: "refunds" });
+    await t.until(() => b.owned.length === 3 && b.records.length === 2);
+  }, TWO_TOPICS);
+});
+
+describeGroups("a member", (group) => {
+  scenario("that is cut off loses its partitions, and returns to the new offsets", async (t) => {
+    t.append(100);
+    const lost: unknown[] = [];
+    const options = { ...group, onPartitionsLost: (list: unknown) => lost.push(list) };
+    const a = await t.start(options, ({ offset }) => offset === 10n && t.sleep(70_000));
+    await t.until(() => t.committed() === 10);
+    a.isolate();
+    const b = await t.start(group);
+    await t.until(() => t.committed() === 100, 60_000);
+    const inHand = a.records.at(-1)!;
+    expect([lost, a.owned, inHand.signal.aborted]).toEqual([[[P0, P1]], [], true]);
+    expect(a.events("lost")).toMatchObject([{ error: { reason: "NOT_ASSIGNED" } }]);
+    await b.consumer.close();
+    a.network.heal();
+    await t.until(() => a.owned.length === 2, 60_000);
+    await expect(a.consumer.commit(inHand)).rejects.toThrow(/no longer owns the partition/);
+    expect(t.committed()).toBe(100);
+    t.append(1);
+    await t.until(() => t.committed() === 101, 60_000);
+    expect(a.offsets()).toEqual([...range(0, 11), 100]);
+  });
+
+  scenario("whose process was suspended delivers nothing more from its buffer", async (t) => {
+    t.append(100);
+    const a = await t.start(group, ({ offset }) => offset === 10n && t.sleep(61_000));
+    await t.sleep(1_000);
+    a.network.pause(70_000);
+    const b = await t.start(group);
+    await t.sleep(70_000);
+    await untilShared(t, a, b);
+    expect([a.offsets(), b.offsets()]).toEqual([range(0, 11), range(0, 100)]);
+  });
+
+  scenario("leaves while a record takes longer than maxPollIntervalMs", async (t) => {
+    t.append(5);
+    const options = { ...group, maxPollIntervalMs: 4_000 };
+    const a = await t.start(options, async ({ offset, signal }) => {
+      if (offset === 2n) await t.sleep(20_000);
+      signal.throwIfAborted();
+    });
+    await t.sleep(5_000);
+    expect(a.records[2]!.signal.reason.message).toMatch(/maxPollIntervalMs \(4000 ms\)/);
+    const b = await t.start(options);
+    await t.until(() => b.owned.length === 2, 2_000);
+    await untilShared(t, a, b, 30_000);
+    expect([a.offsets(), b.offsets()]).toEqual([[0, 1, 2], [2, 3, 4]]);
+  });
+
+  scenario("leaves while a listener takes longer than maxPollIntervalMs", async (t) => {
+    const a = await t.start({ ...group, maxPollIntervalMs: 4_000, onPartitionsAssigned: hang });
+    await t.until(() => a.events("lost").length === 1, 5_000);
+    const b = await t.start(group);
+    await t.until(() => b.owned.length === 2, 2_000);
+  });
+
+  // https://github.com/confluentinc/confluent-kafka-javascript/issues/150
+  scenario("stays while it waits for records, with few requests", async (t) => {
+    const readers = [];
+    for (const _ of range(0, 3)) {
+      readers.push(await t.start({ ...group, maxPollIntervalMs: 10_000 }, undefined, 8));
+    }
+    await t.sleep(10_000);
+    const owner = readers.find(({ owned }) => owned.includes(0))!;
+    readers.find(({ owned }) => owned.includes(1))!.consumer.pause();
+    const count = () => owner.requests().length - owner.requests("ConsumerGroupHeartbeat").length;
+    const before = count();
+    await t.sleep(30_000);
+    expect(count() - before).toBeLessThan(3 * 30);
+    t.append(1);
+    await t.until(() => owner.records.length === 1, 1_000);
+    expect(readers.flatMap((it) => it.events("lost"))).toEqual([]);
+  });
+
+  // https://github.com/platformatic/kafka/issues/267
+  scenario("does not take a failed OffsetFetch for a missing offset", async (t) => {
+    t.append(50);
+    t.setCommitted(40);
+    t.fail("OffsetFetch", ErrorCode.NOT_COORDINATOR);
+    t.fail("OffsetFetch", ErrorCode.UNSTABLE_OFFSET_COMMIT);
+    t.cluster.injectFault({ kind: "silence", api: "OffsetFetch" });
+    const reader = await t.start({ ...group, autoOffsetReset: "latest" });
+    await t.until(() => t.committed() === 50, 60_000);
+    expect(reader.offsets()).toEqual(range(40, 50));
+  });
+
+  for (const how of ["stop", "freeze"] as const) {
+    scenario(`keeps its partitions if its coordinator fails by a ${how}`, async (t) => {
+      const reader = await t.start(group);
+      await t.sleep(1_000);
+      const { nodeId } = t.cluster.findCoordinator("g")!;
+      t.cluster[how](nodeId);
+      t.cluster.controller.fence(nodeId);
+      t.append(1);
+      await t.sleep(60_000);
+      expect([t.committed(), reader.events("lost")]).toEqual([1, []]);
+    });
+  }
+});
+
+describeGroups("a static member", (group) => {
+  const named = (groupInstanceId: string): ConsumerOptions => ({ ...group, groupInstanceId });
+
+  scenario("restarts without a rebalance", async (t) => {
+    const a = await t.start(named("a"));
+    const b = await t.start(named("b"));
+    await untilShared(t, a, b);
+    const before = b.events("assigned");
+    await a.consumer.close();
+    await t.sleep(10_000);
+    await untilShared(t, await t.start(named("a")), b, 1_000);
+    await t.sleep(5_000);
+    expect(b.events("assigned")).toEqual(before);
+  });
+
+  scenario("or its double fails if both run", async (t) => {
+    const first = (await t.connect(named("a"))).read();
+    await t.sleep(1_000);
+    const second = (await t.connect(named("a"))).read();
+    await expect(Promise.race([first, second])).rejects.toThrow(/(FENCED|UNRELEASED)_INSTANCE_ID/);
+  });
+
+  // https://github.com/apache/kafka/pull/23266
+  scenario("does not fence itself after a lost response or a slow handler", async (t) => {
+    t.append(2);
+    const api = group === KIP_848 ? "ConsumerGroupHeartbeat" : "JoinGroup";
+    t.cluster.injectFault({ kind: "reset", api });
+    const options = { ...named("a"), maxPollIntervalMs: 4_000 };
+    const a = await t.start(options, () => a.records.length === 1 && t.sleep(6_000));
+    await t.until(() => t.committed() === 2, 90_000);
+    expect(a.offsets()).toEqual([0, 0, 1]);
+  });
+});
+
+describe("a classic group", () => {
+  // https://github.com/confluentinc/librdkafka/pull/4908
+  scenario("repeats a commit that a cooperative rebalance has overtaken", async (t) => {
+    appendToBoth(t, 1);
+    const options = { ...COOPERATIVE, enableAutoCommit: false };
+    const a = await t.start(options);
+    await t.sleep(1_000);
+    a.network.held.add("JoinGroup");
+    await t.start({ ...options, topics: ["refunds"] });
+    await t.until(() => a.requests("JoinGroup").length === 3);
+    const committing = a.consumer.commit();
+    await t.sleep(5_000);
+    a.release();
+    await committing;
+    await t.sleep(10_000);
+    expect([t.committed(0), t.committed(1), a.records.length]).toEqual([1, 1, 2]);
+    expect([a.requests("JoinGroup").length, a.events("lost")]).toEqual([3, []]);
+  }, TWO_TOPICS);
+
+  // https://github.com/apache/kafka/pull/13550
+  const claims: [string, (number | undefined)[], number[]][] = [
+    ["honours an old claim that nobody contests", [undefined, 3], [0, 1]],
+    ["prefers the claim of the newer generation", [3, 4], [0, 1]],
+    ["withholds a partition that two members of a generation claim", [4, 4], [0, 0]],
+  ];
+  for (const [name, generations, expected] of claims) {
+    scenario(name, () => {
+      const members = generations.map((generationId, i) => ({
+        memberId: `${i}`,
+        topics: ["t"],
+        generationId: generationId ?? 4,
+        ownedPartitions: generationId ? [{ topic: "t", partitions: [0] }] : [],
+      }));
+      const counts = assignPartitions(toProtocol("cooperative-sticky"), members, () => 1)
+        .map(({ assignment }) => decodeAssignment(assignment).assignedPartitions.length);
+      return Promise.resolve(expect(counts).toEqual(expected));
+    });
+  }
+
+  // https://github.com/twmb/franz-go/issues/686
+  scenario("changes from an eager to a cooperative assignor", async (t) => {
+    const a = await t.start({ ...EAGER, partitionAssignmentStrategy: ["range"] });
+    const partitionAssignmentStrategy = ["cooperative-sticky", "range"] as const;
+    const b = await t.start({ ...EAGER, partitionAssignmentStrategy });
+    await untilShared(t, a, b);
+    await a.consumer.close();
+    appendToBoth(t, 1);
+    await t.until(() => b.owned.length === 2 && b.records.length === 2);
+    expect(b.requests("SyncGroup").at(-1).protocolName).toBe("cooperative-sticky");
+  });
+
+  // https://github.com/zendesk/ruby-kafka/issues/941
+  scenario("keeps one member ID through a long JoinGroup and a lost connection", async (t) => {
+    t.append(1);
+    const a = await t.start(EAGER, () => t.sleep(90_000));
+    await t.sleep(1_000);
+    const b = await t.start(EAGER);
+    await t.sleep(5_000);
+    for (const socket of b.network.listOpenSockets()) socket.cut();
+    await untilShared(t, a, b, 90_000);
+    const [first, second, ...others] = b.requests("JoinGroup").map(({ memberId }) => memberId);
+    expect([first, others]).toEqual(["", [second]]);
+  });
+
+  scenario("fails the loop if the assignor throws, or the members share none", async (t) => {
+    const broken = () => {
+      throw new Error("assignor failed");
+    };
+    const a = await t.connect({ ...EAGER, partitionAssignmentStrategy: [broken] });
+    await expect(a.read()).rejects.toThrow("assignor failed");
+    await t.start({ ...EAGER, partitionAssignmentStrategy: ["roundrobin"] });
+    await t.sleep(1_000);
+    await expect((await t.connect(EAGER)).read()).rejects.toThrow(
+      /group "g".*INCONSISTENT_GROUP_PROTOCOL.*partitionAssignmentStrategy/,
+    );
+  });
+
+  scenario("fails the loop if the session timeout is out of the broker's range", async (t) => {
+    t.fail("JoinGroup", ErrorCode.INVALID_SESSION_TIMEOUT, Infinity);
+    const reader = await t.connect({ ...EAGER, sessionTimeoutMs: 1_000 });
+    await expect(reader.read()).rejects.toThrow(/INVALID_SESSION_TIMEOUT.*sessionTimeoutMs/);
+  });
+});
+
+describe("a KIP-848 group", () => {
+  scenario("recovers an assignment that is lost while the coordinator moves", async (t) => {
+    const a = await t.start(KIP_848);
+    const b = await t.start(KIP_848);
+    await untilShared(t, a, b);
+    a.network.held.add("ConsumerGroupHeartbeat");
+    let held = 0;
+    a.network.onRequest = ({ apiName }) => void (apiName === "ConsumerGroupHeartbeat" && held++);
+    await t.until(() => held === 1);
+    await b.consumer.close();
+    // The next response has the new assignment.
+    for (const socket of a.network.sockets) socket.release();
+    await t.until(() => held === 2);
+    a.network.held.clear();
+    t.moveCoordinator();
+    for (const socket of a.network.listOpenSockets()) socket.cut();
+    await t.until(() => a.owned.length === 2);
+    expect(a.events("lost")).toEqual([]);
+  });
+
+  // https://github.com/apache/kafka/pull/15357
+  scenario("repeats a commit with the epoch of a late heartbeat", async (t) => {
+    t.append(1);
+    const a = await t.start({ ...KIP_848, enableAutoCommit: false });
+    await t.sleep(1_000);
+    t.fail("OffsetCommit", ErrorCode.STALE_MEMBER_EPOCH);
+    a.network.held.add("ConsumerGroupHeartbeat");
+    await t.start({ ...KIP_848, topics: ["refunds"] });
+    await t.sleep(2_000);
+    const committing = a.consumer.commit();
+    await t.sleep(2_000);
+    a.release();
+    await committing;
+    const [stale, current, ...others] = a.requests("OffsetCommit");
+    expect(current.generationIdOrMemberEpoch).toBeGreaterThan(stale.generationIdOrMemberEpoch);
+    expect([t.committed(), others, a.events("lost")]).toEqual([1, [], []]);
+  }, TWO_TOPICS);
+
+  scenario("sends heartbeats at the coordinator's interval", async (t) => {
+    const reader = await t.start({ ...KIP_848, groupRemoteAssignor: "range" });
+    await t.sleep(10_000);
+    const heartbeats = reader.requests("ConsumerGroupHeartbeat");
+    expect(heartbeats.length).toBeLessThan(15);
+    expect([heartbeats[0].serverAssignor, reader.owned]).toEqual(["range", [0, 1]]);
+  });
+
+  scenario("fails the loop if the broker lacks the assignor", async (t) => {
+    const reader = await t.connect({ ...KIP_848, groupRemoteAssignor: "missing" });
+    await expect(reader.read()).rejects.toThrow(/UNSUPPORTED_ASSIGNOR/);
+  });
+});

@@ -1,0 +1,218 @@
+// Runs consumers against a fake cluster in virtual time, and records what they do.
+
+import { describe, expect, it } from "vitest";
+import { ConsumerGroupHeartbeatServer } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
+import { type BatchInit, encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
+import type { ServerApi } from "../../../codec/protocol/wire/mod.ts";
+import type { FakeClusterOptions } from "../../../codec/testing/mod.ts";
+import type { Consumer, ConsumerEvent, ConsumerOptions, ConsumerRecord } from "../../../mod.ts";
+import { Deployment } from "../../support/deployment.ts";
+import type { Network } from "../../support/network.ts";
+
+export const P0 = { topic: "orders", partition: 0 };
+export const P1 = { topic: "orders", partition: 1 };
+export const EAGER = { groupId: "g" } as const;
+export const COOPERATIVE: ConsumerOptions = {
+  groupId: "g",
+  partitionAssignmentStrategy: ["cooperative-sticky"],
+};
+export const KIP_848 = { groupId: "g", groupProtocol: "consumer" } as const;
+
+/** A consumer, with its events and the records that `read` has delivered. */
+export class Reader {
+  readonly consumer: Consumer;
+  readonly network: Network;
+  readonly records: ConsumerRecord[] = [];
+  readonly #events: ConsumerEvent[] = [];
+
+  constructor(consumer: Consumer, network: Network) {
+    this.consumer = consumer;
+    this.network = network;
+    (async () => {
+      for await (const event of consumer.events()) this.#events.push(event);
+    })();
+  }
+
+  /** The indexes of the assigned partitions. */
+  get owned(): number[] {
+    return this.consumer.assignment().map(({ partition }) => partition);
+  }
+
+  /** Runs `forEach`. The result needs no handler, but should be awaited if it can reject. */
+  read(handler?: (record: ConsumerRecord) => unknown, concurrency = 1): Promise<void> {
+    const reading = this.consumer.forEach((record) => {
+      this.records.push(record);
+      return handler?.(record);
+    }, { concurrency });
+    reading.catch(() => {});
+    return reading;
+  }
+
+  offsets(partition = 0, topic = "orders"): number[] {
+    return this.records.filter((it) => it.partition === partition && it.topic === topic)
+      .map(({ offset }) => Number(offset));
+  }
+
+  events(type: ConsumerEvent["type"]): ConsumerEvent[] {
+    return this.#events.filter((event) => event.type === type);
+  }
+
+  /** Returns the bodies of the requests that brokers have received, oldest first. */
+  // deno-lint-ignore no-explicit-any
+  requests(api?: string): any[] {
+    return this.network.sockets.flatMap(({ requests }) => requests)
+      .filter(({ apiName }) => apiName === (api ?? apiName))
+      .sort((a, b) => a.atMs - b.atMs).map(({ body }) => body);
+  }
+
+  /** Cuts the consumer off from all brokers, until `network.heal()`. */
+  isolate(): void {
+    for (const id of [1, 2, 3]) this.network.listener(`broker-${id}:9092`).isPartitioned = true;
+  }
+
+  /** Sends the responses that `network.held` has kept back. */
+  release(): void {
+    this.network.held.clear();
+    for (const socket of this.network.sockets) socket.release();
+  }
+}
+
+export class Scenario extends Deployment {
+  /** The virtual time at which the scenario counts as stuck. */
+  limitMs = 200_000;
+  readonly #cancelSleeps: (() => void)[] = [];
+
+  constructor(options: FakeClusterOptions) {
+    super({ topics: [{ name: "orders", partitions: 2 }], ...options });
+    // The fake's own interval is so short that it makes long scenarios slow.
+    this.on(ConsumerGroupHeartbeatServer, (request, next) => (
+      { ...next(request)!, heartbeatIntervalMs: 1_000 }
+    ));
+  }
+
+  async connect(options: ConsumerOptions = {}): Promise<Reader> {
+    const consumer = await this.connectConsumer(options);
+    return new Reader(consumer, this.networks.get(consumer)!);
+  }
+
+  /** Connects a consumer, and reads in the background. */
+  async start(options?: ConsumerOptions, ...args: Parameters<Reader["read"]>): Promise<Reader> {
+    const reader = await this.connect(options);
+    reader.read(...args);
+    return reader;
+  }
+
+  /** Returns the offsets that a consumer without a group reads up to the end. */
+  async readAll(options?: ConsumerOptions): Promise<number[]> {
+    const reader = await this.connect({ until: "end", ...options });
+    await reader.read();
+    return reader.offsets();
+  }
+
+  /** Appends `count` batches of one record. */
+  append(count: number, partition = 0, { topic = "orders", bytes = 1 } = {}): void {
+    const record = { partition, value: new Uint8Array(bytes) };
+    for (let i = 0; i < count; i++) this.cluster.appendRecords(topic, [record]);
+  }
+
+  log(partition = 0) {
+    return this.cluster.topic("orders")!.partitions[partition]!.log;
+  }
+
+  committed(partition = 0, topic = "orders"): number | undefined {
+    const committed = this.cluster.offsets.get("g", topic, partition);
+    return committed && Number(committed.offset);
+  }
+
+  setCommitted(offset: number, partition = 0): void {
+    const committed = { ...P0, partition, offset: BigInt(offset), leaderEpoch: -1, metadata: "" };
+    this.cluster.offsets.commit("g", committed);
+  }
+
+  /** Replaces a handler on all brokers. */
+  on<Req, Res>(
+    api: ServerApi<Req, Res>,
+    handle: (request: Req, next: (request: Req) => Res | null) => Res | null,
+  ): void {
+    for (const broker of this.cluster.brokers) {
+      broker.on(api, (request, context) => handle(request, (it) => context.next(it)));
+    }
+  }
+
+  fail(api: string, errorCode: number, times = 1): () => void {
+    return this.cluster.injectFault({ kind: "error", api, errorCode, times });
+  }
+
+  moveLeader(): void {
+    this.cluster.setLeader("orders", 0, this.cluster.findLeader("orders", 0) % 3 + 1);
+  }
+
+  moveCoordinator(): void {
+    this.cluster.setCoordinator("g", this.cluster.findCoordinator("g")!.nodeId % 3 + 1);
+  }
+
+  /** Waits for a condition, and fails if it does not hold in time. */
+  async until(condition: () => unknown, withinMs = 20_000): Promise<void> {
+    const deadlineMs = this.clock.nowMs() + withinMs;
+    while (!condition() && this.clock.nowMs() < deadlineMs) await this.sleep(withinMs / 100);
+    expect(condition(), `${condition}`).toBeTruthy();
+  }
+
+  /** Returns how long a promise takes to resolve. */
+  async measure(promise: Promise<unknown>): Promise<number> {
+    const startMs = this.clock.nowMs();
+    await promise;
+    return this.clock.nowMs() - startMs;
+  }
+
+  override sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => this.#cancelSleeps.push(this.clock.schedule(ms, resolve)));
+  }
+
+  /** Also checks that the closed clients have left no timer or socket behind. */
+  override async run(scenario: (deployment: this) => Promise<void>): Promise<void> {
+    const watch = async () => {
+      while (this.clock.nowMs() < this.limitMs) await this.sleep(100_000);
+      throw new Error("The scenario is stuck.");
+    };
+    await super.run(() => Promise.race([scenario(this), watch()]));
+    for (const cancel of this.#cancelSleeps) cancel();
+    await this.clock.advance(10);
+    for (const network of this.networks.values()) {
+      expect(network.countLeaks()).toMatchObject({ timers: 0, sockets: 0 });
+    }
+  }
+}
+
+/** Registers a test. By default, the topic `orders` has two partitions. */
+export function scenario(
+  name: string,
+  body: (scenario: Scenario) => Promise<void>,
+  options: FakeClusterOptions = {},
+): void {
+  it(name, () => new Scenario(options).run(body));
+}
+
+/** Registers tests for each way of rebalancing. */
+export function describeGroups(subject: string, body: (group: ConsumerOptions) => void): void {
+  const groups = { eager: EAGER, cooperative: COOPERATIVE, "KIP-848": KIP_848 };
+  for (const [name, group] of Object.entries(groups)) {
+    describe(`${subject} (${name})`, () => body(group));
+  }
+}
+
+/** Returns the numbers from `start` up to, but not including, `end`. */
+export function range(start: number, end: number): number[] {
+  return Array.from({ length: end - start }, (_, i) => start + i);
+}
+
+/** Encodes a batch with empty records at these offsets. */
+export function encodeOffsets(offsets: number[], init?: Partial<BatchInit>): Uint8Array {
+  const records = offsets.map((offset) => ({ offset: BigInt(offset), timestamp: 0n }));
+  return encodePlainBatch({ baseOffset: records[0]?.offset ?? 0n, records, ...init });
+}
+
+/** A handler that never finishes. */
+export function hang(): Promise<never> {
+  return new Promise(() => {});
+}

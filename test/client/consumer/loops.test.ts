@@ -1,0 +1,240 @@
+import { describe, expect } from "vitest";
+import { type ConsumerRecord, ErrorCode } from "../../../mod.ts";
+import { describeGroups, EAGER, hang, P0, P1, range, scenario } from "./harness.ts";
+
+const MANUAL = { ...EAGER, enableAutoCommit: false };
+
+function failAt(failing: bigint): (record: ConsumerRecord) => void {
+  return ({ offset }) => {
+    if (offset === failing) throw new Error("handler failed");
+  };
+}
+
+describe("a record", () => {
+  scenario("has its fields, and reads them as text or JSON", async (t) => {
+    const first = { ...P0, key: "k", value: '{"a":1}', headers: { h: "v", n: null }, timestamp: 9 };
+    const { topic: _, ...init } = first;
+    t.cluster.appendRecords("orders", [init, { value: null }, "secret"]);
+    const reader = await t.connect({ until: "end" });
+    await reader.read();
+    const [json, tombstone, text] = reader.records as [ConsumerRecord, ...ConsumerRecord[]];
+    expect(json).toMatchObject({ ...P0, offset: 0n, timestamp: 9, key: Uint8Array.of(107) });
+    expect([json.json(), json.header("h"), json.header("n")]).toEqual([{ a: 1 }, "v", undefined]);
+    expect([tombstone!.value, tombstone!.text(), tombstone!.json()]).toEqual([null, "", null]);
+    expect(() => text!.json()).toThrow(/^The value of the record in orders-0 at offset 2 is not/);
+  });
+});
+
+describe("a loop", () => {
+  scenario("delivers the current record again after break", async (t) => {
+    t.append(10);
+    const reader = await t.connect(EAGER);
+    for await (const { offset } of reader.consumer) if (offset === 3n) break;
+    await t.sleep(6_000);
+    expect(t.committed()).toBe(3);
+    reader.read();
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual(range(3, 10));
+  });
+
+  scenario("rejects a second next() before the first has resolved", async (t) => {
+    const iterator = (await t.connectConsumer())[Symbol.asyncIterator]();
+    const first = iterator.next();
+    await expect(iterator.next()).rejects.toThrow(/use forEach/);
+    await iterator.return!();
+    expect(await first).toMatchObject({ done: true });
+  });
+
+  scenario("over batches has one partition in each, and repeats an unfinished one", async (t) => {
+    t.append(7, 0);
+    t.append(2, 1);
+    const consumer = await t.connectConsumer({ ...EAGER, maxPollRecords: 3 });
+    const batches: string[] = [];
+    await t.sleep(1_000);
+    for (const options of [{}, { maxRecords: 10 }]) {
+      for await (const { partition, records } of consumer.batches(options)) {
+        batches.push(`${partition}:${records.map(({ offset }) => offset)}`);
+        if (batches.length >= 3) break;
+      }
+    }
+    expect(batches.sort()).toEqual(["0:0,1,2", "0:3,4,5", "0:3,4,5,6", "1:0,1"]);
+    await consumer.close();
+    expect([t.committed(0), t.committed(1)]).toEqual([3, 2]);
+  });
+
+  // https://github.com/confluentinc/confluent-kafka-javascript/pull/518
+  scenario("may take almost maxPollIntervalMs for each batch", async (t) => {
+    t.append(60);
+    const reader = await t.connect({ ...EAGER, maxPollIntervalMs: 5_000 });
+    for await (const { records } of reader.consumer.batches({ maxRecords: 20 })) {
+      await t.sleep(4_990);
+      if (reader.records.push(...records) === 60) break;
+    }
+    expect([reader.offsets(), reader.events("lost")]).toEqual([range(0, 60), []]);
+  });
+
+  scenario("lets heartbeats through while it works synchronously", async (t) => {
+    t.cluster.appendRecords("orders", range(0, 600).map(String));
+    // Work moves this clock, but its timers fire only when the loop lets virtual time pass.
+    let workMs = 0;
+    const nowMs = () => t.clock.nowMs() + workMs;
+    const schedule = (delayMs: number, callback: () => void) => {
+      const dueMs = nowMs() + delayMs;
+      const poll = () => nowMs() >= dueMs ? callback() : void (cancel = t.clock.schedule(1, poll));
+      let cancel = t.clock.schedule(1, poll);
+      return () => cancel();
+    };
+    const reader = await t.start({ ...EAGER, clock: { nowMs, schedule } }, () => workMs += 100);
+    await t.until(() => reader.records.length === 600, 1_000);
+    expect(reader.requests("Heartbeat").length).toBeGreaterThan(workMs / 4_000);
+    expect(reader.events("lost")).toEqual([]);
+  });
+});
+
+describe("forEach", () => {
+  scenario("processes that many partitions at a time, each in order", async (t) => {
+    for (const partition of range(0, 4)) t.append(20, partition);
+    const busy = new Set<number>();
+    let maxBusy = 0;
+    const reader = await t.connect({ until: "end" });
+    await reader.read(async ({ partition }) => {
+      expect(busy).not.toContain(partition);
+      maxBusy = Math.max(maxBusy, busy.add(partition).size);
+      await t.sleep(30 + partition);
+      busy.delete(partition);
+    }, 3);
+    expect(maxBusy).toBe(3);
+    for (const partition of range(0, 4)) expect(reader.offsets(partition)).toEqual(range(0, 20));
+  }, { topics: [{ name: "orders", partitions: 4 }] });
+
+  scenario("waits for the other handlers when one throws, and starts no more", async (t) => {
+    t.append(5, 0);
+    t.append(5, 1);
+    const reader = await t.connect(EAGER);
+    const reading = reader.read(async (record) => {
+      await t.sleep(record.partition === 0 ? 100 : 2_000);
+      failAt(2n)(record);
+    }, 8);
+    await expect(reading).rejects.toThrow("handler failed");
+    await reader.consumer.close();
+    expect([reader.offsets(0), reader.offsets(1)]).toEqual([[0, 1, 2], [0]]);
+    expect([t.committed(0), t.committed(1)]).toEqual([2, 1]);
+  });
+});
+
+describe("pause, resume and seek", () => {
+  scenario("apply to the next record, and show in assignment()", async (t) => {
+    t.append(10);
+    const reader = await t.start(EAGER, (record) => {
+      if (reader.records.length === 3) reader.consumer.seek(record, 7n);
+      if (reader.records.length === 4) reader.consumer.pause();
+    });
+    await t.sleep(6_000);
+    reader.consumer.resume([P1]);
+    expect(reader.consumer.assignment()).toEqual([
+      { ...P0, position: 8n, committed: 8n, lag: 2n, isPaused: true },
+      { ...P1, position: 0n, committed: 0n, lag: 0n, isPaused: false },
+    ]);
+    reader.consumer.seek(P0, "start");
+    reader.consumer.resume();
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([0, 1, 2, 7, ...range(0, 10)]);
+  });
+
+  scenario("reject invalid arguments", async (t) => {
+    const consumer = await t.connectConsumer();
+    expect(() => consumer.seek({ ...P0, partition: 5 }, 0n)).toThrow(
+      /orders-5: it is not assigned/,
+    );
+    expect(() => consumer.seek(P0, 5 as never)).toThrow(/an offset as a bigint/);
+    expect(() => consumer.pause("orders" as never)).toThrow(/topic/);
+    expect(() => consumer.batches({ maxRecords: 0 })).toThrow(/maxRecords/);
+    await expect(consumer.forEach(hang, { concurrency: 0 })).rejects.toThrow(/concurrency/);
+    await expect(consumer.commit()).rejects.toThrow(/groupId/);
+  });
+});
+
+describe("commit", () => {
+  scenario("takes a record, a batch or nothing, and never goes back", async (t) => {
+    t.append(10);
+    const consumer = await t.connectConsumer(MANUAL);
+    const committed = [];
+    for await (const batch of consumer.batches({ maxRecords: 4 })) {
+      const { records } = batch;
+      if (records[0]!.offset === 0n) continue;
+      for (const finished of [undefined, records[1], records[0], undefined, batch]) {
+        await consumer.commit(finished);
+        committed.push(t.committed());
+      }
+      break;
+    }
+    expect(committed).toEqual([4, 6, 6, 6, 8]);
+    await expect(consumer.commit({ ...P0, offset: 9n } as never)).rejects.toThrow(TypeError);
+    for await (const { offset } of consumer) if (offset !== 8n) break;
+    await consumer.close();
+    expect(t.committed()).toBe(8);
+    await expect(consumer.commit()).rejects.toMatchObject({ reason: "CLOSED" });
+  });
+
+  scenario("rejects if the broker does, or does not respond, or after a seek back", async (t) => {
+    t.append(1);
+    const consumer = await t.connectConsumer({ ...MANUAL, defaultApiTimeoutMs: 5_000 });
+    for await (const record of consumer) {
+      const errorCode = ErrorCode.INVALID_COMMIT_OFFSET_SIZE;
+      t.fail("OffsetCommit", errorCode);
+      await expect(consumer.commit(record)).rejects.toMatchObject({ errorCode });
+      t.fail("OffsetCommit", ErrorCode.ILLEGAL_GENERATION);
+      await expect(consumer.commit(record)).rejects.toThrow(/group "g".*ILLEGAL_GENERATION/);
+      t.cluster.injectFault({ kind: "silence", api: "OffsetCommit" });
+      await expect(consumer.commit(record)).rejects.toMatchObject({ sent: "maybe" });
+      consumer.seek(record, 0n);
+      await expect(consumer.commit(record)).rejects.toThrow(/will deliver it again/);
+      break;
+    }
+  });
+
+  // https://github.com/twmb/franz-go/issues/689
+  scenario("is not overtaken by the retry of an automatic commit", async (t) => {
+    t.append(10);
+    const reader = await t.start({ ...EAGER, retryBackoffMs: 1_000 });
+    t.fail("OffsetCommit", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+    await t.until(() => reader.requests("OffsetCommit").length === 1);
+    t.append(10);
+    await t.until(() => reader.records.length === 20);
+    await reader.consumer.commit(reader.records[14]);
+    await t.sleep(2_000);
+    expect(t.committed()).toBe(20);
+  });
+
+  scenario("is reported and repeated if it fails in the background", async (t) => {
+    t.append(1);
+    t.fail("OffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
+    const reader = await t.start({ ...EAGER, autoCommitIntervalMs: 1_000 });
+    await t.until(() => t.committed() === 1, 3_000);
+    expect(reader.events("commitFailed")).toHaveLength(1);
+    await t.sleep(10_000);
+    expect(reader.requests("OffsetCommit")).toHaveLength(2);
+  });
+});
+
+describeGroups("a handler that throws", (group) => {
+  scenario("leaves its record uncommitted, however much was fetched", async (t) => {
+    t.append(100);
+    const reader = await t.connect(group);
+    await expect(reader.read(failAt(5n))).rejects.toThrow("handler failed");
+    await reader.consumer.close();
+    expect(t.committed()).toBe(5);
+  });
+
+  scenario("gets the first record of a new group again, even after a crash", async (t) => {
+    t.append(3);
+    const options = { ...group, autoOffsetReset: "latest" } as const;
+    const crashing = await t.connect(options);
+    t.append(2);
+    await expect(crashing.read(failAt(3n))).rejects.toThrow("handler failed");
+    crashing.isolate();
+    const next = await t.start(options);
+    await t.until(() => next.records.length === 2, 60_000);
+    expect(next.offsets()).toEqual([3, 4]);
+  });
+});
