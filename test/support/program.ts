@@ -51,8 +51,14 @@ export class Program {
   async finish(): Promise<string[]> {
     this.#child.stdin!.end();
     await this.#closed;
+    this.throwIfFailed();
+    return this.lines;
+  }
+
+  /** Throws if the program has exited without success. */
+  throwIfFailed(): void {
     const { exitCode, spawnargs } = this.#child;
-    if (exitCode === 0) return this.lines;
+    if (Program.#running.has(this) || exitCode === 0) return;
     throw new Error(`${spawnargs.join(" ")} exited with ${exitCode}:\n${this.#stderr}`);
   }
 
@@ -62,10 +68,15 @@ export class Program {
     await this.finish();
   }
 
-  /** Sends a signal to the program and its children, and waits until they have exited. */
-  async kill(signal: NodeJS.Signals): Promise<void> {
+  /** Sends a signal to the program and its children. */
+  signal(signal: NodeJS.Signals): void {
     const { pid, exitCode, signalCode } = this.#child;
     if (exitCode === null && signalCode === null) process.kill(-pid!, signal);
+  }
+
+  /** Sends a signal, and waits until the program and its children have exited. */
+  async kill(signal: NodeJS.Signals): Promise<void> {
+    this.signal(signal);
     await this.#closed;
   }
 }
