@@ -253,13 +253,15 @@ export class ClassicMembership extends Membership {
       timeoutMs,
     );
     if (term !== this.term) return;
-    const target = flattenPartitions(
-      decodeAssignment(throwOnError(synced).assignment).assignedPartitions,
-    );
+    const { assignedPartitions } = decodeAssignment(throwOnError(synced).assignment);
+    // A static member that restarts gets its old partitions, even if its topics have changed.
+    const isOutdated = groupInstanceId !== null && oldGeneration < 0 &&
+      assignedPartitions.some(({ topic }) => !topics.includes(topic));
+    const target = isOutdated ? [] : flattenPartitions(assignedPartitions);
 
     // Another member can get a released partition only in the next rebalance.
     const kept = new Set(target.map(formatPartition));
-    this.#needsJoin = [...assignment].some(({ key }) => !kept.has(key));
+    this.#needsJoin = isOutdated || [...assignment].some(({ key }) => !kept.has(key));
     this.#isJoining = false;
     this.#joined = { topics, sessionTimeoutMs };
     this.setIdentity({ memberId, generation: generationId });

@@ -246,6 +246,17 @@ describeGroups("a static member", (group) => {
     expect(b.events("assigned")).toEqual(before);
   });
 
+  scenario("that restarts with another topic reads only that one", async (t) => {
+    const b = await t.start(named("b"));
+    const a = await t.start(named("a"));
+    await untilShared(t, a, b);
+    await a.consumer.close();
+    const restarted = await t.start({ ...named("a"), topics: ["refunds"] });
+    t.append(1, 0, { topic: "refunds" });
+    await t.until(() => restarted.records.length === 1 && b.owned.length === 2);
+    expect(restarted.events("assigned")).toMatchObject([{ partitions: [{ topic: "refunds" }] }]);
+  }, TWO_TOPICS);
+
   scenario("or its double fails if both run", async (t) => {
     const first = (await t.connect(named("a"))).read();
     await t.sleep(1_000);
