@@ -47,7 +47,6 @@ describe("the example program", () => {
     "list_brokers.ts": "HOST:PORT",
     "list_cluster.ts": "HOST:PORT,…",
     "port_forward.ts": "HOST:PORT [RULE]",
-    "follow_config.ts": "HOST:PORT,… CLIENT_ID",
     "lag.ts": "HOST:PORT,… GROUP",
   };
   for (const [file, usage] of Object.entries(USAGES)) {

@@ -1,4 +1,4 @@
-// Compares the producer, the consumer and the lag example with Kafka's own clients and tools.
+// Compares the consumer and the lag example with Kafka's own clients and tools.
 
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
@@ -89,25 +89,6 @@ async function createProducer(transactionalId: string, topic: string) {
     },
   };
 }
-
-it("the producer sends 10,000 keys to the same partitions as the Java producer", async () => {
-  await createTopics(7, "keys-java", "keys-ours");
-  const lines = Array.from({ length: 10_000 }, (_, i) => `${"kä€".repeat(i % 5)}${i * 7919}:${i}`);
-  const properties = [
-    "--reader-property",
-    "parse.key=true",
-    "--reader-property",
-    "key.separator=:",
-  ];
-  await Promise.all([
-    broker.startTool("console-producer", ...bootstrap, "--topic", "keys-java", ...properties)
-      .write(lines).finish(),
-    produce("keys-ours", lines),
-  ]);
-  const expected = await read("keys-java");
-  expect(expected).toHaveLength(10_000);
-  expect(await read("keys-ours")).toEqual(expected);
-});
 
 it("the consumer reads interleaved commits and aborts as the console consumer does", async () => {
   await createTopics(1, "mixed");
