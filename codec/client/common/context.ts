@@ -203,6 +203,7 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     attempt: (timeoutMs: number) => Promise<Result>,
     deadlineMs: number = Infinity,
   ): Promise<Result> {
+    let lastError: ClientError | undefined;
     for (let failures = 0;; failures++) {
       const remainingMs = Math.max(deadlineMs - this.clock.nowMs(), 1);
       try {
@@ -210,7 +211,11 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
       } catch (error) {
         if (!isTransient(error)) throw error;
         const delayMs = this.getBackoffMs(failures, error.errorCode);
-        if (this.clock.nowMs() + delayMs >= deadlineMs) throw error;
+        if (this.clock.nowMs() + delayMs >= deadlineMs) {
+          // The last attempt may have timed out only because it had so little time.
+          throw error.reason === "CALL_TIMEOUT" && lastError?.sent === "maybe" ? lastError : error;
+        }
+        lastError = error;
         this.emit({ type: "retrying", error });
         await this.sleep(delayMs);
       }

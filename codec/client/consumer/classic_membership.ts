@@ -1,5 +1,6 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { decodeAssignment } from "../../protocol/consumer/consumer_protocol.ts";
+import { DescribeGroups } from "../../protocol/messages/describe-groups.ts";
 import { Heartbeat } from "../../protocol/messages/heartbeat.ts";
 import { JoinGroup, type JoinGroupResponse } from "../../protocol/messages/join-group.ts";
 import { LeaveGroup } from "../../protocol/messages/leave-group.ts";
@@ -38,6 +39,8 @@ export class ClassicMembership extends Membership {
   /** From the first attempt to join until one has succeeded. */
   #isJoining = false;
   #lastJoin: Promise<void> = Promise.resolve();
+  /** Whether the first join will return an assignment that was made for other topics. */
+  #hasOldAssignment: boolean | undefined;
   /** What the member last joined with. */
   #joined: { readonly topics: readonly string[]; readonly sessionTimeoutMs: number } | undefined;
   /** For the leader, the partition counts that it has assigned from. */
@@ -203,6 +206,8 @@ export class ClassicMembership extends Membership {
     const { context, subscription, assignment, rebalancer } = this.parts;
     const { groupId, groupInstanceId, coordinator, term } = this;
     const { maxPollIntervalMs, requestTimeoutMs } = context.settings;
+    this.#hasOldAssignment ??= groupInstanceId !== null && await this.#hadOtherTopics();
+    if (term !== this.term) return;
     const { topics } = subscription;
     const { sessionTimeoutMs } = this.#config.values;
     const oldGeneration = this.identity?.generationIdOrMemberEpoch ?? -1;
@@ -254,10 +259,9 @@ export class ClassicMembership extends Membership {
     );
     if (term !== this.term) return;
     const { assignedPartitions } = decodeAssignment(throwOnError(synced).assignment);
-    // A static member that restarts gets its old partitions, even if its topics have changed.
-    const isOutdated = groupInstanceId !== null && oldGeneration < 0 &&
-      assignedPartitions.some(({ topic }) => !topics.includes(topic));
+    const isOutdated = this.#hasOldAssignment === true;
     const target = isOutdated ? [] : flattenPartitions(assignedPartitions);
+    this.#hasOldAssignment = false;
 
     // Another member can get a released partition only in the next rebalance.
     const kept = new Set(target.map(formatPartition));
@@ -268,6 +272,26 @@ export class ClassicMembership extends Membership {
     this.renewLease(sentMs, true);
     rebalancer.setTarget(target);
     this.handleMetadata();
+  }
+
+  /**
+   * Returns whether this static member subscribed to other topics before it restarted. The
+   * coordinator would return its old partitions without a rebalance, and nobody would read a new topic.
+   */
+  async #hadOtherTopics(): Promise<boolean> {
+    const { context, subscription } = this.parts;
+    const request = { groups: [this.groupId], includeAuthorizedOperations: false };
+    const response = await context.call(DescribeGroups, request, this.coordinator);
+    const [group] = response.groups;
+    if (group?.errorCode === ErrorCode.GROUP_ID_NOT_FOUND) return false;
+    throwOnError(response);
+    // A group that is rebalancing does not report subscriptions, and will use the new one.
+    const [previous] = decodeMembers(
+      (group?.members ?? [])
+        .filter((it) => it.groupInstanceId === this.groupInstanceId && it.memberMetadata.length > 0)
+        .map((it) => ({ ...it, metadata: it.memberMetadata })),
+    );
+    return !!previous && [...previous.topics].sort().join() !== subscription.topics.join();
   }
 
   /** Returns the assignments of all members if this one is the leader, and otherwise none. */

@@ -54,15 +54,23 @@ export class Committer {
     }
   }
 
-  /** Commits the finished records of all partitions. */
-  commitFinished(include: (partition: AssignedPartition) => boolean = () => true): Promise<void> {
-    return this.#commit(() =>
-      [...this.#assignment].filter(include).flatMap((partition) => {
-        const offset = partition.finishedOffset;
-        const isNew = offset !== undefined && offset !== partition.committed;
-        return isNew && partition.status !== "starting" ? partition.describeOffset(offset) : [];
-      })
+  /** Commits the finished records of all partitions, and fails if one of them is lost meanwhile. */
+  async commitFinished(): Promise<void> {
+    const offsets = this.#listFinished();
+    const partitions = offsets.map((offset) => this.#assignment.find(offset)!);
+    await this.#commit(() => this.#listFinished());
+    const lost = offsets.find(({ offset }, i) =>
+      partitions[i]!.status === "removed" && (partitions[i]!.committed ?? -1n) < offset
     );
+    if (lost) throw createStaleError(lost, "this consumer no longer owns the partition");
+  }
+
+  #listFinished(): PartitionOffset[] {
+    return [...this.#assignment].flatMap((partition) => {
+      const offset = partition.finishedOffset;
+      const isNew = offset !== undefined && offset !== partition.committed;
+      return isNew && partition.status !== "starting" ? partition.describeOffset(offset) : [];
+    });
   }
 
   /** Marks a record as finished, and commits it. Concurrent calls for a partition share a request. */
@@ -85,7 +93,9 @@ export class Committer {
     if (!context.settings.enableAutoCommit) return;
     try {
       // The broker would reject a deleted topic until the time limit, which holds up a rebalance.
-      await this.commitFinished(({ topic }) => context.view.partitionsOf(topic).length > 0);
+      await this.#commit(() =>
+        this.#listFinished().filter(({ topic }) => context.view.partitionsOf(topic).length > 0)
+      );
     } catch (error) {
       if (!(error instanceof ClientError) || context.isClosed) throw error;
       context.emit({ type: "commitFailed", error });
@@ -138,9 +148,7 @@ export class Committer {
   }
 
   /** `select` is called for each attempt, so that it has the latest offsets of the current partitions. */
-  #commit(
-    select: () => readonly PartitionOffset[],
-  ): Promise<void> {
+  #commit(select: () => readonly PartitionOffset[]): Promise<void> {
     const context = this.#context;
     const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
     const commit = async () => {
@@ -247,7 +255,10 @@ export class Committer {
   }
 }
 
-function createStaleError({ topic, partition, offset }: FetchedRecord, why: string): ClientError {
+function createStaleError(
+  { topic, partition, offset }: Omit<PartitionOffset, "leaderEpoch">,
+  why: string,
+): ClientError {
   const message = `Cannot commit offset ${offset} of ${
     formatPartition({ topic, partition })
   }: ${why}.`;

@@ -140,7 +140,7 @@ class ConsumerImpl {
     delivery.onBufferSpace = () => fetcher.handleBufferSpace();
     context.onFailure = (error) => {
       this.#failure ??= { error };
-      void this.close();
+      void this.#close(DEFAULT_CLOSE_TIMEOUT_MS);
     };
     context.onMetadata = () => {
       const error = subscription.update();
@@ -243,8 +243,14 @@ class ConsumerImpl {
 
   async close(options: CloseOptions = {}): Promise<void> {
     validateCloseOptions(options);
+    await this.#close(options.timeoutMs ?? DEFAULT_CLOSE_TIMEOUT_MS);
+    const failure = this.#delivery.hasReportedEnd ? undefined : this.#failure;
+    this.#delivery.hasReportedEnd = true;
+    if (failure) throw failure.error;
+  }
+
+  async #close(timeoutMs: number): Promise<void> {
     const context = this.#context;
-    const { timeoutMs = DEFAULT_CLOSE_TIMEOUT_MS } = options;
     const deadlineMs = context.clock.nowMs() + timeoutMs;
     const graceEndMs = deadlineMs - Math.min(timeoutMs / 2, LEAVE_TIMEOUT_MS);
     const isFirst = this.#closing === undefined;
@@ -271,7 +277,7 @@ class ConsumerImpl {
   #closeIfComplete(): boolean {
     const isComplete = this.#rebalancer.isSettled && this.#delivery.isIdle &&
       [...this.#assignment].every(({ isComplete }) => isComplete);
-    if (isComplete) queueMicrotask(() => void this.close());
+    if (isComplete) queueMicrotask(() => void this.#close(DEFAULT_CLOSE_TIMEOUT_MS));
     return isComplete;
   }
 

@@ -19,6 +19,8 @@ export class Delivery {
   onBufferSpace: () => void = () => {};
   /** Checked while a loop waits. If it returns `true`, the consumer is about to stop. */
   isComplete: () => boolean = () => false;
+  /** Whether the application has received the result of `stop`. */
+  hasReportedEnd = false;
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
   /** By partition key, so that a partition that is lost and assigned again is not processed twice at once. */
@@ -105,7 +107,9 @@ export class Delivery {
       this.#waitingCount--;
       this.#lastActiveMs = context.clock.nowMs();
     }
-    if (!isCancelled()) await this.#end;
+    if (isCancelled()) return undefined;
+    this.hasReportedEnd = true;
+    await this.#end;
     return undefined;
   }
 

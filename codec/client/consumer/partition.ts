@@ -171,11 +171,8 @@ export class AssignedPartition implements TopicPartition {
 
   /** Continues at an offset, or with a lookup that finds one. */
   continueWith(target: EpochOffset | Lookup): void {
-    this.error =
-      this.lookup =
-      this.buffer =
-      this.#start =
-        undefined;
+    this.error = this.lookup = this.buffer = undefined;
+    this.#start = undefined;
     this.#epochs = [];
     this.isSought = false;
     this.validatedEpoch = -1;

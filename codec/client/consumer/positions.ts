@@ -92,7 +92,10 @@ export class Positions {
   handleOutOfRange(partition: AssignedPartition, isNewTopic: boolean = false): void {
     const { autoOffsetReset } = this.#context.settings;
     const { position: invalidOffset, isSought } = partition;
-    if (isNewTopic) partition.committed = undefined;
+    if (isNewTopic) {
+      partition.committed = undefined;
+      partition.stopOffset &&= 0n;
+    }
     if (autoOffsetReset === "none") {
       if (isNewTopic) partition.restart({ type: "committed" });
       const why = isNewTopic ? "The topic was created again" : "That offset is not in the log";
@@ -118,6 +121,7 @@ export class Positions {
       }
       this.#emit("truncated", partition, position, offset);
       partition.rewind(offset);
+      partition.stopOffset &&= offset < partition.stopOffset ? offset : partition.stopOffset;
     } else if (offset < fetchOffset) partition.refetch(position);
     partition.validatedEpoch = partition.leaderEpoch;
   }

@@ -141,6 +141,8 @@ export interface Consumer extends AsyncIterable<ConsumerRecord>, AsyncDisposal {
    * within `timeoutMs` (default 10000). It first waits for the records in progress, for half of that
    * time or until 5 seconds are left. Inside the loop, use `break` instead, and inside a listener, do
    * not await it.
+   *
+   * @throws The error that has stopped the consumer, such as a listener's, if no loop has thrown it.
    */
   close(options?: CloseOptions): Promise<void>;
 }

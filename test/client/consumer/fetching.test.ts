@@ -426,3 +426,12 @@ describe("a leader that fails", () => {
     });
   }
 });
+
+describe('a reader with until: "end"', () => {
+  scenario("ends where a new leader has truncated the log", async (t) => {
+    t.append(100);
+    const reader = await t.connect({ partitions: [P0], until: "end", maxPartitionFetchBytes: 1 });
+    await reader.read(({ offset }) => offset === 50n && t.cluster.truncate("orders", 0, 40n));
+    expect(reader.events("truncated")).toMatchObject([{ to: 40n }]);
+  });
+});

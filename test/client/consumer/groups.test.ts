@@ -257,6 +257,16 @@ describeGroups("a static member", (group) => {
     expect(restarted.events("assigned")).toMatchObject([{ partitions: [{ topic: "refunds" }] }]);
   }, TWO_TOPICS);
 
+  scenario("that restarts with one more topic reads that one too", async (t) => {
+    const b = await t.start(named("b"));
+    const a = await t.start(named("a"));
+    await untilShared(t, a, b);
+    await a.consumer.close();
+    const restarted = await t.start({ ...named("a"), topics: ["orders", "refunds"] });
+    t.append(1, 0, { topic: "refunds" });
+    await t.until(() => restarted.offsets(0, "refunds").length === 1);
+  }, TWO_TOPICS);
+
   scenario("or its double fails if both run", async (t) => {
     const first = (await t.connect(named("a"))).read();
     await t.sleep(1_000);
@@ -409,5 +419,31 @@ describe("a KIP-848 group", () => {
   scenario("fails the loop if the broker lacks the assignor", async (t) => {
     const reader = await t.connect({ ...KIP_848, groupRemoteAssignor: "missing" });
     await expect(reader.read()).rejects.toThrow(/UNSUPPORTED_ASSIGNOR/);
+  });
+});
+
+describeGroups("a failure outside the loop", (group) => {
+  scenario("rejects close() if onPartitionsRevoked throws after the loop has ended", async (t) => {
+    t.append(1);
+    const onPartitionsRevoked = () => Promise.reject(new Error("cannot store the results"));
+    const { consumer } = await t.connect({ ...group, onPartitionsRevoked });
+    for await (const _ of consumer) break;
+    await expect(consumer.close()).rejects.toThrow("cannot store the results");
+    await consumer.close();
+  });
+
+  scenario("rejects commit() if the partitions are lost while it is retried", async (t) => {
+    t.append(2);
+    const reader = await t.start({
+      ...group,
+      enableAutoCommit: false,
+      defaultApiTimeoutMs: 100_000,
+    });
+    await t.until(() => reader.records.length === 2);
+    reader.isolate();
+    const committing = reader.consumer.commit().then(() => undefined, (error) => error);
+    await t.until(() => reader.events("lost").length > 0, 60_000);
+    expect(await committing).toMatchObject({ reason: "NOT_ASSIGNED" });
+    expect(t.committed()).toBeUndefined();
   });
 });
