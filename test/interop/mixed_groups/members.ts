@@ -1,6 +1,6 @@
 // The consumers of four clients behind one interface, and a record of what they do in a group.
 
-import { setImmediate } from "node:timers/promises";
+import { setImmediate, setTimeout } from "node:timers/promises";
 import { Kafka, logLevel } from "kafkajs";
 import { connectConsumer, type ConsumerOptions } from "../../../mod.ts";
 import { Program } from "../../support/program.ts";
@@ -66,6 +66,8 @@ export function kafkaWire(options: Partial<ConsumerOptions>): Member {
     name,
     async join(group) {
       const report = (change: Change) => async (partitions: readonly { partition: number }[]) => {
+        // A slow release exposes a next owner that does not wait for it.
+        if (change === "revoked") await setTimeout(3 * INTERVAL_MS);
         await setImmediate(); // Reads what the previous owner's process has printed.
         group.addChange(name, change, partitions.map(({ partition }) => partition));
       };
