@@ -29,7 +29,8 @@ import type { Endpoint } from "./redirect/decision.ts";
  * | `PRODUCER_FENCED` | The transactional producer is no longer usable, usually because another has its ID. |
  * | `NOT_ASSIGNED` | The consumer no longer owns the partition, or has moved back to before the record. |
  * | `NO_OFFSET` | A partition has no valid position, and the consumer may not reset it. |
- * | `CORRUPT_BATCH` | A fetched batch cannot be read. `offset` is where the consumer has stopped. |
+ * | `CORRUPT_BATCH` | A fetched batch is damaged. `offset` is where the consumer has stopped. |
+ * | `UNSUPPORTED_BATCH` | A fetched batch needs a decompressor that is missing, or is too large to decode. |
  * | `UNSUPPORTED_VERSION` | The broker is too old for an option of the producer or the consumer. |
  */
 export type ClientErrorReason =
@@ -53,6 +54,7 @@ export type ClientErrorReason =
   | "NOT_ASSIGNED"
   | "NO_OFFSET"
   | "CORRUPT_BATCH"
+  | "UNSUPPORTED_BATCH"
   | "UNSUPPORTED_VERSION";
 
 /**

@@ -28,11 +28,10 @@ export interface Target {
 
 export const broker: Suite<Target> = {
   title: "Real broker",
-  description: `The client's CPU time per record or call, over one plaintext connection. **The peers
-    are complete clients and kafka-wire is a toolkit**, so this compares the layer that all of them
-    have: a connection that sends a request and decodes its response. The peers' producers and
-    consumers, which add partitioning, retries, queues and groups, are bypassed, and an application
-    built on kafka-wire has to add that work too. Each request produces (\`acks=all\`) or fetches
+  description: `The client's CPU time per record or call, over one plaintext connection. **This
+    compares only the lowest layer of each client**: a connection that sends a request and decodes
+    its response. The producers and consumers, which add partitioning, retries, queues and groups,
+    are bypassed. Each request produces (\`acks=all\`) or fetches
     one uncompressed batch, and waits for the response. Only kafka-wire verifies the checksums of
     fetched batches and yields the records through an iterator (\`readFetchedRecords\`). Throughput
     includes the time spent in the broker. The API versions differ between the libraries.`,

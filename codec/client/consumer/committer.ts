@@ -14,6 +14,7 @@ import type { PartitionOffset, TransactionInput } from "../common/transaction_in
 import { throwOnError } from "../toolkit/response_errors.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
+import type { Turn } from "./delivery.ts";
 import { describeReadError, getResult } from "./leader_requests.ts";
 import type { Membership } from "./membership.ts";
 import type { AssignedPartition } from "./partition.ts";
@@ -107,13 +108,10 @@ export class Committer {
   }
 
   /** Returns what a transaction needs to commit a batch, or to have it delivered again. */
-  createTransactionInput(
-    partition: AssignedPartition,
-    records: readonly FetchedRecord[],
-  ): TransactionInput {
+  createTransactionInput({ partition, records, nextOffset }: Turn): TransactionInput {
     const [first, last] = [records[0]!, records.at(-1)!];
     const start = partition.describeOffset(first.offset);
-    const offset = partition.describeOffset(last.offset + 1n);
+    const offset = partition.describeOffset(nextOffset);
     return {
       group: this.#membership,
       offset,

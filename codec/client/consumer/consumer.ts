@@ -281,11 +281,11 @@ class ConsumerImpl {
     return isComplete;
   }
 
-  #toBatch({ partition: assigned, records }: Turn): ConsumerBatch {
-    const { topic, partition, signal } = assigned;
-    const batch = { topic, partition, records, signal };
+  #toBatch(turn: Turn): ConsumerBatch {
+    const { topic, partition, signal } = turn.partition;
+    const batch = { topic, partition, records: turn.records, signal };
     if (this.#group && !this.#context.settings.enableAutoCommit) {
-      transactionInputs.set(batch, this.#group.committer.createTransactionInput(assigned, records));
+      transactionInputs.set(batch, this.#group.committer.createTransactionInput(turn));
     }
     return batch;
   }

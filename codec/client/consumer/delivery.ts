@@ -1,3 +1,4 @@
+import { DecodeError } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
@@ -158,7 +159,13 @@ export class Delivery {
     this.#assignment.readable.add(partition);
     if (!buffer || buffer.isEmpty || partition.error) throw this.#takeError(partition);
 
-    const turn: Turn = { partition, records: [], deliveredMs: clock.nowMs(), endMs: 0 };
+    const turn: Turn = {
+      partition,
+      records: [],
+      nextOffset: -1n,
+      deliveredMs: clock.nowMs(),
+      endMs: 0,
+    };
     this.#inProgress.set(partition.key, turn);
     const wanted = Math.max(count, settings.maxPollRecords);
     if (buffer.hasBatches && buffer.decodedCount < count) {
@@ -175,6 +182,7 @@ export class Delivery {
         turn.records.push(partition.take(turn.records.length === 0));
       }
     }
+    turn.nextOffset = buffer.position;
     if (turn.records.length > 0) return turn;
     this.endTurn(turn, true);
     return undefined;
@@ -186,9 +194,13 @@ export class Delivery {
     let { error } = partition;
     if (!error) {
       const { cause } = buffer!.error!;
-      const message = `${(cause as Error).message} To skip records, call seek().`;
-      const corrupt = new ClientError(message, { reason: "CORRUPT_BATCH", cause });
-      error = describeReadError(partition, corrupt, buffer!.position);
+      const unreadable = isCorruption(cause)
+        ? new ClientError(`${cause.message} To skip records, call seek().`, {
+          reason: "CORRUPT_BATCH",
+          cause,
+        })
+        : new ClientError((cause as Error).message, { reason: "UNSUPPORTED_BATCH", cause });
+      error = describeReadError(partition, unreadable, buffer!.position);
     }
     partition.clearError();
     this.#assignment.onChange();
@@ -196,11 +208,18 @@ export class Delivery {
   }
 }
 
+/** Returns whether a batch is damaged, as opposed to one that this consumer is not set up to read. */
+function isCorruption(error: unknown): error is DecodeError {
+  return error instanceof DecodeError && !/^(missing-decompressor|limit)/.test(error.reason);
+}
+
 /** The time during which one loop processes the records of one partition. */
 export interface Turn {
   readonly partition: AssignedPartition;
   /** The first delivery. */
   readonly records: FetchedRecord[];
+  /** The offset after that delivery, and after any transaction markers that follow it. */
+  nextOffset: bigint;
   deliveredMs: number;
   endMs: number;
 }

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { OffsetSpec } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
@@ -16,6 +17,9 @@ import {
 } from "./leader_requests.ts";
 import type { AssignedPartition } from "./partition.ts";
 import type { Positions } from "./positions.ts";
+
+/** How old the end offset of a partition can get while it is not fetched. Its lag depends on that. */
+const MAX_END_OFFSET_AGE_MS = 5_000;
 
 /**
  * Fills the buffers of the assigned partitions, with one request in flight to each leader. A
@@ -102,7 +106,11 @@ export class Fetcher {
       if (nodeId < 0) this.#findLeaders(nodeId, partitions);
       else if (unknown.length > 0) this.#lookUp(nodeId, unknown);
       else if (unconfirmed.length > 0) this.#validate(nodeId, unconfirmed);
-      else if (hasRoom) wakeMs = Math.min(wakeMs, this.#maybeFetch(nodeId, partitions, nowMs));
+      else {
+        wakeMs = Math.min(wakeMs, this.#maybeRefreshEnds(nodeId, partitions, nowMs));
+        if (!hasRoom || this.#busyNodes.has(nodeId)) continue;
+        wakeMs = Math.min(wakeMs, this.#maybeFetch(nodeId, partitions, nowMs));
+      }
     }
     this.#timer.set(wakeMs);
     this.#context.notify();
@@ -122,6 +130,33 @@ export class Fetcher {
       partition.refetch(partition.position!);
     }
     return bytes < fetchMaxBytes;
+  }
+
+  /** Requests the ends of the partitions that are paused or full, or returns when to check again. */
+  #maybeRefreshEnds(
+    nodeId: number,
+    partitions: readonly AssignedPartition[],
+    nowMs: number,
+  ): number {
+    const outdated: AssignedPartition[] = [];
+    let wakeMs = Infinity;
+    for (const partition of partitions) {
+      if (!partition.buffer) continue;
+      const dueMs = (partition.endOffsetMs ??= nowMs) + MAX_END_OFFSET_AGE_MS;
+      if (dueMs > nowMs) wakeMs = Math.min(wakeMs, dueMs);
+      else outdated.push(partition);
+    }
+    if (outdated.length === 0) return wakeMs;
+    // If this request fails, the next must be a Fetch.
+    for (const partition of outdated) partition.endOffsetMs = undefined;
+    const queries = outdated.map(({ topic, partition, leaderEpoch }) => (
+      { topic, partition, leaderEpoch, timestamp: OffsetSpec.LATEST }
+    ));
+    const sending = listOffsets(this.#context, { node: nodeId }, queries);
+    this.#handleResponse(nodeId, outdated, sending, (partition, { offset }) => {
+      partition.endOffset = offset;
+    });
+    return wakeMs;
   }
 
   /** Sends a Fetch, or returns when to consider one again. */
@@ -159,6 +194,7 @@ export class Fetcher {
       partition.endOffset = isCommittedOnly && lastStableOffset >= 0n
         ? lastStableOffset
         : highWatermark;
+      partition.endOffsetMs = undefined;
       partition.isSought = false;
       partition.failures = 0;
       if (!result.records?.length) return;

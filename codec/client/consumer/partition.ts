@@ -58,6 +58,8 @@ export class AssignedPartition implements TopicPartition {
 
   /** The end of what can be read, as of the last response. */
   endOffset: bigint | undefined;
+  /** Since when it has not been requested. The fetcher sets it when it next looks at the partition. */
+  endOffsetMs: number | undefined;
   /** For `until: "end"`, the offset at which it is complete. */
   stopOffset: bigint | undefined;
   committed: bigint | undefined;

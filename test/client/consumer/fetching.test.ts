@@ -435,3 +435,36 @@ describe('a reader with until: "end"', () => {
     expect(reader.events("truncated")).toMatchObject([{ to: 40n }]);
   });
 });
+
+describe("the lag", () => {
+  scenario("keeps growing while a partition is paused or its handler is stuck", async (t) => {
+    t.append(10, 0, { bytes: 1_000 });
+    const reader = await t.start({ maxPartitionFetchBytes: 2_000 }, hang);
+    reader.consumer.pause(P1);
+    await t.sleep(2_000);
+    t.append(90);
+    t.append(7, 1);
+    await t.sleep(6_000);
+    expect(reader.consumer.assignment().map(({ lag }) => lag)).toEqual([99n, 7n]);
+  });
+
+  scenario("of a group is 0 once a transaction has committed the last input", async (t) => {
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    await producer.transaction((transaction) => transaction.send({ ...P0, value: "paid" }));
+    const { consumer } = await t.connect({ groupId: "g", enableAutoCommit: false });
+    for await (const input of consumer.batches()) {
+      await producer.transaction(() => {}, { input });
+      break;
+    }
+    expect(t.committed()).toBe(2);
+  });
+});
+
+describe("a batch that the consumer cannot decompress", () => {
+  scenario("is not reported as corrupt if the decompressor is at fault", async (t) => {
+    const producer = await t.connectProducer({ compressionType: "lz4" });
+    await producer.send({ ...P0, value: "paid" });
+    const reader = await t.connect({ decompressors: { lz4: () => "text" as never } });
+    await expect(reader.read()).rejects.toMatchObject({ reason: "UNSUPPORTED_BATCH", ...P0 });
+  });
+});
