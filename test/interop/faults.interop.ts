@@ -38,6 +38,8 @@ const cluster = await Cluster.start({
     "min.insync.replicas=2",
     "transaction.state.log.min.isr=2",
     "transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",
+    // A coordinator waits this long for a paused node to write the markers of a transaction.
+    "request.timeout.ms=5000",
     "broker.session.timeout.ms=3000",
     "broker.heartbeat.interval.ms=500",
     "leader.imbalance.check.interval.seconds=1",
