@@ -141,6 +141,17 @@ describe("checkHistory, for consumers", () => {
     expect(checkGroup("ab", [...before, ...b])).toEqual(["skipped"]);
   });
 
+  it("follows a position through several truncations", () => {
+    const before = [
+      ...read("x", 0),
+      ...read("y", 1),
+      commit(2),
+      truncate("y", 1),
+      truncate("x", 0),
+    ];
+    expect(checkGroup("ab", [...before, ...a, ...b])).toEqual([]);
+  });
+
   it("finds a member that continues after another has taken over", () => {
     const takeOver = [own("assigned", "d"), ...read("a", 0, "d")];
     expect(checkGroup("a", [...takeOver, own("lost")])).toEqual([]);

@@ -109,6 +109,9 @@ function checkReads({ events }: History, group: Group, log: Log, report: Report)
   const truncations = select(events, "truncated").filter(isHere);
   const isTruncated = ({ offset, id }: Entry) =>
     truncations.some(({ removed }) => removed.some((it) => it.offset === offset && it.id === id));
+  // A position in a truncated range can refer to the records that were there before.
+  const cutBack = (position: number) =>
+    truncations.reduce((at, it) => at <= it.endOffset ? Math.min(at, it.offset) : at, position);
   const visible = log.records.filter((record) => record.isCommitted || group.readsUncommitted);
   const unfinished = new Set(visible.map((record) => record.offset));
   const findUnfinished = (end: number, except?: Set<number>) => {
@@ -155,11 +158,10 @@ function checkReads({ events }: History, group: Group, log: Log, report: Report)
         }
         if (!owner) break;
         const skipped = findUnfinished(event.offset, owner.delivered);
-        if (skipped !== undefined) fail("skipped", `but not offset ${skipped}`);
-        const mayReturn = truncations.some((it) =>
-          event.offset >= it.offset && it.endOffset >= owner.floor
-        );
-        if (event.offset < owner.floor && !mayReturn) {
+        if (skipped !== undefined && !isTruncated(event)) {
+          fail("skipped", `but not offset ${skipped}`);
+        }
+        if (event.offset < cutBack(owner.floor)) {
           const isNew = owner.hasPosition && !owner.delivered.has(event.offset);
           fail(isNew ? "reordered" : "duplicated", `but had reached offset ${owner.floor}`);
         }
@@ -175,12 +177,7 @@ function checkReads({ events }: History, group: Group, log: Log, report: Report)
         for (const it of owners.values()) {
           if (!it.hasPosition) it.floor = Math.min(it.floor, committed);
         }
-        // An offset in a truncated range can refer to the records that were there before.
-        const end = truncations.reduceRight(
-          (end, it) => end <= it.endOffset ? Math.min(end, it.offset) : end,
-          committed,
-        );
-        const offset = findUnfinished(end);
+        const offset = findUnfinished(cutBack(committed));
         if (offset !== undefined) fail("commitBeyondProcessed", `but ${offset} is unfinished`);
       }
     }

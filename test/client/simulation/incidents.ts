@@ -1,0 +1,201 @@
+// What goes wrong during a run. Each incident ends by itself, and resolves when it has.
+
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { errorCodes } from "../../../codec/protocol/catalog/error_codes.ts";
+import type { Fault } from "../../../codec/testing/mod.ts";
+import type { Socket } from "../../support/network.ts";
+import { GROUP, INPUT, type Process, toJson, type World } from "./world.ts";
+
+export const RETRIABLE_CODES: readonly number[] = errorCodes.filter(({ retriable }) => retriable)
+  .map(({ code }) => code);
+
+const COORDINATOR_ERRORS = [
+  ErrorCode.NOT_COORDINATOR,
+  ErrorCode.COORDINATOR_NOT_AVAILABLE,
+  ErrorCode.UNKNOWN_SERVER_ERROR,
+];
+
+/** The APIs, each with the errors that Kafka can return although the request takes effect. */
+const LATE_ERRORS: Readonly<Record<string, readonly number[]>> = {
+  Produce: [
+    ErrorCode.NOT_LEADER_OR_FOLLOWER, // Twice, because it looks most like a rejection.
+    ErrorCode.NOT_LEADER_OR_FOLLOWER,
+    ErrorCode.REQUEST_TIMED_OUT,
+    ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+    ErrorCode.KAFKA_STORAGE_ERROR,
+    ErrorCode.UNKNOWN_SERVER_ERROR,
+  ],
+  InitProducerId: COORDINATOR_ERRORS,
+  AddPartitionsToTxn: COORDINATOR_ERRORS,
+  AddOffsetsToTxn: COORDINATOR_ERRORS,
+  TxnOffsetCommit: COORDINATOR_ERRORS,
+  EndTxn: COORDINATOR_ERRORS,
+  OffsetCommit: COORDINATOR_ERRORS,
+  SyncGroup: COORDINATOR_ERRORS,
+  ConsumerGroupHeartbeat: COORDINATOR_ERRORS,
+  JoinGroup: [],
+  Heartbeat: [],
+  LeaveGroup: [],
+  OffsetFetch: [],
+  FindCoordinator: [],
+  Fetch: [],
+  ListOffsets: [],
+  OffsetForLeaderEpoch: [],
+};
+
+function pickApi({ random, cluster, transactionalIds }: World): string {
+  // An API that has just been used is likely to be used again.
+  const recent = random.one(random.one(cluster.brokers).requests.slice(-30))?.apiName ?? "";
+  if (random.chance(30)) return "Produce";
+  if (transactionalIds.length > 0 && random.chance(25)) return "EndTxn";
+  return recent in LATE_ERRORS && random.chance(70) ? recent : random.one(Object.keys(LATE_ERRORS));
+}
+
+function pickDurationMs({ random }: World): number {
+  return random.one([100, 1_000, 3_000, 8_000, 15_000, 15_000, 50_000]);
+}
+
+async function inject(world: World, fault: Fault, durationMs = 15_000): Promise<void> {
+  world.trace(() => toJson(fault));
+  const remove = world.cluster.injectFault({ times: world.random.one([1, 1, 2, 6]), ...fault });
+  await world.sleep(durationMs);
+  remove();
+}
+
+/** Makes an incident happen to a random process, if one is running. */
+function inProcess(incident: (process: Process, world: World) => unknown) {
+  return async (world: World) => {
+    const process = world.random.one([...world.processes]);
+    if (!process || process.state === "crashed") return;
+    world.trace(() => `in ${process.name}`);
+    await incident(process, world);
+  };
+}
+
+function onSockets(incident: (socket: Socket, world: World) => void) {
+  return inProcess(({ network }, world) => {
+    for (const socket of network.listOpenSockets()) {
+      if (world.random.chance(60)) incident(socket, world);
+    }
+  });
+}
+
+async function takeDown(world: World, how: "stop" | "freeze"): Promise<void> {
+  const { cluster, random } = world;
+  const { nodeId } = random.one(cluster.brokers).node;
+  if (!cluster.isUp(nodeId)) return;
+  world.trace(() => `${how} ${nodeId}`);
+  cluster[how](nodeId);
+  if (how === "freeze") {
+    await world.sleep(random.one([1_000, 9_000]));
+    cluster.controller.fence(nodeId);
+  }
+  await world.sleep(random.one([100, 3_000, 15_000]));
+  world.trace(() => `start ${nodeId}`);
+  cluster.start(nodeId);
+}
+
+export const INCIDENTS: Readonly<Record<string, (world: World) => unknown>> = {
+  error(world) {
+    const [api, errorCode] = [pickApi(world), world.random.one(RETRIABLE_CODES)];
+    // In a Fetch, this one means that the log is damaged.
+    if (api === "Fetch" && errorCode === ErrorCode.CORRUPT_MESSAGE) return;
+    return inject(world, { kind: "error", api, errorCode });
+  },
+  appliedError(world) {
+    const api = pickApi(world);
+    const errorCode = world.random.one(LATE_ERRORS[api]!);
+    return errorCode && inject(world, { kind: "error", api, errorCode, applied: true });
+  },
+  /** Writes take effect but fail, for longer than some delivery timeouts. */
+  uncertainWrites(world) {
+    const errorCode = world.random.one(LATE_ERRORS["Produce"]!);
+    const fault = { api: "Produce", errorCode, applied: true, times: Infinity };
+    return inject(world, { kind: "error", ...fault }, world.random.one([1_500, 5_000]));
+  },
+  /** Transactions stay open with their offsets, for longer than some producers wait. */
+  stalledCommits(world) {
+    const fault = { api: "EndTxn", errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS };
+    return inject(world, { kind: "error", ...fault, times: Infinity }, 7_000);
+  },
+  lostResponse(world) {
+    const kind = world.random.one(["silence", "reset", "close", "truncate"] as const);
+    return inject(world, { kind, api: pickApi(world) });
+  },
+  lateResponse: (world) =>
+    inject(world, { kind: "slow", api: pickApi(world), delayMs: pickDurationMs(world) }),
+  /** The client may give up and resend long before the broker reads the original. */
+  lateRequest: onSockets((socket, world) => {
+    const delayMs = world.random.one([1_000, 3_000, 7_000, 20_000]);
+    world.lateUntilMs = Math.max(world.lateUntilMs, world.clock.nowMs() + delayMs + 1_000);
+    socket.delay(delayMs);
+  }),
+  cutConnections: onSockets((socket) => socket.cut("ECONNRESET")),
+  droppedConnections: onSockets((socket) => socket.drop()),
+  badNetwork: inProcess(async ({ network }, world) => {
+    network.faults = { cut: 10, cutMidFrame: 10, refused: 10, splitChunk: 20, joinChunks: 20 };
+    await world.sleep(8_000);
+    network.faults = {};
+  }),
+  networkPartition: inProcess(async ({ network }, world) => {
+    const durationMs = pickDurationMs(world);
+    world.lateUntilMs = Math.max(world.lateUntilMs, world.clock.nowMs() + durationMs + 1_000);
+    for (const listener of network.listeners.values()) {
+      listener.isPartitioned ||= world.random.chance(70);
+    }
+    await world.sleep(durationMs);
+    network.heal();
+  }),
+  pausedClient: inProcess(({ network }, world) => {
+    const durationMs = pickDurationMs(world);
+    network.pause(durationMs);
+    return world.sleep(durationMs);
+  }),
+  /** The next application to start some work is paused for longer than its session. */
+  pausedHandler(world) {
+    world.nextPauseMs = world.random.one([20_000, 55_000]);
+  },
+  crashedClient: inProcess((process) => process.crash()),
+  closedClient: inProcess((process, { random }) => process.close(random.one([0, 500, 10_000]))),
+  stoppedBroker: (world) => takeDown(world, "stop"),
+  frozenBroker: (world) => takeDown(world, "freeze"),
+  leaderMove({ cluster, random, partitions }) {
+    const { topic, partition } = random.one(partitions);
+    const { isr } = cluster.topic(topic)!.partitions[partition]!;
+    const nodeId = random.one(isr.filter((nodeId) => cluster.isUp(nodeId)));
+    if (nodeId !== undefined) cluster.setLeader(topic, partition, nodeId);
+  },
+  coordinatorMove({ cluster, random, transactionalIds }) {
+    const key = random.one([GROUP, GROUP, ...transactionalIds]);
+    cluster.setCoordinator(key, random.one(cluster.brokers).node.nodeId);
+  },
+  /** Kafka's transactions do not survive an unclean election, so runs that have them are spared. */
+  truncatedLog(world) {
+    const { cluster, random } = world;
+    const { index: partition, log, leaderId } = random.one(cluster.topic(INPUT)!.partitions);
+    if (world.transactionalIds.length > 0 || leaderId < 0) return;
+    const { records } = world.readLog({ topic: INPUT, partition });
+    const endOffset = Number(log.endOffset);
+    const wanted = BigInt(Math.max(endOffset - 1 - random.below(8), 0));
+    const offset = Number(cluster.truncate(INPUT, partition, wanted));
+    const removed = records.filter((record) => record.offset >= offset);
+    world.record({ type: "truncated", topic: INPUT, partition, offset, endOffset, removed });
+  },
+  /** A broker forgets only producers that have been idle for longer than any retry. */
+  async expiredProducers(world) {
+    const { cluster, clock } = world;
+    if (world.isQuiet) return;
+    world.isQuiet = true;
+    await world.sleep(3_000);
+    const eventCount = world.events.length;
+    const isIdle = () => world.unsettledCount === 0 && clock.nowMs() > world.lateUntilMs;
+    if (isIdle()) await world.sleep(11_000);
+    if (isIdle() && !world.events.slice(eventCount).some(({ type }) => type === "send")) {
+      world.note("producersForgotten");
+      for (const { topic, partition } of world.partitions) {
+        cluster.expireProducers(topic, partition);
+      }
+    }
+    world.isQuiet = false;
+  },
+};

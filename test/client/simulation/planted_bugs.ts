@@ -1,0 +1,157 @@
+// Bugs that other clients have had, as edits of our source. They show that the simulation reaches the
+// situations in which each rule matters, and that the checker notices when it is broken.
+
+import { readFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+import type { Violation } from "../history/check.ts";
+import type { Plan } from "./simulation.ts";
+
+export interface Bug {
+  readonly name: string;
+  /** The path below `codec/client`. */
+  readonly file: string;
+  /** An expression that occurs once in that file. The amount of white space does not matter. */
+  readonly correct: string;
+  readonly wrong: string;
+  /** The checker must report one of these. */
+  readonly kinds: readonly Violation["kind"][];
+  /** Skips the seeds in which the bug is unlikely to matter. */
+  isRelevant(plan: Plan): boolean;
+}
+
+const isIdempotent = ({ modes }: Plan) => modes.includes("idempotent");
+const has = ({ incidents }: Plan, name: string) => incidents.includes(name);
+
+export const BUGS: readonly Bug[] = [
+  {
+    name: "resends a batch in a new epoch although it may be written",
+    file: "producer/partition_queue.ts",
+    correct: "!this.#batches.some(({ mayBeWritten }) => mayBeWritten)",
+    wrong: "true",
+    kinds: ["duplicated"],
+    isRelevant: (plan) => isIdempotent(plan) && has(plan, "uncertainWrites"),
+  },
+  {
+    name: "takes NOT_LEADER_OR_FOLLOWER to mean that a batch is not written",
+    file: "producer/sender.ts",
+    correct: "REJECTIONS.includes(errorCode)",
+    wrong: "[...REJECTIONS, ErrorCode.NOT_LEADER_OR_FOLLOWER].includes(errorCode)",
+    kinds: ["failedButWritten", "duplicated"],
+    isRelevant: (plan) => has(plan, "uncertainWrites"),
+  },
+  {
+    name: "swaps the halves of a batch that is too large",
+    file: "producer/partition_queue.ts",
+    correct: "batch.split()",
+    wrong: "batch.split().reverse()",
+    kinds: ["reordered"],
+    isRelevant: isIdempotent,
+  },
+  {
+    name: "restarts its sequence numbers after a failure without a new epoch",
+    file: "producer/producer_id.ts",
+    correct: "id.producerEpoch + 1",
+    wrong: "id.producerEpoch",
+    kinds: ["lost", "wrongOffset"],
+    isRelevant: isIdempotent,
+  },
+  {
+    name: "commits the position instead of the finished offset",
+    file: "consumer/partition.ts",
+    correct: "this.#unfinishedOffset ?? this.position",
+    wrong: "this.position",
+    kinds: ["commitBeyondProcessed"],
+    isRelevant: ({ reader }) => reader === "group",
+  },
+  {
+    name: "does not rewind after an aborted transaction",
+    file: "consumer/committer.ts",
+    correct: "last.offset >= partition.commitFloor",
+    wrong: "false",
+    kinds: ["lost"],
+    isRelevant: ({ reader }) => reader === "copy",
+  },
+  {
+    name: "delivers the records of aborted transactions",
+    file: "consumer/fetch_buffer.ts",
+    correct: "scanBatches(fetched, {})",
+    wrong: "scanBatches({ records: fetched.records }, {})",
+    kinds: ["abortedRead"],
+    isRelevant: ({ modes, reader }) => modes.includes("transactional") && reader !== "none",
+  },
+  {
+    name: "assigns a partition that a cooperative member still owns",
+    file: "consumer/group_leader.ts",
+    correct: "withholdOwned(target, members)",
+    wrong: "target",
+    kinds: ["twoOwners", "duplicated"],
+    isRelevant: ({ protocol, reader, memberCount }) =>
+      protocol === "cooperative-sticky" && reader !== "none" && memberCount > 1,
+  },
+  {
+    name: "delivers records after its session may have expired",
+    file: "consumer/delivery.ts",
+    correct: "nowMs < this.leaseEndMs",
+    wrong: "true",
+    kinds: ["twoOwners"],
+    isRelevant: (plan) =>
+      plan.reader !== "none" && plan.memberCount > 1 && has(plan, "pausedHandler"),
+  },
+  {
+    name: "does not check for truncation after a change of leader",
+    file: "consumer/partition.ts",
+    correct: "this.leaderEpoch > this.validatedEpoch",
+    wrong: "false",
+    kinds: ["skipped"],
+    isRelevant: (plan) =>
+      plan.reader === "group" && !plan.modes.includes("transactional") && has(plan, "truncatedLog"),
+  },
+  {
+    name: "reads committed offsets while a transaction is about to change them",
+    file: "consumer/committer.ts",
+    correct: "(versions[ApiKey.OffsetFetch]?.max ?? 0) >= FIRST_STABLE_VERSION",
+    wrong: "false",
+    kinds: ["duplicated"],
+    isRelevant: (plan) => plan.reader === "copy" && has(plan, "stalledCommits"),
+  },
+];
+
+export type PlantedSimulation = typeof import("./simulation.ts") & {
+  /** Turns on the bug at this index of `BUGS`, and the others off. */
+  activate(index: number): void;
+};
+
+/** Returns the simulation, bundled with a library that has a switch for each bug. */
+export async function plantBugs(): Promise<PlantedSimulation> {
+  const resolve = (path: string) => fileURLToPath(new URL(path, import.meta.url));
+  const edited = new Map<string, { contents: string; loader: "ts" }>();
+  for (const [i, { name, file, correct, wrong }] of BUGS.entries()) {
+    const path = resolve(`../../../codec/client/${file}`);
+    const pattern = correct.replace(/[^\w\s]/g, "\\$&").replace(/\s+/g, "\\s*");
+    const source = edited.get(path)?.contents ?? await readFile(path, "utf8");
+    const parts = source.split(new RegExp(pattern));
+    if (parts.length !== 2) {
+      const found = `${file} has \`${correct}\` ${parts.length - 1} times instead of once`;
+      throw new Error(`Cannot plant the bug "${name}": ${found}. Update planted_bugs.ts.`);
+    }
+    const contents = parts.join(`(activeBug === ${i} ? ${wrong} : ${correct})`);
+    edited.set(path, { contents, loader: "ts" });
+  }
+  const { outputFiles } = await build({
+    entryPoints: [resolve("simulation.ts")],
+    bundle: true,
+    write: false,
+    format: "esm",
+    platform: "node",
+    logLevel: "error",
+    banner: { js: "let activeBug; export const activate = (index) => { activeBug = index; };" },
+    // Without a name, every stack trace would contain the whole data URL.
+    footer: { js: "//# sourceURL=planted.js" },
+    plugins: [{
+      name: "plant",
+      setup: (plugin) => plugin.onLoad({ filter: /\.ts$/ }, ({ path }) => edited.get(path)),
+    }],
+  });
+  return await import(`data:text/javascript,${encodeURIComponent(outputFiles[0]!.text)}`);
+}

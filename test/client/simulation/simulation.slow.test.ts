@@ -1,0 +1,40 @@
+import { describe, expect, it } from "vitest";
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { INCIDENTS, RETRIABLE_CODES } from "./incidents.ts";
+import { LAST_CI_SEED, simulate, simulateSeeds } from "./simulation.ts";
+import { MODES, PROTOCOLS } from "./workloads.ts";
+
+const EXPECTED = [
+  ...Object.keys(INCIDENTS).map((name) => `incident:${name}`),
+  ...RETRIABLE_CODES.map((code) => `errorCode:${code}`),
+  ...MODES.map((mode) => `producer:${mode}`),
+  ...PROTOCOLS.map((protocol) => `protocol:${protocol}`),
+  ...`
+    transactionVersion:1 transactionVersion:2 compression:slow member:static reader:copy
+    loop:records loop:batches loop:forEach commits:auto commits:manual
+    producersForgotten handlerThrew fenced sent:no sent:maybe
+    send:DELIVERY_TIMEOUT send:QUEUE_FULL send:CLOSED errorCode:${ErrorCode.MESSAGE_TOO_LARGE}
+    transaction:committed transaction:aborted transaction:unknown
+    event:revoked event:lost event:truncated event:commitFailed
+  `.trim().split(/\s+/),
+];
+
+describe(`Producers and consumers in ${LAST_CI_SEED} simulated runs`, () => {
+  let report: ReturnType<typeof simulateSeeds> | undefined;
+  const getReport = () => report ??= simulateSeeds(1, LAST_CI_SEED);
+
+  it("keep their guarantees, recover, and leave nothing behind", async () => {
+    expect((await getReport()).failures).toEqual([]);
+  });
+
+  it("meet every incident, retriable error code and outcome", async () => {
+    const { seen } = await getReport();
+    expect(EXPECTED.filter((name) => !seen.has(name))).toEqual([]);
+  });
+
+  it("repeat a run exactly for the same seed", async () => {
+    for (let seed = 1; seed <= 8; seed++) {
+      expect(await simulate(seed)).toEqual(await simulate(seed));
+    }
+  });
+});

@@ -1,0 +1,140 @@
+// Runs producers, a group and transactions against the fake cluster in virtual time. The seed decides
+// their options and the incidents. Once those have ended, the clients must finish their work and
+// close, and their history must pass the checker.
+
+import process from "node:process";
+import { setImmediate } from "node:timers/promises";
+import { hashSeed, Random } from "../../support/random.ts";
+import { checkHistory, type Violation } from "../history/check.ts";
+import type { Group, HistoryEvent } from "../history/history.ts";
+import { INCIDENTS } from "./incidents.ts";
+import { chooseMember, consume, copy, MODES, produce, PROTOCOLS } from "./workloads.ts";
+import { GROUP, INPUT, OUTPUT, World } from "./world.ts";
+
+export interface Run {
+  readonly events: readonly HistoryEvent[];
+  readonly violations: readonly Violation[];
+  /** Missing progress, leaks and unexpected errors. */
+  readonly problems: readonly string[];
+  readonly seen: ReadonlySet<string>;
+}
+
+/** The slow suite runs the seeds up to this one, and the deep suite those after it. */
+export const LAST_CI_SEED = 400;
+
+const FAULT_PHASE_MS = 30_000;
+const MAX_RECOVERY_MS = 400_000;
+
+/** Runs one seed. Runs must not overlap, because each replaces the source of random member IDs. */
+export async function simulate(seed: number, trace?: (line: string) => void): Promise<Run> {
+  const ids = new Random(seed);
+  const getRandomValues = (bytes: Uint8Array) => ids.bytes(bytes.length);
+  Object.defineProperty(crypto, "getRandomValues", { value: getRandomValues, configurable: true });
+  const world = new World(seed, trace);
+  const complain = (error: unknown) => world.complain(`${(error as Error)?.stack ?? error}`);
+  process.on("unhandledRejection", complain);
+  const groups: Group[] = [];
+  await world.clock.run(runPhases(world, createPlan(seed), groups)).catch(complain);
+  await setImmediate(); // The runtime reports unhandled rejections between tasks.
+  process.off("unhandledRejection", complain);
+  Reflect.deleteProperty(crypto, "getRandomValues");
+  const { events, problems, seen } = world;
+  const logs = world.partitions.map((partition) => world.readLog(partition));
+  return { events, problems, seen, violations: checkHistory({ events, logs, groups }) };
+}
+
+/** Returns what the seeds have exercised, and a description of each one that has failed. */
+export async function simulateSeeds(first: number, last: number) {
+  const seen = new Set<string>();
+  const failures: string[] = [];
+  for (let seed = first; seed <= last; seed++) {
+    const run = await simulate(seed);
+    for (const name of run.seen) seen.add(name);
+    const found = [...run.problems, ...run.violations.map((it) => `${it.kind}: ${it.message}`)];
+    if (found.length === 0) continue;
+    const command = `npx deno run -A test/client/simulation/main.ts ${seed}`;
+    failures.push(`Seed ${seed}: ${found.slice(0, 3).join("; ")}. To trace it, run: ${command}`);
+  }
+  return { seen, failures };
+}
+
+/** Returns the main choices of a seed, so that a test can select seeds without running them. */
+export function createPlan(seed: number) {
+  const random = new Random(hashSeed(`plan ${seed}`));
+  const pick = <const Choice>(counts: number[], choices: readonly Choice[]) =>
+    Array.from({ length: random.one(counts) }, () => random.one(choices));
+  return {
+    modes: pick([1, 1, 2], ["idempotent", ...MODES]),
+    reader: random.one(["none", "group", "group", "copy", "copy"] as const),
+    protocol: random.one(PROTOCOLS),
+    memberCount: random.one([1, 2, 2, 3]),
+    // A run with few kinds of incident gets further with each than one that has them all.
+    incidents: pick([2, 4, 8, 20], Object.keys(INCIDENTS)),
+  };
+}
+
+export type Plan = ReturnType<typeof createPlan>;
+
+async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<void> {
+  const { random, clock, cluster } = world;
+  const { modes, reader, protocol, memberCount } = plan;
+  const producers = modes.map((mode) => produce(world, mode));
+  for (const mode of modes) world.note(`producer:${mode}`);
+  world.note(`reader:${reader}`);
+  world.note(`protocol:${protocol}`);
+  const readsUncommitted = reader === "group" && random.chance(15);
+  const isolationLevel = readsUncommitted ? "read_uncommitted" : "read_committed";
+  if (reader !== "none") {
+    const copiesTo = reader === "copy" && { copiesTo: OUTPUT };
+    groups.push({ name: GROUP, topics: [INPUT], readsUncommitted, ...copiesTo });
+  }
+  const members = Array.from({ length: reader === "none" ? 0 : memberCount }, async () => {
+    const options = { ...chooseMember(world, protocol), isolationLevel } as const;
+    if (reader === "copy") world.transactionalIds.push(world.createId("copier"));
+    const transactionalId = world.transactionalIds.at(-1)!;
+    await world.sleep(random.one([1, 1, 5_000, 20_000]));
+    await (reader === "copy" ? copy(world, options, transactionalId) : consume(world, options));
+  });
+
+  const intervalMs = random.one([1_000, 2_500, 6_000]);
+  const incidents: unknown[] = [];
+  while (clock.nowMs() < FAULT_PHASE_MS) {
+    await world.sleep(random.below(intervalMs));
+    incidents.push(INCIDENTS[world.choose("incident", plan.incidents)]!(world));
+  }
+  world.phase = "recovery";
+  await Promise.all(incidents);
+  await world.sleep(world.lateUntilMs - clock.nowMs());
+
+  let areProducersDone = false;
+  void Promise.all(producers).then(() => areProducersDone = true);
+  const findUnfinished = () => {
+    if (!areProducersDone) return "a producer cannot write or close";
+    cluster.transactions.expire(clock.nowMs());
+    if (cluster.transactions.deadlineMs < Infinity) return "a transaction is open";
+    return groups[0] && findUnconsumed(world, groups[0]);
+  };
+  const deadlineMs = clock.nowMs() + MAX_RECOVERY_MS;
+  while (findUnfinished() && clock.nowMs() < deadlineMs) await world.sleep(3_000);
+  const unfinished = findUnfinished();
+  if (unfinished) world.complain(`There is no progress: ${unfinished}`);
+
+  world.phase = "end";
+  await Promise.all(Array.from(world.processes, (process) => process.close()));
+  await Promise.all([...producers, ...members]);
+  if (world.unsettledCount > 0) world.complain(`${world.unsettledCount} sends have not settled`);
+}
+
+/** Describes a partition whose last record the group has not finished and committed. */
+function findUnconsumed(world: World, group: Group): string | undefined {
+  for (const { topic, partition } of world.partitions.filter(({ topic }) => topic === INPUT)) {
+    const last = world.readLog({ topic, partition }).records
+      .filter(({ isCommitted }) => isCommitted || group.readsUncommitted).at(-1);
+    if (!last) continue;
+    const committed = world.cluster.offsets.get(GROUP, topic, partition)?.offset ?? 0n;
+    const isFinished = world.events.some((it) =>
+      it.type === "finished" && it.id === last.id && it.offset === last.offset
+    );
+    if (!isFinished || committed <= last.offset) return `${topic}-${partition} is not consumed`;
+  }
+}

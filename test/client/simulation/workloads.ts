@@ -1,0 +1,335 @@
+// The applications. Each uses only the public API, records what it observes, and is started again
+// after it has closed or crashed.
+
+import {
+  ClientError,
+  connectConsumer,
+  connectProducer,
+  type Consumer,
+  type ConsumerBatch,
+  type ConsumerOptions,
+  type ConsumerRecord,
+  type Producer,
+  type ProducerOptions,
+  type Transaction,
+} from "../../../mod.ts";
+import { isTransient } from "../../../codec/client/common/errors.ts";
+import type { RebalanceListener } from "../../../codec/client/consumer/options.ts";
+import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { GROUP, INPUT, OUTPUT, parseValue, Process, toJson, type World } from "./world.ts";
+
+export const MODES = ["idempotent", "plain", "transactional"] as const;
+export const PROTOCOLS = ["range", "roundrobin", "cooperative-sticky", "consumer"] as const;
+
+class ApplicationError extends Error {}
+
+/** Runs an application again and again, until it returns `true` or the run ends. */
+async function supervise(
+  world: World,
+  role: string,
+  run: (process: Process) => Promise<boolean | void>,
+): Promise<void> {
+  for (let isDone = false; !isDone && world.phase !== "end";) {
+    const process = new Process(world, role);
+    try {
+      isDone = await run(process) === true;
+    } catch (error) {
+      world.trace(() => `${process.name} has failed: ${error}`);
+      if (process.isRunning && !isExpected(error)) {
+        world.complain(`${process.name} has failed: ${(error as Error).stack}`);
+      }
+    }
+    await process.exit();
+    await world.sleep(world.random.one([10, 1_000, 10_000]));
+  }
+}
+
+/** Connecting can fail during an outage, and a late request can fence a static member. */
+function isExpected(error: unknown): boolean {
+  if (!(error instanceof ClientError)) return false;
+  return error.reason === "ALL_NODES_DOWN" || isTransient(error as unknown) ||
+    error.errorCode === ErrorCode.FENCED_INSTANCE_ID;
+}
+
+/** A producer whose sends and transactions go into the history. */
+class Writer {
+  readonly producer: Producer;
+  readonly #world: World;
+  readonly #process: Process;
+  readonly #options: ProducerOptions;
+  readonly #connectedMs: number;
+
+  static async connect(world: World, process: Process, mode: typeof MODES[number], name: string) {
+    const { random } = world;
+    const options: ProducerOptions = {
+      lingerMs: random.one([0, 5, 100]),
+      batchSize: random.one([0, 150, 1_000, 16_384]),
+      bufferMemory: random.one([3_000, 1 << 20, 1 << 20]),
+      deliveryTimeoutMs: random.one([1_000, 4_000, 15_000, 120_000]),
+      maxBlockMs: random.one([1_000, 5_000, 60_000]),
+      ...random.chance(15) && { retries: 2 },
+      ...mode === "plain" && { enableIdempotence: false, acks: random.one(["all", 1, 0] as const) },
+      ...mode === "transactional" &&
+        { transactionalId: name, transactionTimeoutMs: random.one([10_000, 60_000]) },
+      // A real compressor would finish in real time.
+      ...world.choose("compression", ["none", "none", "slow"]) === "slow" && {
+        compressionType: "gzip",
+        compressors: { gzip: (bytes) => process.sleep(random.below(30)).then(() => bytes) },
+      },
+    };
+    world.trace(() => `${process.name} connects with ${toJson(options)}`);
+    const producer = await process.connect((common) => connectProducer({ ...common, ...options }));
+    return new Writer(world, process, producer, options);
+  }
+
+  constructor(world: World, process: Process, producer: Producer, options: ProducerOptions) {
+    this.producer = producer;
+    this.#world = world;
+    this.#process = process;
+    this.#options = options;
+    this.#connectedMs = world.clock.nowMs();
+  }
+
+  /** Sends a record, and returns whether it was acknowledged. */
+  async send(
+    topic: string,
+    source = "",
+    transaction?: Transaction & { readonly name: string },
+  ): Promise<boolean> {
+    const world = this.#world;
+    const process = this.#process;
+    const id = world.createId("r");
+    const key = world.random.one([null, "a", "b", "c", "d", "e"]);
+    const value = `${id} ${source} ${".".repeat(world.random.one([0, 0, 20, 120]))}`;
+    process.record({
+      type: "send",
+      client: process.name,
+      id,
+      isIdempotent: this.#options.enableIdempotence ?? true,
+      ...transaction && { transaction: transaction.name },
+    });
+    world.unsettledCount++;
+    try {
+      const record = { topic, key, value, timestamp: world.clock.nowMs() };
+      const { partition, offset } = await (transaction ?? this.producer).send(record);
+      if (this.#options.acks === 0) return true;
+      process.record({ type: "acknowledged", id, topic, partition, offset: Number(offset) });
+      return true;
+    } catch (error) {
+      const { sent, reason } = error as ClientError;
+      process.record({ type: "failed", id, sent });
+      world.note(`sent:${sent}`, `${error}`);
+      world.seen.add(`send:${reason}`);
+      if (!transaction && !isExpectedOfSend(error as ClientError)) {
+        world.complain(`${id} has failed: ${(error as Error).stack}`);
+      }
+      return false;
+    } finally {
+      world.unsettledCount--;
+    }
+  }
+
+  /** Writes a record for each source in a transaction. Returns whether it is known to be committed. */
+  async transact(
+    topic: string,
+    sources: readonly string[],
+    input?: { readonly batches: readonly ConsumerBatch[]; finish(): void },
+  ): Promise<boolean> {
+    const world = this.#world;
+    const process = this.#process;
+    const { random } = world;
+    const name = world.createId("t");
+    const end = (outcome: "committed" | "aborted" | "unknown", details = "") => {
+      process.record({ type: "transactionEnded", transaction: name, outcome });
+      world.note(`transaction:${outcome}`, details);
+      return outcome === "committed";
+    };
+    try {
+      await this.producer.transaction(async ({ send }) => {
+        for (const source of sources) {
+          await this.producer.ready();
+          const sending = this.send(topic, source, { send, name });
+          if (random.chance(20)) await sending;
+        }
+        await work(world, process);
+        input?.finish();
+      }, { input: input?.batches ?? [] });
+      return end("committed");
+    } catch (error) {
+      if (error instanceof ApplicationError) return end("aborted");
+      if (!(error instanceof ClientError)) throw error;
+      end(error.sent === "no" ? "aborted" : "unknown", error.message);
+      if (error.reason !== "PRODUCER_FENCED") return false;
+      if (world.fencedMs < this.#connectedMs - 1_000 && process.isRunning) throw error;
+      world.note("fenced");
+      void process.close(0);
+      return false;
+    }
+  }
+}
+
+function isExpectedOfSend(error: ClientError): boolean {
+  const { reason, errorCode, sent } = error;
+  // A batch that may be in the log cannot be split, or be renumbered after a gap in its sequence.
+  const isStuck = errorCode === ErrorCode.MESSAGE_TOO_LARGE ||
+    errorCode === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
+  return ["DELIVERY_TIMEOUT", "QUEUE_FULL", "CLOSED"].includes(reason) ||
+    isStuck && sent === "maybe" || isTransient(error);
+}
+
+/** Takes no time, some time or far too long, and sometimes throws. */
+async function work(world: World, process: Process): Promise<void> {
+  const { random } = world;
+  const pauseMs = world.phase === "faults" ? world.nextPauseMs : 0;
+  world.nextPauseMs = 0;
+  if (pauseMs > 0) process.network.pause(pauseMs);
+  if (pauseMs > 0 || random.chance(50)) await process.sleep(random.one([1, 10, 300]));
+  if (world.phase !== "faults") return;
+  if (random.below(100) === 0) await process.sleep(random.one([3_000, 3_000, 25_000]));
+  if (random.chance(4)) throw new ApplicationError();
+}
+
+/** Writes bursts of records to the input topic. Once the faults have ended, a write must succeed. */
+export function produce(world: World, mode: typeof MODES[number]): Promise<void> {
+  const { random } = world;
+  const transactionalId = world.createId("writer");
+  if (mode === "transactional") world.transactionalIds.push(transactionalId);
+  return supervise(world, "producer", async (process) => {
+    const writer = await Writer.connect(world, process, mode, transactionalId);
+    const write = (count: number) =>
+      mode === "transactional" ? writer.transact(INPUT, Array(count).fill("")) : writer.send(INPUT);
+    while (process.isRunning && world.phase === "faults") {
+      const count = world.isQuiet ? 0 : random.one([1, 2, 5, 12]);
+      if (mode === "transactional") await write(count);
+      else {
+        for (let i = 0; i < count && process.isRunning && !world.isQuiet; i++) {
+          if (random.chance(80)) await writer.producer.ready();
+          void write(1);
+          if (random.chance(30)) await process.sleep(random.below(20));
+        }
+        if (random.chance(10)) await writer.producer.flush();
+      }
+      await process.sleep(random.one([20, 500, 3_000, 8_000]));
+    }
+    while (process.isRunning && world.phase !== "end") {
+      if (await write(1)) return true;
+      await process.sleep(2_000);
+    }
+  });
+}
+
+/** Connects a member of the group, and records the changes of its assignment. */
+function connectMember(world: World, process: Process, own: ConsumerOptions): Promise<Consumer> {
+  const { random } = world;
+  const listen =
+    (type: "assigned" | "revoked" | "lost"): RebalanceListener => async (partitions) => {
+      process.record({ type, client: process.name, group: GROUP, partitions });
+      if (random.chance(20)) await process.sleep(random.one([10, 2_000]));
+    };
+  const options: ConsumerOptions = {
+    topics: [INPUT],
+    groupId: GROUP,
+    maxPollIntervalMs: random.one([15_000, 60_000]),
+    maxPollRecords: random.one([2, 500]),
+    autoCommitIntervalMs: random.one([200, 5_000]),
+    fetchMaxWaitMs: 5_000,
+    maxPartitionFetchBytes: random.one([200, 1 << 20]),
+    fetchMaxBytes: random.one([5_000, 1 << 20]),
+    decompressors: { gzip: (bytes) => process.sleep(random.below(30)).then(() => bytes) },
+    onPartitionsAssigned: listen("assigned"),
+    onPartitionsRevoked: listen("revoked"),
+    onPartitionsLost: listen("lost"),
+    ...own,
+  };
+  world.trace(() => `${process.name} connects with ${toJson(options)}`);
+  return process.connect((common) => connectConsumer({ ...common, ...options }));
+}
+
+/** Returns the options of one member, which it keeps when it restarts. */
+export function chooseMember(world: World, protocol: typeof PROTOCOLS[number]): ConsumerOptions {
+  const isStatic = world.choose("member", ["dynamic", "dynamic", "static"]) === "static";
+  return {
+    ...isStatic && { groupInstanceId: world.createId("instance") },
+    ...protocol === "consumer" ? { groupProtocol: protocol } : {
+      partitionAssignmentStrategy: [protocol],
+      sessionTimeoutMs: world.random.one([6_000, 12_000]),
+    },
+  };
+}
+
+function recordAll(
+  process: Process,
+  type: "delivered" | "finished",
+  records: readonly ConsumerRecord[],
+): void {
+  for (const { topic, partition, offset, value } of records) {
+    const entry = { topic, partition, offset: Number(offset), id: parseValue(value).id };
+    process.record({ type, client: process.name, group: GROUP, ...entry });
+  }
+}
+
+/** Processes records in one of the three kinds of loop, and commits automatically or by hand. */
+export function consume(world: World, options: ConsumerOptions): Promise<void> {
+  const { random } = world;
+  return supervise(world, "consumer", async (process) => {
+    const enableAutoCommit = world.choose("commits", ["auto", "auto", "manual"]) === "auto";
+    const loop = world.choose("loop", ["records", "batches", "forEach"]);
+    const consumer = await connectMember(world, process, { ...options, enableAutoCommit });
+    const commit = (finished?: ConsumerRecord) =>
+      consumer.commit(finished).catch((error) => {
+        if (!(error instanceof ClientError)) world.complain(`commit has failed: ${error.stack}`);
+      });
+    const handle = async (records: readonly ConsumerRecord[]) => {
+      const last = records.at(-1)!;
+      recordAll(process, "delivered", records);
+      await work(world, process).catch((error) => {
+        // `forEach` ignores the error if the partition is lost.
+        process.record({ type: "rewound", client: process.name });
+        throw error;
+      });
+      recordAll(process, "finished", records);
+      if (random.chance(enableAutoCommit ? 3 : 20)) await commit(last);
+      if (!random.chance(3)) return;
+      const paused = random.chance(50) ? last : undefined;
+      consumer.pause(paused);
+      void process.sleep(random.below(5_000)).then(() => consumer.resume(paused));
+    };
+    void (async () => {
+      while (!enableAutoCommit && process.isRunning) {
+        await process.sleep(4_000).then(() => commit());
+      }
+    })();
+    while (process.isRunning && world.phase !== "end") {
+      try {
+        if (loop === "records") { for await (const record of consumer) await handle([record]); }
+        else if (loop === "forEach") {
+          await consumer.forEach((it) => handle([it]), { concurrency: 3 });
+        } else for await (const { records } of consumer.batches()) await handle(records);
+      } catch (error) {
+        if (!(error instanceof ApplicationError)) throw error;
+        world.note("handlerThrew");
+      }
+    }
+  });
+}
+
+/** Copies the input topic to the output topic, exactly once. */
+export function copy(
+  world: World,
+  options: ConsumerOptions,
+  transactionalId: string,
+): Promise<void> {
+  return supervise(world, "copier", async (process) => {
+    const writer = await Writer.connect(world, process, "transactional", transactionalId);
+    const consumer = await connectMember(world, process, { ...options, enableAutoCommit: false });
+    if (!process.isRunning || world.phase === "end") return;
+    for await (const batch of consumer.batches({ maxRecords: world.random.one([3, 10]) })) {
+      recordAll(process, "delivered", batch.records);
+      const sources = batch.records.map(({ value }) => parseValue(value).id);
+      const finish = () => recordAll(process, "finished", batch.records);
+      if (await writer.transact(OUTPUT, sources, { batches: [batch], finish })) continue;
+      process.record({ type: "rewound", client: process.name });
+      await process.sleep(500);
+    }
+  });
+}
