@@ -66,11 +66,15 @@ export class Committer {
     if (lost) throw createStaleError(lost, "this consumer no longer owns the partition");
   }
 
+  /**
+   * As in Java's consumer, unchanged offsets are included. A request that has timed out can still
+   * arrive, and undo a later commit.
+   */
   #listFinished(): PartitionOffset[] {
     return [...this.#assignment].flatMap((partition) => {
       const offset = partition.finishedOffset;
-      const isNew = offset !== undefined && offset !== partition.committed;
-      return isNew && partition.status !== "starting" ? partition.describeOffset(offset) : [];
+      if (offset === undefined || partition.status === "starting") return [];
+      return partition.describeOffset(offset);
     });
   }
 

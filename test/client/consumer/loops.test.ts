@@ -211,9 +211,8 @@ describe("commit", () => {
     t.fail("OffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
     const reader = await t.start({ ...EAGER, autoCommitIntervalMs: 1_000 });
     await t.until(() => t.committed() === 1, 3_000);
-    expect(reader.events("commitFailed")).toHaveLength(1);
     await t.sleep(10_000);
-    expect(reader.requests("OffsetCommit")).toHaveLength(2);
+    expect(reader.events("commitFailed")).toHaveLength(1);
   });
 });
 
