@@ -36,7 +36,11 @@ export function hasErrorCode(error: unknown, ...codes: number[]): error is Clien
 
 /** Converts what a call throws. Our requests are valid, so only an old broker makes encoding fail. */
 export function toClientError(error: unknown): ClientError {
-  if (error instanceof ClientError) return error;
+  if (error instanceof ClientError) {
+    // Only the cluster client has no retries left. The producer or the consumer will try again.
+    error.message = error.message.replace(" (RETRIES_EXHAUSTED)", "");
+    return error;
+  }
   if (error instanceof EncodeError) {
     return new ClientError(error.message, { reason: "UNSUPPORTED_VERSION", cause: error });
   }

@@ -20,7 +20,7 @@ import {
 } from "./group_leader.ts";
 import { Membership, type MembershipParts } from "./membership.ts";
 
-/** What the Java consumer adds to the rebalance timeout when it waits for a JoinGroup response. */
+/** Added to the wait for a JoinGroup response, which can come just as a session expires. */
 const JOIN_MARGIN_MS = 5_000;
 /** How long a member that leaves waits for the response to its first JoinGroup. */
 const MEMBER_ID_WAIT_MS = 1_000;
@@ -211,12 +211,10 @@ export class ClassicMembership extends Membership {
     const { topics } = subscription;
     const { sessionTimeoutMs } = this.#config.values;
     const oldGeneration = this.identity?.generationIdOrMemberEpoch ?? -1;
-    // The coordinator waits for the member with the longest timeout, which may not be this one.
-    const timeoutMs = Math.max(
-      maxPollIntervalMs + JOIN_MARGIN_MS,
-      sessionTimeoutMs + JOIN_MARGIN_MS,
-      requestTimeoutMs,
-    );
+    // A rebalance can take longer than this. But a member that has an ID can repeat its request
+    // without harm, and would otherwise wait for minutes if the response is never going to come.
+    const timeoutMs = JOIN_MARGIN_MS +
+      Math.max(sessionTimeoutMs, requestTimeoutMs, this.#memberId === "" ? maxPollIntervalMs : 0);
     const joined = await context.call(
       JoinGroup,
       {

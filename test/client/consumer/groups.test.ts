@@ -338,6 +338,19 @@ describe("a classic group", () => {
   });
 
   // https://github.com/zendesk/ruby-kafka/issues/941
+  scenario("joins again within a minute if the response to its JoinGroup is lost", async (t) => {
+    const a = await t.connect(EAGER);
+    a.network.onRequest = ({ apiName, body, socket }) => {
+      if (apiName !== "JoinGroup" || Object(body).memberId === "") return;
+      a.network.onRequest = undefined;
+      socket.drop();
+    };
+    a.read();
+    await t.sleep(10_000);
+    expect(a.owned).toEqual([]);
+    await t.until(() => a.owned.length === 2, 50_000);
+  });
+
   scenario("keeps one member ID through a long JoinGroup and a lost connection", async (t) => {
     t.append(1);
     const a = await t.start(EAGER, () => t.sleep(90_000));
@@ -347,7 +360,8 @@ describe("a classic group", () => {
     for (const socket of b.network.listOpenSockets()) socket.cut();
     await untilShared(t, a, b, 90_000);
     const [first, second, ...others] = b.requests("JoinGroup").map(({ memberId }) => memberId);
-    expect([first, others]).toEqual(["", [second]]);
+    // It is repeated once for the connection, and once because the rebalance outlasts the session.
+    expect([first, others]).toEqual(["", [second, second]]);
   });
 
   scenario("fails the loop if the assignor throws, or the members share none", async (t) => {

@@ -89,8 +89,6 @@ async function consume({ name: group, topics, options, copiesTo }: Workload): Pr
     topics,
     enableAutoCommit: copiesTo === undefined,
     autoCommitIntervalMs: 1_000,
-    // This also limits the wait for a JoinGroup that a failing coordinator never responds to.
-    maxPollIntervalMs: 60_000,
     onPartitionsAssigned: listen("assigned"),
     onPartitionsRevoked: listen("revoked"),
     onPartitionsLost: listen("lost"),
