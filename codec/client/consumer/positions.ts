@@ -121,6 +121,10 @@ export class Positions {
       }
       this.#emit("truncated", partition, position, offset);
       partition.rewind(offset);
+      // Before the first fetched record, only the leader knows the epoch for the next validation.
+      if (partition.describeOffset(offset).leaderEpoch < 0) {
+        partition.recordEpoch(end.leaderEpoch, offset - 1n);
+      }
       partition.stopOffset &&= offset < partition.stopOffset ? offset : partition.stopOffset;
     } else if (offset < fetchOffset) partition.refetch(position);
     partition.validatedEpoch = partition.leaderEpoch;

@@ -44,11 +44,15 @@ async function supervise(
   }
 }
 
-/** Connecting can fail during an outage, and a late request can fence a static member. */
+/**
+ * Connecting can fail during an outage. A late request can fence a static member, and a new
+ * coordinator can extend the session of its predecessor for longer than it waits.
+ */
 function isExpected(error: unknown): boolean {
   if (!(error instanceof ClientError)) return false;
   return error.reason === "ALL_NODES_DOWN" || isTransient(error as unknown) ||
-    error.errorCode === ErrorCode.FENCED_INSTANCE_ID;
+    error.errorCode === ErrorCode.FENCED_INSTANCE_ID ||
+    error.errorCode === ErrorCode.UNRELEASED_INSTANCE_ID;
 }
 
 /** A producer whose sends and transactions go into the history. */
