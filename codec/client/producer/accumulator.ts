@@ -273,7 +273,8 @@ export class Accumulator implements QueueOwner {
   #enqueueWaiting(topic: Topic): void {
     if (topic.queues.length === 0) throw createResponseError(ErrorCode.LEADER_NOT_AVAILABLE);
     const nowMs = this.#context.clock.nowMs();
-    for (const { record, receipt, memory } of topic.waiting.splice(0)) {
+    // If the partitioner sends a record, that joins the end of the list.
+    for (const { record, receipt, memory } of topic.waiting) {
       this.usedMemory -= memory;
       try {
         this.#enqueue(topic, record, receipt, nowMs);
@@ -281,6 +282,7 @@ export class Accumulator implements QueueOwner {
         receipt.reject(error);
       }
     }
+    topic.waiting = [];
   }
 
   /** Rejects the waiting records whose deadline is not after `expiryMs`. */

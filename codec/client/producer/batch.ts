@@ -89,7 +89,8 @@ export class ProducerBatch {
     const plain = this.#builder.build();
     // The compressor gets a copy, because it may transfer its input to a worker.
     const [header, payload] = [plain.subarray(0, V2_HEADER_SIZE), plain.slice(V2_HEADER_SIZE)];
-    this.#compressed = await appendCompressed(header, payload, codec, compress);
+    const compressed = await appendCompressed(header, payload, codec, compress);
+    this.#compressed ??= compressed;
   }
 
   /** Returns the bytes to send. With a codec, `compress` must have finished. */

@@ -22,7 +22,7 @@ import type { MemberIdentity, PartitionOffset } from "../common/transaction_inpu
 import type { TopicPartition } from "../toolkit/group_by_leader.ts";
 import { findFailures, throwOnError } from "../toolkit/response_errors.ts";
 import type { ProducerContext } from "./context.ts";
-import { NO_PRODUCER_ID, type ProducerId } from "./producer_id.ts";
+import { NO_PRODUCER_ID, type ProducerId, readProducerId } from "./producer_id.ts";
 
 /** The first version of each API that means version 2 of the protocol. */
 const FIRST_V2_VERSIONS: { readonly [apiKey: number]: number } = /* @__PURE__ */ (() => ({
@@ -46,6 +46,7 @@ export class TransactionCoordinator {
   #version: 1 | 2 = 1;
   #canRenewEpoch = false;
   #canFenceMembers = false;
+  #mayHaveLateRequests = false;
 
   constructor(context: ProducerContext, transactionalId: string) {
     this.#context = context;
@@ -64,6 +65,11 @@ export class TransactionCoordinator {
   /** Whether `init` can be called again. */
   get canRenewEpoch(): boolean {
     return this.#canRenewEpoch;
+  }
+
+  /** Whether a request of the current epoch has an unknown outcome, and so may still arrive. */
+  get mayHaveLateRequests(): boolean {
+    return this.#mayHaveLateRequests;
   }
 
   get produceApi(): typeof Produce {
@@ -89,17 +95,16 @@ export class TransactionCoordinator {
       this.#canFenceMembers = getMaxVersion(ApiKey.TxnOffsetCommit) >= FIRST_MEMBER_VERSION;
     }, deadlineMs);
     const request = { ...this.#fields, transactionTimeoutMs };
-    const { producerId, producerEpoch } = await context.retry(
-      (timeoutMs) => this.#call(InitProducerId, request, timeoutMs),
+    await context.retry(
+      async (timeoutMs) => this.#setId(await this.#call(InitProducerId, request, timeoutMs)),
       deadlineMs,
     );
-    this.#id = { producerId, producerEpoch };
   }
 
   /** Registers partitions in version 1. It makes one attempt. */
   async addPartitions(partitions: readonly TopicPartition[], timeoutMs: number): Promise<void> {
     const api = { ...AddPartitionsToTxn, maxVersion: LAST_CLIENT_VERSION };
-    const response = await this.#context.call(
+    const response = await this.#send(
       api,
       {
         v3AndBelowTransactionalId: this.#transactionalId,
@@ -141,22 +146,22 @@ export class TransactionCoordinator {
     }
     const request = { ...this.#fields, ...member, topics: toCommitTopics(offsets) };
     const route = { coordinator: "group", key: groupId } as const;
-    throwOnError(await this.#context.call(this.#limit(TxnOffsetCommit), request, route, timeoutMs));
+    throwOnError(await this.#send(this.#limit(TxnOffsetCommit), request, route, timeoutMs));
   }
 
   /**
    * Commits or aborts, for as long as that takes.
    *
-   * @returns Whether an earlier attempt may still reach the coordinator.
    * @throws {ClientError} If the coordinator rejects it. `sent` is whether an earlier attempt may
    *   have succeeded.
    */
-  async end(committed: boolean): Promise<{ wasRepeated: boolean }> {
+  async end(committed: boolean): Promise<void> {
     const request = { ...this.#fields, committed };
     let wasRepeated = false;
-    const { producerId, producerEpoch } = await this.#context.retry(async (timeoutMs) => {
+    await this.#context.retry(async (timeoutMs) => {
       try {
-        return await this.#call(this.#limit(EndTxn), request, timeoutMs);
+        const response = await this.#call(this.#limit(EndTxn), request, timeoutMs);
+        if (this.#version === 2) this.#setId(response);
       } catch (error) {
         if (!(error instanceof ClientError)) throw error;
         if (error.reason === "ERROR_RESPONSE" && !isTransient(error)) {
@@ -164,11 +169,15 @@ export class TransactionCoordinator {
         }
         wasRepeated ||= error.sent === "maybe" &&
           error.errorCode !== ErrorCode.CONCURRENT_TRANSACTIONS;
+        this.#mayHaveLateRequests ||= wasRepeated;
         throw wasRepeated ? Object.assign(error, { sent: "maybe" }) : error;
       }
     });
-    if (this.#version === 2) this.#id = { producerId, producerEpoch };
-    return { wasRepeated };
+  }
+
+  #setId(response: ProducerId): void {
+    this.#id = readProducerId(response);
+    this.#mayHaveLateRequests = false;
   }
 
   get #fields(): ProducerId & { readonly transactionalId: string } {
@@ -185,6 +194,20 @@ export class TransactionCoordinator {
     request: Req,
     timeoutMs: number,
   ): Promise<Res> {
-    return throwOnError(await this.#context.call(api, request, this.#route, timeoutMs));
+    return throwOnError(await this.#send(api, request, this.#route, timeoutMs));
+  }
+
+  async #send<Req, Res>(
+    api: Api<Req, Res>,
+    request: Req,
+    route: Route,
+    timeoutMs: number,
+  ): Promise<Res> {
+    try {
+      return await this.#context.call(api, request, route, timeoutMs);
+    } catch (error) {
+      this.#mayHaveLateRequests ||= (error as ClientError).sent === "maybe";
+      throw error;
+    }
   }
 }

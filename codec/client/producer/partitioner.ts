@@ -1,3 +1,4 @@
+import { isBytes } from "../../protocol/wire/mod.ts";
 import type { Random } from "../machine/random.ts";
 import { partitionForKey } from "../toolkit/partitioner.ts";
 import type { ProducerSettings } from "./options.ts";
@@ -61,8 +62,9 @@ export class TopicPartitioner {
     const { partitioner } = this.#settings;
     const { topic, key, value } = record;
     if (!partitioner) return key && partitionForKey(key, count);
+    let choice: number | readonly number[];
     try {
-      return partitioner({ topic, key, value }, count) ?? NaN;
+      choice = partitioner({ topic, key, value }, count) ?? NaN;
     } catch (error) {
       throw createRecordError(
         record,
@@ -71,6 +73,11 @@ export class TopicPartitioner {
         error,
       );
     }
+    // Copying them would fail half-way, and damage the batch of other records.
+    if ((key && !isBytes(key)) || (value && !isBytes(value))) {
+      throw createRecordError(record, "the partitioner has transferred the key or the value");
+    }
+    return choice;
   }
 
   #isAvailable({ leaderId, batches }: PartitionQueue, nowMs: number): boolean {

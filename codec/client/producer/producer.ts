@@ -31,7 +31,7 @@ import {
   type ProducerOptions,
   type ProducerSettings,
 } from "./options.ts";
-import { ProducerEpochs } from "./producer_id.ts";
+import { ProducerEpochs, readProducerId } from "./producer_id.ts";
 import { serializeRecord } from "./record.ts";
 import { Sender } from "./sender.ts";
 import { TransactionManager } from "./transactions.ts";
@@ -228,12 +228,11 @@ class ProducerImpl {
   async #requestProducerId(deadlineMs: number): Promise<void> {
     const context = this.#context;
     const request = { transactionalId: null, transactionTimeoutMs: 0 };
-    const { producerId, producerEpoch } = await context.retry(
+    this.#epochs.current = await context.retry(
       async (timeoutMs) =>
-        throwOnError(await context.call(InitProducerId, request, "any", timeoutMs)),
+        readProducerId(throwOnError(await context.call(InitProducerId, request, "any", timeoutMs))),
       deadlineMs,
     );
-    this.#epochs.current = { producerId, producerEpoch };
     this.#sender.wake();
   }
 

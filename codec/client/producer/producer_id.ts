@@ -1,3 +1,5 @@
+import { ClientError } from "../client_error.ts";
+
 /** A producer ID with one of its epochs. Each epoch has its own sequence numbers (KIP-98). */
 export interface ProducerId {
   readonly producerId: bigint;
@@ -7,6 +9,13 @@ export interface ProducerId {
 export const NO_PRODUCER_ID: ProducerId = { producerId: -1n, producerEpoch: -1 };
 
 const MAX_EPOCH = 32_767;
+
+/** Returns the ID in a response. A broker would not detect the duplicates of a negative one. */
+export function readProducerId({ producerId, producerEpoch }: ProducerId): ProducerId {
+  if (producerId >= 0n && producerEpoch >= 0) return { producerId, producerEpoch };
+  const message = `The broker returned the producer ID ${producerId} with epoch ${producerEpoch}.`;
+  throw new ClientError(message, { reason: "PROTOCOL_ERROR", sent: "maybe" });
+}
 
 /** The producer ID and epoch for new batches. */
 export class ProducerEpochs {

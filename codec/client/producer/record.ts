@@ -54,9 +54,10 @@ export function serializeRecord(record: ProducerRecord): OutgoingRecord {
     topic,
     partition,
     timestamp: time,
+    // These come first, because their getters could transfer bytes that have been validated.
+    headers: headers === undefined ? EMPTY : serializeHeaders(record, headers),
     key: toBytes(record, "key", key),
     value: toBytes(record, "value", value),
-    headers: headers === undefined ? EMPTY : serializeHeaders(record, headers),
   };
 }
 

@@ -239,15 +239,27 @@ export class Sender {
 
   /** Compresses the batches, and returns those for which that succeeded. */
   async #compress(entries: readonly Entry[], compression: Compression): Promise<Entry[]> {
-    const results = await Promise.allSettled(
-      entries.map(({ batch }) => batch.compress(compression)),
-    );
-    return entries.filter(({ queue, batch }, i) => {
-      const result = results[i]!;
-      if (result.status === "fulfilled") return true;
-      const message = `The ${compression.codec} compressor threw the cause of this error.`;
-      const error = new ClientError(message, { reason: "INVALID_RECORD", cause: result.reason });
-      queue.handleFailure(batch, error, this.#context.clock.nowMs());
+    const context = this.#context;
+    const subject = `The ${compression.codec} compressor`;
+    const results = new Map<ProducerBatch, ClientError | "compressed">();
+    const compressing = Promise.all(entries.map(async ({ batch }) => {
+      try {
+        await batch.compress(compression);
+        results.set(batch, "compressed");
+      } catch (cause) {
+        const message = `${subject} threw the cause of this error.`;
+        results.set(batch, new ClientError(message, { reason: "INVALID_RECORD", cause }));
+      }
+    }));
+    // One call that never finishes must not block the broker's partitions for ever.
+    await context.waitFor(compressing, context.clock.nowMs() + context.settings.requestTimeoutMs);
+    return entries.filter(({ queue, batch }) => {
+      const result = results.get(batch) ??
+        new ClientError(`${subject} has not finished within requestTimeoutMs.`, {
+          reason: "CALL_TIMEOUT",
+        });
+      if (result === "compressed") return true;
+      queue.handleFailure(batch, result, context.clock.nowMs());
       return false;
     });
   }

@@ -1,7 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import { ClientError } from "../client_error.ts";
-import { addContext, formatPartition, hasErrorCode } from "../common/errors.ts";
+import { addContext, formatPartition, hasErrorCode, toClientError } from "../common/errors.ts";
 import type { TransactionInput, TransactionOutcome } from "../common/transaction_input.ts";
 import type { Accumulator } from "./accumulator.ts";
 import type { ProducerContext } from "./context.ts";
@@ -102,8 +102,9 @@ export class TransactionManager {
     if (!transaction.hasStarted) return;
     const commit = coordinator.end(true);
     this.#setCleanup(commit.then(
-      // In version 1, a late copy of the request would commit the next transaction half-way.
-      ({ wasRepeated }) => this.#renewEpoch(wasRepeated && coordinator.version === 1),
+      // In version 1, a late request could start the next transaction, add old offsets to it, or
+      // commit it half-way.
+      () => this.#renewEpoch(coordinator.mayHaveLateRequests),
       () => this.#abort(transaction),
     ));
     const unknown = "The transaction may or may not be committed.";
@@ -221,6 +222,7 @@ class OpenTransaction implements SendPolicy {
     try {
       if (this.#failure) throw this.#failure;
       await this.#commitOffsets(inputs);
+      if (this.#failure) throw this.#failure;
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
       throw addContext("commit the transaction, so it is aborted", error, { sent: "no" });
@@ -235,8 +237,8 @@ class OpenTransaction implements SendPolicy {
     this.#state = "ended";
     const message = "Its callback or its commit has failed.";
     this.#failure ??= new ClientError(message, { reason: "TRANSACTION_ABORTED" });
-    await context.waitUntil(() => sender.isIdle && !this.#isAddingPartitions);
-    accumulator.failAll(this.#createAbortError());
+    await context.waitUntil(() => sender.isIdle && !this.#isAddingPartitions)
+      .finally(() => accumulator.failAll(this.#createAbortError()));
     return this.#failure;
   }
 
@@ -261,8 +263,8 @@ class OpenTransaction implements SendPolicy {
         "Cannot send: the transaction has ended. Make its callback wait for all work.";
       throw new ClientError(message, { reason: "TRANSACTION_ABORTED" });
     })();
-    // A record that comes too late cannot abort the transaction, so its failure must not be hidden.
-    if (this.#state !== "open" && !this.#failure) return sending;
+    // Once the commit has begun, a record cannot abort it, so its failure must not be hidden.
+    if (this.#state === "ended" && !this.#failure) return sending;
     this.#pendingCount++;
     sending.catch((error) => this.#fail(error)).then(() => {
       if (--this.#pendingCount === 0) this.#parts.context.notify();
@@ -271,9 +273,12 @@ class OpenTransaction implements SendPolicy {
   }
 
   /** Ends the other sends too, because the callback may be waiting for them. */
-  #fail(error: ClientError): void {
+  #fail(error: unknown): void {
     if (this.#failure) return;
-    this.#failure = error;
+    const message = "Reading a record threw the cause of this error.";
+    this.#failure = error instanceof ClientError
+      ? error
+      : new ClientError(message, { reason: "INVALID_RECORD", cause: error });
     const { context, sender, accumulator } = this.#parts;
     context.notify();
     context.spawn(async () => {
@@ -293,7 +298,7 @@ class OpenTransaction implements SendPolicy {
       }, this.#deadlineMs);
       for (const queue of queues) this.#partitions.set(queue, "added");
     } catch (error) {
-      this.#fail(error as ClientError);
+      this.#fail(toClientError(error));
     }
     this.#isAddingPartitions = false;
     sender.wake();

@@ -182,6 +182,22 @@ describe("an idempotent producer", () => {
     );
   }
 
+  it(
+    "does not accept the ID -1, with which a broker would not detect duplicates",
+    withProducer({}, async (t) => {
+      for (const broker of t.cluster.brokers) {
+        broker.on(InitProducerIdServer, (request, context) => ({
+          ...context.next(request)!,
+          producerId: -1n,
+        }));
+      }
+      for (const options of [{}, { transactionalId: "t" }]) {
+        const error = await catchError(t.connectProducer({ ...options, maxBlockMs: 1_000 }));
+        expect(summarize(error)).toBe("PROTOCOL_ERROR no");
+      }
+    }),
+  );
+
   // https://github.com/apache/kafka/pull/12149
   it(
     "fails to connect if it may not request an ID, and names the option that needs one",
@@ -327,6 +343,34 @@ describe("a producer's delivery timeout", () => {
       await t.sleep(20_000);
       expect(t.listSequences()).toBe("0:0 1:0 0:1");
       expect(await t.readLog()).toBe("ac");
+    }),
+  );
+
+  it(
+    "leaves the bytes of a half-written request unchanged when their memory is needed again",
+    withProducer({
+      ...options,
+      cluster: { topics: ["orders", "other"].map((name, i) => ({ name, assignments: [[i + 1]] })) },
+      bufferMemory: 1_000,
+    }, async (t) => {
+      await t.send("a");
+      const { socket } = t.listRequests("Produce")[0]!;
+      const write = socket.write.bind(socket);
+      let writeRest!: () => void;
+      socket.write = (bytes, flushed) => {
+        socket.write = write;
+        write(bytes.subarray(0, -400), () => {});
+        writeRest = () => write(bytes.subarray(-400), flushed);
+      };
+      const value = new Uint8Array(800).fill(98);
+      const expiring = t.send("b", { value });
+      expect(await t.measure(t.producer.ready())).toBe(5_000);
+      expect(await expiring).toEqual(["DELIVERY_TIMEOUT maybe"]);
+      expect(await t.send("x", { topic: "other", value: value.fill(120) })).toEqual([0]);
+      writeRest();
+      expect(await t.send("c")).toEqual([2]);
+      expect(await t.readLog()).toBe(`a${"b".repeat(800)}c`);
+      expect(await t.cluster.readRecords("other")).toMatchObject([{ value: "x".repeat(800) }]);
     }),
   );
 

@@ -168,6 +168,23 @@ for (const transactionVersion of [1, 2] as const) {
       }),
     );
 
+    for (const api of ["Produce", "TxnOffsetCommit"]) {
+      it(
+        `aborts if a record is sent after its callback, while it waits for ${api}`,
+        withTransactions({}, async (t) => {
+          const input = await (await readInput(t))();
+          const outcome = await transact(t.producer, (transaction) => {
+            write(transaction, "x");
+            t.network.onRequest = ({ apiName }) => {
+              if (apiName === api) transaction.send({ topic: "orders", value: "y" }).catch(String);
+            };
+          }, { input });
+          expect([outcome, await t.readLog(), listCommitted(t)])
+            .toEqual(["TRANSACTION_ABORTED no", "", []]);
+        }),
+      );
+    }
+
     it(
       "aborts at transactionTimeoutMs if the callback hangs",
       withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
@@ -255,6 +272,39 @@ for (const transactionVersion of [1, 2] as const) {
         expect(t.listRequests("EndTxn").map(({ body }) => body))
           .toMatchObject([{ committed: true }, { committed: true }, { committed: false }]);
         expect(await t.readLog()).toBe("a");
+      }),
+    );
+
+    it(
+      "does not commit the offsets of a delayed TxnOffsetCommit of an earlier one",
+      withTransactions({ requestTimeoutMs: 1_000 }, async (t) => {
+        t.cluster.setCoordinator("g", 2);
+        const read = await readInput(t);
+        const copy = async (value: string) => {
+          const outcome = await transact(t.producer, value, { input: await read() });
+          t.cluster.appendRecords("input", ["next"]);
+          return outcome;
+        };
+        await copy("a");
+        t.listRequests("TxnOffsetCommit")[0]!.socket.delay(40_000);
+        await copy("b");
+        const heal = t.fail("EndTxn", "COORDINATOR_LOAD_IN_PROGRESS", { times: Infinity });
+        t.clock.schedule(15_000, heal);
+        expect(await copy("c")).toBe("committed");
+        expect(t.listRequests("TxnOffsetCommit")).toHaveLength(4);
+        expect([await t.readLog(), listCommitted(t)]).toEqual(["abc", ["0@3"]]);
+      }),
+    );
+
+    it(
+      "is not opened by a delayed request of the previous one, which would time out and fence it",
+      withTransactions({ requestTimeoutMs: 1_000, transactionTimeoutMs: 10_000 }, async (t) => {
+        t.listRequests("InitProducerId")[0]!.socket.delay(5_000);
+        await transact(t.producer, async (transaction) => {
+          await transaction.send({ topic: "orders", partition: 0, value: "a" });
+        });
+        await t.sleep(60_000);
+        expect([await transact(t.producer, "b"), await t.readLog()]).toEqual(["committed", "ab"]);
       }),
     );
 

@@ -1,0 +1,125 @@
+// Partitioners, compressors and getters that call the producer, change the record or never finish.
+
+import { describe, expect, it } from "vitest";
+import type { Producer } from "../../../mod.ts";
+import { catchError, type Outcome, placeOn, summarize, toOutcome, withProducer } from "./kit.ts";
+
+function detach(bytes: Uint8Array): void {
+  structuredClone(bytes, { transfer: [bytes.buffer as ArrayBuffer] });
+}
+
+describe("a producer's compressor", () => {
+  const hang = () => new Promise<never>(() => {});
+
+  it(
+    "is called again if it has not finished within requestTimeoutMs",
+    withProducer({ cluster: placeOn(1) }, async (t) => {
+      let calls = 0;
+      const compressors = { zstd: (bytes: Uint8Array) => calls++ === 0 ? hang() : bytes };
+      t.producer = await t.connectProducer({ compressionType: "zstd", compressors });
+      expect([await t.send("a"), await t.send("b")]).toEqual([[0], [1]]);
+    }),
+  );
+
+  it(
+    "is named as the cause of a delivery timeout, and does not keep a transaction from aborting",
+    withProducer({
+      transactionalId: "t",
+      compressionType: "zstd",
+      compressors: { zstd: hang },
+      deliveryTimeoutMs: 40_000,
+    }, async (t) => {
+      const writing = t.producer.transaction((it) => it.send({ topic: "orders", value: "a" }));
+      expect((await catchError(writing)).message).toContain("zstd compressor has not finished");
+      expect(await t.producer.transaction(() => "committed")).toBe("committed");
+    }),
+  );
+});
+
+describe("a producer's partitioner", () => {
+  it(
+    "can send a record, which follows those that have waited for metadata",
+    withProducer({}, async (t) => {
+      const producer: Producer = t.producer = await t.connectProducer({
+        lingerMs: 60_000,
+        partitioner: ({ key }) => {
+          if (key) producer.send({ topic: "orders", value: "c" });
+          return 0;
+        },
+      });
+      t.send("a", { key: "k" });
+      t.send("b");
+      await producer.flush();
+      expect(await t.readLog()).toBe("abc");
+    }),
+  );
+
+  it(
+    "fails only its own record if it transfers the value",
+    withProducer({
+      partitioner: ({ key, value }) => {
+        if (key) detach(value!);
+        return 0;
+      },
+    }, async (t) => {
+      const outcomes = await Promise.all([t.send("a"), t.send("x", { key: "k" }), t.send("b")]);
+      expect(outcomes.flat()).toEqual([0, "INVALID_RECORD no", 1]);
+      expect(await t.readLog()).toBe("ab");
+    }),
+  );
+});
+
+describe("a getter of a record", () => {
+  it(
+    "fails only that record if it transfers the value",
+    withProducer({}, async (t) => {
+      await t.send("a");
+      const value = Uint8Array.of(120);
+      const headers = {
+        get name() {
+          detach(value);
+          return "";
+        },
+      };
+      const outcomes = await Promise.all([t.send("b"), t.send("x", { value, headers })]);
+      expect(outcomes.flat()).toEqual([1, "INVALID_RECORD no"]);
+    }),
+  );
+
+  it(
+    "aborts the transaction whatever it throws",
+    withProducer({ transactionalId: "t" }, async (t) => {
+      const writing = t.producer.transaction((transaction) => {
+        transaction.send({ topic: "orders", value: "a" });
+        transaction.send({
+          topic: "orders",
+          get value(): string {
+            throw undefined;
+          },
+        });
+      });
+      expect(summarize(await catchError(writing))).toBe("INVALID_RECORD no");
+      expect(await t.readLog()).toBe("");
+    }),
+  );
+});
+
+describe("a transaction's callback", () => {
+  it(
+    "has its record rejected at whichever step of close() it sends",
+    withProducer({}, async (t) => {
+      for (let steps = 0; steps < 20; steps++) {
+        const producer = await t.connectProducer({ transactionalId: "t" });
+        await producer.transaction((it) => it.send({ topic: "orders", value: "a" }));
+        let outcome: Outcome = "pending";
+        await catchError(producer.transaction(async (transaction) => {
+          producer.close({ timeoutMs: 0 });
+          for (let i = 0; i < steps; i++) await undefined;
+          outcome = await toOutcome(transaction.send({ topic: "orders", value: "x" }));
+        }));
+        await t.sleep(10);
+        expect(outcome, `after ${steps} steps`).toMatch(/ no$/);
+      }
+    }),
+  );
+});
