@@ -41,7 +41,8 @@ export function serializeRecord(record: ProducerRecord): OutgoingRecord {
   for (const name in record) {
     if (FIELDS.includes(name)) continue;
     const problem = `${JSON.stringify(name.slice(0, 99))} is not one of ${FIELDS.join(", ")}`;
-    throw createRecordError(record, problem);
+    const advice = name === "messages" ? ". Call send() once for each record" : "";
+    throw createRecordError(record, problem + advice);
   }
   if (partition !== undefined && !(Number.isInteger(partition) && partition >= 0)) {
     throw createRecordError({ topic }, "partition must be a non-negative integer");
@@ -103,16 +104,25 @@ function serializeHeaders(record: ProducerRecord, headers: unknown): SerializedR
     : Object.entries(headers);
   return entries.map(([key, value]) => {
     if (typeof key !== "string") throw createRecordError(record, "a header's key must be a string");
-    return { key: encoder.encode(key), value: toBytes(record, "a header's value", value) };
+    return { key: encoder.encode(key), value: toBytes(record, "value", value, key) };
   });
 }
 
-function toBytes(record: ProducerRecord, field: string, data: unknown): Uint8Array | null {
+function toBytes(
+  record: ProducerRecord,
+  field: "key" | "value",
+  data: unknown,
+  headerKey?: string,
+): Uint8Array | null {
   if (typeof data === "string") return encoder.encode(data);
   if (data === null || isBytes(data)) return data;
-  const advice = typeof data === "object"
-    ? ". Serialize it, for example with JSON.stringify()"
-    : "";
-  const problem = `${field} must be a string, a Uint8Array or null, but its type is ${typeof data}`;
-  throw createRecordError(record, problem + advice);
+  const isHeader = headerKey !== undefined;
+  const name = isHeader ? `header ${JSON.stringify(headerKey.slice(0, 99))}` : field;
+  let problem = `${name} must be a string, a Uint8Array or null, but its type is ${typeof data}`;
+  if (isHeader && Array.isArray(data)) {
+    problem += ". For several values, repeat its key in an array of { key, value }";
+  } else if (typeof data === "object") {
+    problem += ". Serialize it, for example with JSON.stringify()";
+  }
+  throw createRecordError(record, problem);
 }

@@ -29,6 +29,25 @@ export type Checks<Options> = { readonly [Name in keyof Required<Options>]: Chec
 const MAX_INT32 = 2_147_483_647;
 const MAX_SHOWN_LENGTH = 99;
 
+/** The equivalents of those kafkajs options for which spelling suggests nothing, or the wrong one. */
+const KAFKAJS_OPTIONS: { readonly [name: string]: string } = {
+  autoCommit: "enableAutoCommit",
+  brokers: "bootstrapServers",
+  connectionTimeout: "connectTimeoutMs",
+  createPartitioner: "partitioner",
+  fromBeginning: "autoOffsetReset",
+  idempotent: "enableIdempotence",
+  maxBytes: "fetchMaxBytes",
+  maxBytesPerPartition: "maxPartitionFetchBytes",
+  maxWaitTimeInMs: "fetchMaxWaitMs",
+  minBytes: "fetchMinBytes",
+  partitionAssigners: "partitionAssignmentStrategy",
+  readUncommitted: "isolationLevel",
+  rebalanceTimeout: "maxPollIntervalMs",
+  retry: "deliveryTimeoutMs",
+  ssl: "tls",
+};
+
 /**
  * Validates `options` against `checks`.
  *
@@ -103,8 +122,8 @@ export function invalidOption(
 }
 
 function unknownOption(name: string, known: readonly string[], prefix: string): OptionIssue {
-  // Other Kafka clients call this option "ssl", which is closer to "sasl".
-  const [nearest] = name === "ssl" && known.includes("tls") ? ["tls"] : suggestNames(name, known);
+  const nearest = known.find((option) => option === KAFKAJS_OPTIONS[name]) ??
+    suggestNames(name, known)[0];
   const hint = nearest === undefined ? "" : ` Did you mean "${prefix}${nearest}"?`;
   const message = `Unknown option ${describeValue(prefix + name, false)}.${hint}`;
   return { level: "error", code: "UNKNOWN", setting: prefix + name, message };

@@ -190,7 +190,10 @@ describe("a producer's records", () => {
       ["a Date", { timestamp: new Date() }, /timestamp must be/],
       ["a negative partition", { partition: -1 }, /partition must be/],
       ["a missing partition", { partition: 1 }, /partition 1: the partitions are 0 to 0/],
-      ["an unknown field", { messages: ["secret"] }, /"messages" is not one of/],
+      ["an unknown field", { header: ["secret"] }, /"header" is not one of/],
+      ["a list of messages", { messages: ["secret"] }, /Call send\(\) once for each record/],
+      ["a list as a header", { headers: { id: ["secret"] } }, /header "id" .* repeat its key/],
+      ["an undefined header", { headers: { id: undefined } }, /header "id" must be/],
       ["a huge value", { value: "secret".repeat(200_000) }, /partition 0: .* maxRequestSize/],
     ] as const
   ) {
