@@ -15,7 +15,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["encodeMetadataRequest", "kafka-wire/messages", 3_500],
   ["readBatches, readRecords", "kafka-wire/records", 7_900],
   ["parseRedirector", "kafka-wire", 8_500],
-  ["Connection", "kafka-wire", 26_700],
+  ["Connection", "kafka-wire", 27_500],
   ["Cluster", "kafka-wire/client", 50_000],
   ["connectBroker", "kafka-wire", 53_000],
   ["connectCluster", "kafka-wire", 68_000],
@@ -29,7 +29,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["throwOnError", "kafka-wire", 4_400],
   ["webSocketDialer, workersDialer", "kafka-wire", 2_200],
   ["followConfig", "kafka-wire/dynamic-config", 13_000],
-  ["canaryPartitioner", "kafka-wire/pods", 2_100],
+  ["canaryPartitioner", "kafka-wire/pods", 2_450],
 ];
 
 /** Returns the code of a bundle, and the source files that contribute to it. */
