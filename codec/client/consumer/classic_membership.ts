@@ -96,6 +96,12 @@ export class ClassicMembership extends Membership {
     this.parts.context.spawn(() => this.#joinWhenNeeded());
   }
 
+  /** A late request to leave must not remove the member after it has joined again. */
+  override resume(): void {
+    if (this.groupInstanceId === null) this.#memberId = "";
+    super.resume();
+  }
+
   override handleMetadata(): void {
     const { context, subscription } = this.parts;
     const isOutdated = this.#joined?.topics !== subscription.topics ||
@@ -156,7 +162,6 @@ export class ClassicMembership extends Membership {
     const request = { groupId: this.groupId, memberId: this.#memberId };
     const route = await this.findRoute(timeoutMs);
     throwOnError(await context.call(LeaveGroup, request, route, timeoutMs));
-    this.#memberId = "";
   }
 
   async #joinWhenNeeded(): Promise<never> {

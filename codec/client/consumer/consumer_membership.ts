@@ -19,7 +19,7 @@ const SESSION_TIMEOUT_MS = 45_000;
  * coordinator then always returns the assignment, so a lost response needs no special handling.
  */
 export class ConsumerMembership extends Membership {
-  #memberId = randomUuid();
+  #memberId = "";
   #memberEpoch: number = MemberEpoch.JOIN_GROUP;
   #heartbeatIntervalMs = 5_000;
   /** The coordinator's latest assignment. */
@@ -65,6 +65,12 @@ export class ConsumerMembership extends Membership {
     return true;
   }
 
+  /** A late request to leave must not remove the member after it has joined again. */
+  override resume(): void {
+    this.#memberId = randomUuid();
+    super.resume();
+  }
+
   override handleMetadata(): void {
     this.#applyTarget();
     if (this.#sentTopics !== this.parts.subscription.topics) this.requestHeartbeat();
@@ -74,12 +80,15 @@ export class ConsumerMembership extends Membership {
     this.#target = [];
   }
 
-  /** The instance ID of a member that has crashed stays taken until its session expires. */
+  /**
+   * The instance ID of a member that has crashed stays taken until its session expires. A new
+   * coordinator starts that session again.
+   */
   protected override isRetriable(error: ClientError): boolean {
     if (error.errorCode !== ErrorCode.UNRELEASED_INSTANCE_ID) return super.isRetriable(error);
     const nowMs = this.parts.context.clock.nowMs();
     this.#unreleasedSinceMs ??= nowMs;
-    return nowMs < this.#unreleasedSinceMs + this.sessionTimeoutMs + 3 * this.#heartbeatIntervalMs;
+    return nowMs < this.#unreleasedSinceMs + 3 * this.sessionTimeoutMs;
   }
 
   protected override async sendHeartbeat(timeoutMs: number): Promise<boolean> {

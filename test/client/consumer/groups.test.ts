@@ -180,6 +180,27 @@ describeGroups("a member", (group) => {
     expect([a.offsets(), b.offsets()]).toEqual([[0, 1, 2], [2, 3, 4]]);
   });
 
+  scenario(
+    "has a new member ID afterwards, which a late request to leave cannot remove",
+    async (t) => {
+      t.append(2);
+      const a = await t.start(
+        { ...group, maxPollIntervalMs: 4_000 },
+        () => a.records.length === 1 && t.sleep(20_000),
+      );
+      await t.sleep(1_000);
+      const api = group === KIP_848 ? "ConsumerGroupHeartbeat" : "Heartbeat";
+      await t.until(() => a.requests(api).length > 0 && a.requests(api).at(-1).memberId);
+      const oldId = a.requests(api).at(-1).memberId;
+      // The consumer cannot know whether its request has arrived.
+      const repair = t.fail("LeaveGroup", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, Infinity);
+      await t.sleep(15_000);
+      repair();
+      await t.until(() => t.committed() === 2, 90_000);
+      expect(a.requests("OffsetCommit").at(-1).memberId).not.toBe(oldId);
+    },
+  );
+
   scenario("leaves while a listener takes longer than maxPollIntervalMs", async (t) => {
     const a = await t.start({ ...group, maxPollIntervalMs: 4_000, onPartitionsAssigned: hang });
     await t.until(() => a.events("lost").length === 1, 5_000);
