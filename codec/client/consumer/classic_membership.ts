@@ -215,6 +215,7 @@ export class ClassicMembership extends Membership {
     if (term !== this.term) return;
     const { topics } = subscription;
     const { sessionTimeoutMs } = this.#config.values;
+    const claimed = [...assignment];
     const oldGeneration = this.identity?.generationIdOrMemberEpoch ?? -1;
     // A rebalance can take longer than this. But a member that has an ID can repeat its request
     // without harm, and would otherwise wait for minutes if the response is never going to come.
@@ -231,7 +232,7 @@ export class ClassicMembership extends Membership {
         protocolType: "consumer",
         protocols: this.#protocols.map((protocol) => ({
           name: protocol.name,
-          metadata: encodeMetadata(protocol, topics, assignment, oldGeneration),
+          metadata: encodeMetadata(protocol, topics, claimed, oldGeneration),
         })),
       },
       coordinator,
@@ -266,9 +267,10 @@ export class ClassicMembership extends Membership {
     const target = isOutdated ? [] : flattenPartitions(assignedPartitions);
     this.#hasOldAssignment = false;
 
-    // Another member can get a released partition only in the next rebalance.
+    // The leader withholds a claimed partition from its next owner until the next rebalance, even if
+    // this member has lost it in the meantime.
     const kept = new Set(target.map(formatPartition));
-    this.#needsJoin = isOutdated || [...assignment].some(({ key }) => !kept.has(key));
+    this.#needsJoin = isOutdated || claimed.some(({ key }) => !kept.has(key));
     this.#isJoining = false;
     this.#joined = { topics, sessionTimeoutMs };
     this.setIdentity({ memberId, generation: generationId });
@@ -304,7 +306,9 @@ export class ClassicMembership extends Membership {
     const members = isLeader ? decodeMembers(joined.members) : [];
     const topics = [...new Set(members.flatMap(({ topics }) => topics))].filter(Boolean);
     subscription.watch(topics);
-    if (isLeader) await context.refreshMetadata();
+    // A refresh can wait behind a long Fetch. If it changes a known count, another rebalance follows.
+    if (topics.some((topic) => this.#countPartitions(topic) === 0)) await context.refreshMetadata();
+    else if (isLeader) context.refreshMetadata().catch(() => {});
     this.#assignedCounts = new Map(topics.map((topic) => [topic, this.#countPartitions(topic)]));
     // A static leader that has restarted keeps the assignment of the group (KIP-814).
     if (!isLeader || joined.skipAssignment) return [];

@@ -359,6 +359,30 @@ describe("a classic group", () => {
   });
 
   // https://github.com/zendesk/ruby-kafka/issues/941
+  scenario(
+    "assigns withheld partitions although their owner lost them while it joined",
+    async (t) => {
+      const a = await t.start({ ...COOPERATIVE, sessionTimeoutMs: 6_000 });
+      await t.until(() => a.owned.length === 2);
+      // The rebalance waits for this member's session to expire.
+      const absent = await t.start({
+        ...COOPERATIVE,
+        topics: ["refunds"],
+        sessionTimeoutMs: 20_000,
+      });
+      await t.until(() => absent.owned.length > 0);
+      absent.isolate();
+      const joinCount = a.requests("JoinGroup").length;
+      const b = await t.start(COOPERATIVE);
+      await t.until(() => a.requests("JoinGroup").length > joinCount, 3_000);
+      const heal = t.fail("Heartbeat", ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, Infinity);
+      await t.until(() => a.events("lost").length === 1);
+      heal();
+      await untilShared(t, a, b, 60_000);
+    },
+    TWO_TOPICS,
+  );
+
   scenario("joins again within a minute if the response to its JoinGroup is lost", async (t) => {
     const a = await t.connect(EAGER);
     a.network.onRequest = ({ apiName, body, socket }) => {
