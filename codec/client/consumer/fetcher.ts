@@ -10,6 +10,7 @@ import type { ConsumerContext } from "./context.ts";
 import {
   describeReadError,
   fetchRecords,
+  type FetchResult,
   findEpochEnds,
   getResult,
   listOffsets,
@@ -189,21 +190,30 @@ export class Fetcher {
     const isCommittedOnly = this.#context.settings.isolationLevel === "read_committed";
     for (const partition of partitions) partition.validatedEpoch = partition.leaderEpoch;
     const sending = fetchRecords(this.#context, { node: nodeId }, partitions, maxWaitMs);
-    this.#handleResponse(nodeId, partitions, sending, (partition, result) => {
-      const { highWatermark, lastStableOffset } = result;
+    this.#handleResponse(nodeId, partitions, sending, (partition, result, results) => {
+      const { highWatermark, lastStableOffset, records } = result;
+      const buffer = partition.buffer!;
+      const { fetchOffset } = buffer;
       partition.endOffset = isCommittedOnly && lastStableOffset >= 0n
         ? lastStableOffset
         : highWatermark;
       partition.endOffsetMs = undefined;
       partition.isSought = false;
-      partition.failures = 0;
-      if (!result.records?.length) return;
-      partition.buffer!.add(result, ({ partitionLeaderEpoch, baseOffset }) => {
-        partition.recordEpoch(partitionLeaderEpoch, baseOffset);
-      });
-      this.#assignment.readable.add(partition);
-      // A broker fills its response in the order of the request.
-      this.#assignment.moveToEnd(partition);
+      if (records?.length) {
+        buffer.add(result, ({ partitionLeaderEpoch, baseOffset }) => {
+          partition.recordEpoch(partitionLeaderEpoch, baseOffset);
+        });
+        this.#assignment.readable.add(partition);
+        // A broker fills its response in the order of the request.
+        this.#assignment.moveToEnd(partition);
+      }
+      // After compaction, a broker can have nothing new for an offset that is before the end. The
+      // same request would follow at once, and return at once.
+      const isStuck = records?.length
+        ? buffer.fetchOffset === fetchOffset && !buffer.error
+        : maxWaitMs === 0 && fetchOffset < partition.endOffset && !hasRecords(results);
+      if (isStuck) this.#backOff(partition);
+      else partition.failures = 0;
     });
   }
 
@@ -253,7 +263,7 @@ export class Fetcher {
     nodeId: number,
     partitions: readonly AssignedPartition[],
     sending: Promise<Results<Result>>,
-    apply: (partition: AssignedPartition, result: Result) => void,
+    apply: (partition: AssignedPartition, result: Result, results: Results<Result>) => void,
   ): void {
     const context = this.#context;
     const states = partitions.map(({ lookup, buffer, leaderEpoch }) => (
@@ -272,7 +282,7 @@ export class Fetcher {
           if (this.#handleError(partition, result)) {
             retriedError ??= describeReadError(partition, result);
           }
-        } else apply(partition, result);
+        } else apply(partition, result, results as Results<Result>);
       }
       if (retriedError) context.emit({ type: "retrying", error: retriedError });
       this.#busyNodes.delete(nodeId);
@@ -299,4 +309,9 @@ export class Fetcher {
     partition.error = describeReadError(partition, error, partition.position);
     return false;
   }
+}
+
+function hasRecords(results: Results<FetchResult>): boolean {
+  for (const { records } of results.values()) if (records?.length) return true;
+  return false;
 }

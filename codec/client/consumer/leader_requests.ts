@@ -6,7 +6,7 @@ import { Fetch, type FetchResponse } from "../../protocol/messages/fetch.ts";
 import { ListOffsets } from "../../protocol/messages/list-offsets.ts";
 import { OffsetForLeaderEpoch } from "../../protocol/messages/offset-for-leader-epoch.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { addContext, createResponseError, formatPartition } from "../common/errors.ts";
@@ -75,9 +75,15 @@ export async function listOffsets(
     ), (name, partitions) => ({ name, partitions })),
   };
   const { topics } = await context.call(ListOffsets, request, route, timeoutMs);
+  // Only the search for a time can find nothing. Every log has a start and an end.
+  const searches = new Set(queries.filter(({ timestamp }) => timestamp >= 0n).map(formatPartition));
   return new Map(
     topics.flatMap(({ name: topic, partitions }) =>
-      partitions.map((it) => [formatPartition({ topic, partition: it.partitionIndex }), it])
+      partitions.map((it) => {
+        const key = formatPartition({ topic, partition: it.partitionIndex });
+        const isMissing = it.errorCode === ErrorCode.NONE && it.offset < 0n && !searches.has(key);
+        return [key, isMissing ? { ...it, errorCode: ErrorCode.OFFSET_NOT_AVAILABLE } : it];
+      })
     ),
   );
 }
@@ -96,6 +102,14 @@ export async function findEpochEnds(
       leaderEpoch: it.describeOffset(it.buffer!.fetchOffset).leaderEpoch,
     }), (topic, partitions) => ({ topic, partitions })),
   };
+  const { versions } = await context.client.ready(route, {
+    timeoutMs: context.settings.requestTimeoutMs,
+  });
+  if (!versions[ApiKey.OffsetForLeaderEpoch]) {
+    // Some other implementations of Kafka report epochs, but lack this API.
+    const unknown = { errorCode: ErrorCode.NONE, leaderEpoch: -1, endOffset: -1n };
+    return new Map(partitions.map(({ key }) => [key, unknown]));
+  }
   const { topics } = await context.call(OffsetForLeaderEpoch, request, route);
   return new Map(
     topics.flatMap(({ topic, partitions }) =>

@@ -1,9 +1,11 @@
 import { describe, expect } from "vitest";
+import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
+import { ListOffsetsServer } from "../../../codec/protocol/messages/list-offsets.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
-import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
+import { ApiKey, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import { EAGER, encodeOffsets, hang, P0, P1, range, type Scenario, scenario } from "./harness.ts";
 
 const ONE_BATCH_PER_FETCH = { maxPartitionFetchBytes: 1 };
@@ -205,6 +207,39 @@ describe("fetching", () => {
     await t.until(() => reader.records.length === 200, 1_500);
   }, ONE_BROKER);
 
+  scenario("does not spin behind a backlog if compaction has removed a log's end", async (t) => {
+    t.append(20, 0, { bytes: 1_000 });
+    const gap = { highWatermark: 5n, lastStableOffset: 5n };
+    let count = 0;
+    editFetches(t, (partition) => partition === 1 && ++count < 1_000 ? gap : {});
+    await t.start({ maxPartitionFetchBytes: 5_000 }, () => t.sleep(1_000));
+    await t.sleep(5_000);
+    expect(count).toBeLessThan(50);
+  }, ONE_BROKER);
+
+  // https://github.com/dpkp/kafka-python/issues/1571
+  scenario("backs off while a broker returns only batches from before the offset", async (t) => {
+    t.append(3);
+    let count = 0;
+    editFetches(t, () => ++count < 200 ? { records: encodeOffsets([0]) } : {});
+    const reader = await t.start({ partitions: [{ ...P0, from: 1n }] });
+    await t.sleep(5_000);
+    expect(count).toBeLessThan(20);
+    count = 200;
+    await t.until(() => reader.records.length === 2);
+  });
+
+  scenario("repeats a ListOffsets request that has returned no offset", async (t) => {
+    t.append(3);
+    let count = 0;
+    t.on(ListOffsetsServer, (request, next) => {
+      const response = next(request)!;
+      if (count++ < 2) Object.assign(response.topics![0]!.partitions![0]!, { offset: -1n });
+      return response;
+    });
+    expect(await t.readAll({ partitions: [P0] })).toEqual([0, 1, 2]);
+  });
+
   // https://github.com/twmb/franz-go/issues/1272
   scenario("stays within fetchMaxBytes of a slow handler, however many partitions", async (t) => {
     for (const partition of range(0, 30)) t.append(20, partition, { bytes: 10_000 });
@@ -344,6 +379,20 @@ describe("a position that is no longer in the log", () => {
     const second = await t.start(EAGER);
     await t.sleep(1_000);
     expect(second.offsets()).toEqual(range(8, 12));
+  });
+
+  scenario("is not checked for if the brokers lack OffsetForLeaderEpoch", async (t) => {
+    t.on(ApiVersionsServer, (request, next) => {
+      const response = next(request)!;
+      const apiKeys = response.apiKeys!.filter((it) => it.apiKey !== ApiKey.OffsetForLeaderEpoch);
+      return { ...response, apiKeys };
+    });
+    t.append(2);
+    const reader = await t.start();
+    await t.until(() => reader.records.length === 2);
+    t.moveLeader();
+    t.append(2);
+    await t.until(() => reader.records.length === 4);
   });
 
   // https://github.com/twmb/franz-go/issues/1331
