@@ -36,7 +36,12 @@ export type TransactionOutcome = "committed" | "aborted" | "unknown";
 export interface TransactionInput {
   readonly group: CommitAuthority;
   readonly offset: PartitionOffset;
-  /** @throws {ClientError} If the partition is no longer assigned, or the batch will be delivered again. */
+  /** Until `end`, only `transaction` can commit later batches of the partition. */
+  begin(transaction: object): void;
+  /**
+   * @throws {ClientError} If the partition is no longer assigned, the batch will be delivered again,
+   *   or an earlier one is in another transaction.
+   */
   checkCurrent(): void;
   end(outcome: TransactionOutcome): void;
 }

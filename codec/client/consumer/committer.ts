@@ -33,6 +33,8 @@ export class Committer {
   readonly #groupId: string;
   /** Commits are sent one at a time, so that the retry of one cannot undo the next. */
   #lastCommit: Promise<unknown> = Promise.resolve();
+  /** The transactions that have not ended, by the first record of each of their inputs. */
+  readonly #transactions = new Map<FetchedRecord, object>();
 
   constructor(
     context: ConsumerContext,
@@ -119,11 +121,25 @@ export class Committer {
     return {
       group: this.#membership,
       offset,
+      begin: (transaction) => void this.#transactions.set(first, transaction),
       checkCurrent: () => {
-        if (first.offset >= this.#getOwner(last).commitFloor) return;
-        throw createStaleError(first, "it has been committed already");
+        if (first.offset < this.#getOwner(last).commitFloor) {
+          throw createStaleError(first, "it has been committed already");
+        }
+        // If the other transaction aborted, this commit would skip its records.
+        for (const [record, transaction] of this.#transactions) {
+          const isEarlier = record.offset < first.offset &&
+            FetchedRecord.findOwner(record) === partition;
+          if (isEarlier && transaction !== this.#transactions.get(first)) {
+            throw createStaleError(
+              first,
+              "an earlier batch is in a transaction that has not ended",
+            );
+          }
+        }
       },
       end: (outcome) => {
+        this.#transactions.delete(first);
         if (partition.status === "removed" || !FetchedRecord.findOwner(first)) return;
         if (outcome === "committed") {
           if (FetchedRecord.findOwner(last)) partition.markFinished(offset.offset);

@@ -48,6 +48,7 @@ export class TransactionManager {
     inputs: readonly TransactionInput[],
   ): Promise<Result> {
     const result = this.#queue.then(() => this.#run(callback, inputs));
+    for (const input of inputs) input.begin(result);
     this.#queue = result.catch(() => {});
     return result;
   }

@@ -140,6 +140,48 @@ for (const transactionVersion of [1, 2] as const) {
       }),
     );
 
+    for (const isSameProducer of [true, false]) {
+      it(
+        `does not commit past the input of ${
+          isSameProducer ? "a queued one" : "another producer's"
+        }, which can still abort`,
+        withTransactions({}, async (t) => {
+          const other = isSameProducer
+            ? t.producer
+            : await t.connectProducer({ transactionalId: "u" });
+          const read = await readInput(t);
+          const first = await read();
+          t.cluster.appendRecords("input", ["second"]);
+          const second = await read();
+          const failLater = () => t.sleep(1_000).then(() => Promise.reject(MISTAKE));
+          const outcomes = await Promise.all([
+            transact(t.producer, "b", { input: second }),
+            transact(other, failLater, { input: first }),
+          ]);
+          expect([outcomes, listCommitted(t)]).toEqual([["NOT_ASSIGNED no", "Error: mistake"], []]);
+          const input = await read();
+          expect(input.records.map(({ offset }) => offset)).toEqual([0n, 1n]);
+          expect(await transact(t.producer, "ab", { input })).toBe("committed");
+        }),
+      );
+    }
+
+    it(
+      "commits consecutive batches of a partition together, or queued in their order",
+      withTransactions({}, async (t) => {
+        const read = await readInput(t);
+        const batches = [await read()];
+        for (const _ of range(2)) {
+          t.cluster.appendRecords("input", ["next"]);
+          batches.push(await read());
+        }
+        const outcomes = [batches.slice(0, 2), batches.slice(2)]
+          .map((input) => transact(t.producer, "a", { input }));
+        expect(await Promise.all(outcomes)).toEqual(["committed", "committed"]);
+        expect(listCommitted(t)).toEqual(["0@3"]);
+      }),
+    );
+
     // Vitest and Deno fail a run that has an unhandled rejection.
     it(
       "aborts after an ignored or caught failure, and its ignored sends are no unhandled rejections",
