@@ -7,6 +7,7 @@ import { LeaveGroup } from "../../protocol/messages/leave-group.ts";
 import { SyncGroup } from "../../protocol/messages/sync-group.ts";
 import { ClientError } from "../client_error.ts";
 import type { Route } from "../cluster/inputs.ts";
+import { aTopicName } from "../cluster/validate_input.ts";
 import { createResponseError, formatPartition, hasErrorCode } from "../common/errors.ts";
 import type { ConfigFollower } from "../dynamic_config/follow_config.ts";
 import { throwOnError } from "../toolkit/response_errors.ts";
@@ -15,6 +16,7 @@ import {
   decodeMembers,
   encodeMetadata,
   flattenPartitions,
+  listAssigned,
   type Protocol,
   toProtocol,
 } from "./group_leader.ts";
@@ -39,7 +41,7 @@ export class ClassicMembership extends Membership {
   /** From the first attempt to join until one has succeeded. */
   #isJoining = false;
   #lastJoin: Promise<void> = Promise.resolve();
-  /** Whether the first join will return an assignment that was made for other topics. */
+  /** Whether the first join will return an assignment that was made for other topics or partitions. */
   #hasOldAssignment: boolean | undefined;
   /** What the member last joined with. */
   #joined: { readonly topics: readonly string[]; readonly sessionTimeoutMs: number } | undefined;
@@ -211,7 +213,7 @@ export class ClassicMembership extends Membership {
     const { context, subscription, assignment, rebalancer } = this.parts;
     const { groupId, groupInstanceId, coordinator, term } = this;
     const { maxPollIntervalMs, requestTimeoutMs } = context.settings;
-    this.#hasOldAssignment ??= groupInstanceId !== null && await this.#hadOtherTopics();
+    this.#hasOldAssignment ??= groupInstanceId !== null && await this.#isOldAssignmentOutdated();
     if (term !== this.term) return;
     const { topics } = subscription;
     const { sessionTimeoutMs } = this.#config.values;
@@ -264,7 +266,9 @@ export class ClassicMembership extends Membership {
     if (term !== this.term) return;
     const { assignedPartitions } = decodeAssignment(throwOnError(synced).assignment);
     const isOutdated = this.#hasOldAssignment === true;
-    const target = isOutdated ? [] : flattenPartitions(assignedPartitions);
+    // The assignor of kafkajs gives every member the leader's topics.
+    const subscribed = new Set(isOutdated ? [] : topics);
+    const target = flattenPartitions(assignedPartitions.filter((it) => subscribed.has(it.topic)));
     this.#hasOldAssignment = false;
 
     // The leader withholds a claimed partition from its next owner until the next rebalance, even if
@@ -280,10 +284,11 @@ export class ClassicMembership extends Membership {
   }
 
   /**
-   * Returns whether this static member subscribed to other topics before it restarted. The
-   * coordinator would return its old partitions without a rebalance, and nobody would read a new topic.
+   * Returns whether this static member has restarted with other topics, or some of their partitions
+   * have no owner: new ones, or those that it was releasing. The coordinator would return its old
+   * partitions without a rebalance, and nobody would read the others.
    */
-  async #hadOtherTopics(): Promise<boolean> {
+  async #isOldAssignmentOutdated(): Promise<boolean> {
     const { context, subscription } = this.parts;
     const request = { groups: [this.groupId], includeAuthorizedOperations: false };
     const response = await context.call(DescribeGroups, request, this.coordinator);
@@ -291,12 +296,18 @@ export class ClassicMembership extends Membership {
     if (group?.errorCode === ErrorCode.GROUP_ID_NOT_FOUND) return false;
     throwOnError(response);
     // A group that is rebalancing does not report subscriptions, and will use the new one.
+    const members = group?.members ?? [];
     const [previous] = decodeMembers(
-      (group?.members ?? [])
+      members
         .filter((it) => it.groupInstanceId === this.groupInstanceId && it.memberMetadata.length > 0)
         .map((it) => ({ ...it, metadata: it.memberMetadata })),
     );
-    return !!previous && [...previous.topics].sort().join() !== subscription.topics.join();
+    if (!previous) return false;
+    const owned = new Set(
+      members.flatMap((it) => listAssigned(it.memberAssignment)).map(formatPartition),
+    );
+    return [...previous.topics].sort().join() !== subscription.topics.join() ||
+      subscription.listPartitions().some((it) => !owned.has(formatPartition(it)));
   }
 
   /** Returns the assignments of all members if this one is the leader, and otherwise none. */
@@ -304,7 +315,7 @@ export class ClassicMembership extends Membership {
     const { context, subscription } = this.parts;
     const isLeader = joined.leader === joined.memberId;
     const members = isLeader ? decodeMembers(joined.members) : [];
-    const topics = [...new Set(members.flatMap(({ topics }) => topics))].filter(Boolean);
+    const topics = [...new Set(members.flatMap(({ topics }) => topics))].filter(aTopicName.test);
     subscription.watch(topics);
     // A refresh can wait behind a long Fetch. If it changes a known count, another rebalance follows.
     if (topics.some((topic) => this.#countPartitions(topic) === 0)) await context.refreshMetadata();

@@ -58,7 +58,7 @@ export class ConsumerMembership extends Membership {
   }
 
   protected override get isRebalancing(): boolean {
-    return [...this.parts.assignment].some(({ status }) => status === "revoking");
+    return this.parts.rebalancer.hasPartitionsToRelease;
   }
 
   protected override get canSendHeartbeat(): boolean {

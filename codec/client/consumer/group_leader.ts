@@ -1,6 +1,7 @@
 // The assignors of a classic group, and the work of the member that the coordinator makes its leader.
 
 import {
+  decodeAssignment,
   decodeSubscription,
   encodeAssignment,
   encodeSubscription,
@@ -78,6 +79,16 @@ export function decodeMembers(members: JoinGroupResponse["members"]): GroupMembe
       throw error;
     }
   });
+}
+
+/** Returns the partitions in the assignment of another member, or none if it is malformed. */
+export function listAssigned(assignment: Uint8Array): TopicPartition[] {
+  try {
+    return flattenPartitions(decodeAssignment(assignment).assignedPartitions);
+  } catch (error) {
+    if (error instanceof DecodeError) return [];
+    throw error;
+  }
 }
 
 /** Returns the `assignments` of the leader's SyncGroup request. */

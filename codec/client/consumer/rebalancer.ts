@@ -51,6 +51,13 @@ export class Rebalancer {
     return !this.#isRunning;
   }
 
+  /** Whether it is releasing partitions, or will as soon as a listener has returned. */
+  get hasPartitionsToRelease(): boolean {
+    return [...this.#assignment].some(({ key, status }) =>
+      status === "revoking" || !this.#target.has(key)
+    );
+  }
+
   /** When the listener that is running was called, or `Infinity`. */
   get listenerSinceMs(): number {
     return this.#listenerSinceMs;

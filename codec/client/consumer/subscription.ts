@@ -32,7 +32,7 @@ export class Subscription {
     return this.#topics;
   }
 
-  /** Returns the partitions that a consumer without a group reads. */
+  /** Returns the partitions that the consumer reads, alone or with its group. */
   listPartitions(): readonly TopicPartition[] {
     const { view, settings } = this.#context;
     return settings.partitions ??

@@ -1,6 +1,11 @@
 import { describe, expect } from "vitest";
 import { assignPartitions, toProtocol } from "../../../codec/client/consumer/group_leader.ts";
-import { decodeAssignment } from "../../../codec/protocol/consumer/consumer_protocol.ts";
+import {
+  decodeAssignment,
+  encodeSubscription,
+} from "../../../codec/protocol/consumer/consumer_protocol.ts";
+import { JoinGroupServer } from "../../../codec/protocol/messages/join-group.ts";
+import type { Assignor } from "../../../codec/client/toolkit/assignors.ts";
 import { type ConsumerOptions, ErrorCode } from "../../../mod.ts";
 import {
   COOPERATIVE,
@@ -288,6 +293,24 @@ describeGroups("a static member", (group) => {
     await t.until(() => restarted.offsets(0, "refunds").length === 1);
   }, TWO_TOPICS);
 
+  scenario("that restarts in the middle of a revocation leaves no partition behind", async (t) => {
+    const a = await t.start({ ...named("a"), onPartitionsRevoked: hang });
+    await t.until(() => a.owned.length === 2);
+    const b = await t.start(named("b"));
+    await t.sleep(5_000);
+    await a.consumer.close({ timeoutMs: 1_000 });
+    await untilShared(t, await t.start(named("a")), b);
+  });
+
+  scenario("that restarts reads the partitions that were added meanwhile", async (t) => {
+    const a = await t.start(named("a"));
+    await t.until(() => a.owned.length === 2);
+    await a.consumer.close();
+    t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
+    const restarted = await t.start(named("a"));
+    await t.until(() => restarted.owned.length === 3);
+  });
+
   scenario("or its double fails if both run", async (t) => {
     const first = (await t.connect(named("a"))).read();
     await t.sleep(1_000);
@@ -409,6 +432,34 @@ describe("a classic group", () => {
     expect([first, others]).toEqual(["", [second, second]]);
   });
 
+  scenario("does not read a topic that the leader has assigned by mistake", async (t) => {
+    t.append(1);
+    t.append(1, 0, { topic: "refunds" });
+    const assignAll: Assignor = (members) =>
+      members.map(({ memberId }) => ({
+        memberId,
+        assignedPartitions: ["orders", "refunds"].map((topic) => ({ topic, partitions: [0] })),
+      }));
+    const options = { ...EAGER, topics: [/^ord/], partitionAssignmentStrategy: [assignAll] };
+    const a = await t.start(options);
+    await t.until(() => t.committed() === 1);
+    expect(a.records).toMatchObject([P0]);
+    expect(t.committed(0, "refunds")).toBeUndefined();
+  }, TWO_TOPICS);
+
+  scenario("has a leader that ignores the invalid topics of another member", async (t) => {
+    const metadata = encodeSubscription({ topics: ["", "x".repeat(20_000), "no such topic"] });
+    t.on(JoinGroupServer, (request, next) => {
+      const protocols = [{ name: "range", metadata }];
+      return next(request.sessionTimeoutMs === 7_000 ? { ...request, protocols } : request);
+    });
+    const a = await t.start(EAGER);
+    await t.until(() => a.owned.length === 2);
+    await t.start({ ...EAGER, sessionTimeoutMs: 7_000 });
+    await t.sleep(10_000);
+    expect([a.events("assigned").length, a.owned]).toEqual([2, [0, 1]]);
+  });
+
   scenario("fails the loop if the assignor throws, or the members share none", async (t) => {
     const broken = () => {
       throw new Error("assignor failed");
@@ -466,6 +517,27 @@ describe("a KIP-848 group", () => {
     expect(current.generationIdOrMemberEpoch).toBeGreaterThan(stale.generationIdOrMemberEpoch);
     expect([t.committed(), others, a.events("lost")]).toEqual([1, [], []]);
   }, TWO_TOPICS);
+
+  scenario(
+    "stops delivering at the rebalance timeout if a listener delays a revocation",
+    async (t) => {
+      const slowly = () => a.records.length > 0 && t.sleep(9_000);
+      const listeners = { onPartitionsAssigned: slowly, onPartitionsRevoked: slowly };
+      const options = { ...KIP_848, maxPollIntervalMs: 10_000, metadataMaxAgeMs: 500 };
+      const a: Reader = await t.start({ ...options, ...listeners });
+      t.append(1);
+      await t.until(() => a.records.length === 1);
+      t.cluster.addPartitions({ name: "orders", partitions: 1 }, false);
+      await t.until(() => a.owned.length === 3);
+      const b = await t.start(options);
+      await t.sleep(9_700);
+      a.network.held.add("ConsumerGroupHeartbeat");
+      await t.until(() => b.owned.length === 3, 5_000);
+      appendToBoth(t, 1);
+      await t.sleep(600);
+      expect(a.records).toHaveLength(1);
+    },
+  );
 
   scenario("sends heartbeats at the coordinator's interval", async (t) => {
     const reader = await t.start({ ...KIP_848, groupRemoteAssignor: "range" });
