@@ -21,6 +21,11 @@ import type { Positions } from "./positions.ts";
 
 /** How old the end offset of a partition can get while it is not fetched. Its lag depends on that. */
 const MAX_END_OFFSET_AGE_MS = 5_000;
+/**
+ * How often to look for a leader that is as recent as the committed offset. There may be none, if the
+ * offset was copied from another cluster.
+ */
+const MAX_STALE_LEADER_RETRIES = 10;
 
 /**
  * Fills the buffers of the assigned partitions, with one request in flight to each leader. A
@@ -254,7 +259,12 @@ export class Fetcher {
   #validate(nodeId: number, partitions: readonly AssignedPartition[]): void {
     const sending = findEpochEnds(this.#context, { node: nodeId }, partitions);
     this.#handleResponse(nodeId, partitions, sending, (partition, { endOffset, leaderEpoch }) => {
-      this.#positions.handleEpochEnd(partition, { offset: endOffset, leaderEpoch });
+      const readEpoch = partition.describeOffset(partition.buffer!.fetchOffset).leaderEpoch;
+      // A former leader would report the offset as out of range, and cause a reset.
+      if (readEpoch > partition.leaderEpoch && partition.failures < MAX_STALE_LEADER_RETRIES) {
+        this.#context.refreshMetadata().catch(() => {});
+        this.#backOff(partition);
+      } else this.#positions.handleEpochEnd(partition, { offset: endOffset, leaderEpoch });
     });
   }
 
@@ -262,7 +272,7 @@ export class Fetcher {
   #handleResponse<Result>(
     nodeId: number,
     partitions: readonly AssignedPartition[],
-    sending: Promise<Results<Result>>,
+    sending: Promise<Results<Result> | undefined>,
     apply: (partition: AssignedPartition, result: Result, results: Results<Result>) => void,
   ): void {
     const context = this.#context;
@@ -276,7 +286,7 @@ export class Fetcher {
       for (const [i, partition] of partitions.entries()) {
         const { lookup, buffer, leaderEpoch } = states[i]!;
         const hasMoved = partition.lookup !== lookup || partition.buffer !== buffer;
-        if (hasMoved || partition.leaderEpoch !== leaderEpoch) continue;
+        if (!results || hasMoved || partition.leaderEpoch !== leaderEpoch) continue;
         const result = results instanceof ClientError ? results : getResult(results, partition);
         if (result instanceof ClientError) {
           if (this.#handleError(partition, result)) {

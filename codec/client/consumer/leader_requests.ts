@@ -20,12 +20,13 @@ export type FetchResult = FetchResponse["responses"][number]["partitions"][numbe
 
 const CONSUMER_REPLICA_ID = -1;
 
+/** Returns `undefined` if a quota has made the broker hold back its whole response (KIP-219). */
 export async function fetchRecords(
   context: ConsumerContext,
   route: Route,
   partitions: readonly AssignedPartition[],
   maxWaitMs: number,
-): Promise<Results<FetchResult>> {
+): Promise<Results<FetchResult> | undefined> {
   const { fetchMinBytes, fetchMaxBytes, maxPartitionFetchBytes, requestTimeoutMs } =
     context.settings;
   // The order decides which partitions get records, so as in Java, a topic can occur more than once.
@@ -53,6 +54,7 @@ export async function fetchRecords(
   };
   const response = await context.call(Fetch, request, route, requestTimeoutMs + maxWaitMs);
   if (response.errorCode !== ErrorCode.NONE) throw createResponseError(response.errorCode);
+  if (response.throttleTimeMs > 0 && response.responses.length === 0) return undefined;
   return new Map(
     response.responses.flatMap(({ topic, partitions }) =>
       partitions.map((it) => [formatPartition({ topic, partition: it.partitionIndex }), it])

@@ -3,6 +3,7 @@ import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions
 import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
 import { ListOffsetsServer } from "../../../codec/protocol/messages/list-offsets.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
+import { OffsetForLeaderEpochServer } from "../../../codec/protocol/messages/offset-for-leader-epoch.ts";
 import { concatBytes } from "../../../codec/protocol/records/concat_bytes.ts";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
 import { ApiKey, type ConsumerOptions, ErrorCode } from "../../../mod.ts";
@@ -229,6 +230,18 @@ describe("fetching", () => {
     await t.until(() => reader.records.length === 2);
   });
 
+  // https://github.com/IBM/sarama/pull/1383
+  scenario("does not report the empty response of a broker that throttles it", async (t) => {
+    t.append(3);
+    let count = 0;
+    const throttled = { throttleTimeMs: 1_000, responses: [] };
+    t.on(FetchServer, (request, next) => count++ < 3 ? throttled : next(request));
+    const reader = await t.start({ partitions: [P0] });
+    await t.until(() => reader.records.length === 3);
+    expect(reader.events("retrying")).toEqual([]);
+    expect(t.clock.nowMs()).toBeGreaterThan(3_000);
+  });
+
   scenario("repeats a ListOffsets request that has returned no offset", async (t) => {
     t.append(3);
     let count = 0;
@@ -379,6 +392,37 @@ describe("a position that is no longer in the log", () => {
     const second = await t.start(EAGER);
     await t.sleep(1_000);
     expect(second.offsets()).toEqual(range(8, 12));
+  });
+
+  // https://github.com/apache/kafka/pull/14454
+  scenario("is not assumed because a former leader lacks the committed offset", async (t) => {
+    t.moveLeader();
+    t.append(10);
+    t.cluster.offsets.commit("g", { ...P0, offset: 8n, leaderEpoch: 1, metadata: "" });
+    const isStale = () => t.clock.nowMs() < 3_000;
+    t.on(MetadataServer, (request, next) => {
+      const response = next(request);
+      const [partition] = response?.topics?.[0]?.partitions ?? [];
+      if (partition && isStale()) Object.assign(partition, { leaderEpoch: 0 });
+      return response;
+    });
+    t.on(OffsetForLeaderEpochServer, (request, next) => {
+      const partitions = [{ errorCode: 0, partition: 0, leaderEpoch: -1, endOffset: -1n }];
+      return isStale() ? { topics: [{ topic: "orders", partitions }] } : next(request);
+    });
+    const outOfRange = { errorCode: ErrorCode.OFFSET_OUT_OF_RANGE };
+    editFetches(t, (partition) => partition === 0 && isStale() ? outOfRange : {});
+    const reader = await t.start(EAGER);
+    await t.until(() => t.committed() === 10);
+    expect(reader.offsets()).toEqual([8, 9]);
+  });
+
+  scenario("is not assumed if the committed epoch is from another cluster", async (t) => {
+    t.append(10);
+    t.cluster.offsets.commit("g", { ...P0, offset: 8n, leaderEpoch: 99, metadata: "" });
+    const reader = await t.start(EAGER);
+    await t.until(() => t.committed() === 10, 30_000);
+    expect(reader.offsets()).toEqual([8, 9]);
   });
 
   scenario("is not checked for if the brokers lack OffsetForLeaderEpoch", async (t) => {
