@@ -291,7 +291,7 @@ class ConsumerImpl {
   }
 
   /** Leaves the group while the application is stuck, so that other members take its partitions. */
-  async #enforceMaxPollInterval(membership: Membership, committer: Committer): Promise<never> {
+  async #enforceMaxPollInterval(membership: Membership, committer: Committer): Promise<void> {
     const context = this.#context;
     const { clock, settings: { maxPollIntervalMs } } = context;
     const getRemainingMs = () =>
@@ -299,7 +299,8 @@ class ConsumerImpl {
       clock.nowMs();
     for (;;) {
       await context.sleep(getRemainingMs());
-      if (getRemainingMs() > 0 || this.#closing) continue;
+      if (this.#closing) return;
+      if (getRemainingMs() > 0) continue;
       const isInListener = this.#rebalancer.listenerSinceMs !== Infinity;
       // The listener may not have stored the results of the finished records yet.
       if (!isInListener) {

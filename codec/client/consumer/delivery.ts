@@ -134,17 +134,29 @@ export class Delivery {
       !this.#assignment.isPaused(partition);
   }
 
+  /**
+   * Returns the partition whose turn it is. Decompression can multiply the size of a buffer, so while
+   * the decoded records exceed `fetchMaxBytes`, the partitions that have some come first.
+   */
   #findReadable(): AssignedPartition | undefined {
     const { readable } = this.#assignment;
-    const nowMs = this.#context.clock.nowMs();
+    const { clock, settings } = this.#context;
+    const nowMs = clock.nowMs();
+    let first: AssignedPartition | undefined;
+    let firstDecoded: AssignedPartition | undefined;
+    let decodedBytes = 0;
     for (const partition of readable) {
       const { error, buffer } = partition;
+      decodedBytes += buffer?.decodedBytes ?? 0;
       if (!error && !buffer?.error && buffer?.isEmpty !== false) readable.delete(partition);
-      else if (!this.isInProgress(partition) && this.#mayDeliver(partition, nowMs)) {
-        return partition;
+      else if (
+        !firstDecoded && !this.isInProgress(partition) && this.#mayDeliver(partition, nowMs)
+      ) {
+        first ??= partition;
+        if (buffer?.decodedCount) firstDecoded = partition;
       }
     }
-    return undefined;
+    return decodedBytes >= settings.fetchMaxBytes ? firstDecoded ?? first : first;
   }
 
   /** Decodes records and takes them, unless the partition has none or has changed meanwhile. */

@@ -1,4 +1,4 @@
-import type { Batch } from "../../protocol/records/batch.ts";
+import type { Batch, LogRecord } from "../../protocol/records/batch.ts";
 import { type FetchedPartition, scanBatches } from "../../protocol/records/fetched_records.ts";
 import { decompressAndRead } from "../../protocol/records/open_batch.ts";
 import type { OpenBatchOptions } from "../../protocol/records/options.ts";
@@ -16,7 +16,7 @@ export class FetchBuffer {
   fetchOffset: bigint;
   /** The size of the batches that have not been decoded. */
   bytes = 0;
-  /** The size of the decoded batches, until their last record is taken. */
+  /** The size of the decoded batches after decompression, until their last record is taken. */
   decodedBytes = 0;
   readonly #batches: { batch: Batch; isVisible: boolean; bytes: number }[] = [];
   #batchIndex = 0;
@@ -92,17 +92,18 @@ export class FetchBuffer {
     try {
       while (this.hasBatches && this.decodedCount < count && newBytes < maxBytes) {
         const { batch, isVisible, bytes } = this.#batches[this.#batchIndex]!;
+        const bytesBefore = newBytes;
         const records = isVisible ? decompressAndRead(batch, options) : [];
         for (const record of records instanceof Promise ? await records : records) {
           if (record.offset < this.#decodedOffset) continue;
           if (endOffset !== undefined && record.offset >= endOffset) break;
           this.#records.push(new FetchedRecord(pass, record));
-          newBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0);
+          newBytes += getSize(record);
         }
         this.#decodedOffset = batch.lastOffset + 1n;
         this.#batchIndex++;
         this.bytes -= bytes;
-        if (this.decodedCount > 0) this.decodedBytes += bytes;
+        if (this.decodedCount > 0) this.decodedBytes += Math.max(bytes, newBytes - bytesBefore);
       }
     } catch (cause) {
       this.#error = { cause };
@@ -118,4 +119,10 @@ export class FetchBuffer {
     if (this.decodedCount === 0) this.#records.length = this.#recordIndex = this.decodedBytes = 0;
     return record;
   }
+}
+
+function getSize({ key, value, headers }: LogRecord): number {
+  let size = (key?.length ?? 0) + (value?.length ?? 0);
+  for (const header of headers) size += header.key.length + (header.value?.length ?? 0);
+  return size;
 }

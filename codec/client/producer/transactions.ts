@@ -38,6 +38,8 @@ export class TransactionManager {
   #queue: Promise<unknown> = Promise.resolve();
   /** Resolves when the last transaction has ended, and the epoch is ready for the next. */
   #cleanup: Promise<unknown> = Promise.resolve();
+  /** The transaction that has started, and has not returned to its caller. */
+  #current: OpenTransaction | undefined;
 
   constructor(parts: TransactionParts) {
     this.#parts = parts;
@@ -47,7 +49,8 @@ export class TransactionManager {
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
   ): Promise<Result> {
-    const result = this.#queue.then(() => this.#run(callback, inputs));
+    const outer = this.#current?.isInCallback ? this.#current : undefined;
+    const result = this.#queue.then(() => this.#run(callback, inputs, outer));
     for (const input of inputs) input.begin(result);
     this.#queue = result.catch(() => {});
     return result;
@@ -59,20 +62,27 @@ export class TransactionManager {
     await this.#cleanup.catch(() => {});
   }
 
+  /** @param outer The transaction whose callback was running when this one was requested. */
   async #run<Result>(
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
+    outer: OpenTransaction | undefined,
   ): Promise<Result> {
     const { context } = this.#parts;
     let outcome: TransactionOutcome = "aborted";
     try {
+      if (outer?.isInCallback) {
+        const message = "Cannot start a transaction: the callback of the previous one has timed " +
+          "out. If it waits for this one, note that transactions cannot be nested.";
+        throw new ClientError(message, { reason: "TRANSACTION_ABORTED" });
+      }
       if (!await this.#waitFor(this.#cleanup)) {
         const message =
           "Cannot start a transaction: the previous one has not ended within maxBlockMs.";
         throw new ClientError(message, { reason: "CALL_TIMEOUT" });
       }
       for (const input of inputs) input.checkCurrent();
-      const transaction = new OpenTransaction(this.#parts);
+      const transaction = this.#current = new OpenTransaction(this.#parts);
       let result: Result;
       try {
         result = await transaction.prepare(callback, inputs);
@@ -94,6 +104,7 @@ export class TransactionManager {
       outcome = "committed";
       return result;
     } finally {
+      this.#current = undefined;
       for (const input of inputs) input.end(outcome);
     }
   }
@@ -190,6 +201,7 @@ class OpenTransaction implements SendPolicy {
   readonly #partitions = new Map<PartitionQueue, "new" | "added">();
   #state: "open" | "flushing" | "ended" = "open";
   #hasStarted = false;
+  #isInCallback = true;
   #isAddingPartitions = false;
   #pendingCount = 0;
   /** Why it aborts, usually the first failure of a send. */
@@ -208,13 +220,18 @@ class OpenTransaction implements SendPolicy {
     return this.#hasStarted;
   }
 
+  get isInCallback(): boolean {
+    return this.#isInCallback;
+  }
+
   /** Runs the callback, and writes the records and the offsets. Throws if it has to abort. */
   async prepare<Result>(
     callback: (transaction: Transaction) => Result | Promise<Result>,
     inputs: readonly TransactionInput[],
   ): Promise<Result> {
     const { context, accumulator } = this.#parts;
-    const running = (async () => await callback({ send: (record) => this.#send(record) }))();
+    const running = (async () => await callback({ send: (record) => this.#send(record) }))()
+      .finally(() => this.#isInCallback = false);
     if (!await context.waitFor(running, this.#deadlineMs)) throw this.#createTimeoutError();
     this.#state = "flushing";
     accumulator.flush().catch(() => {});

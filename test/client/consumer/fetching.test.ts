@@ -529,6 +529,27 @@ describe('a reader with until: "end"', () => {
   });
 });
 
+describe("compressed batches", () => {
+  scenario("are not decompressed much beyond fetchMaxBytes", async (t) => {
+    const stored: Uint8Array[] = [];
+    const producer = await t.connectProducer({
+      compressionType: "gzip",
+      // This turns each batch of 200 kB into one byte.
+      compressors: { gzip: (bytes) => Uint8Array.of(stored.push(bytes) - 1) },
+      batchSize: 1_000_000,
+    });
+    const value = new Uint8Array(10_000);
+    await Promise.all(range(0, 400).map((i) => producer.send({ ...P0, partition: i % 20, value })));
+    let decompressed = 0;
+    const gzip = (block: Uint8Array) => (decompressed++, stored[block[0]!]!);
+    const options = { fetchMaxBytes: 300_000, decompressors: { gzip } };
+    const reader = await t.start(options, () => t.sleep(200));
+    await t.until(() => reader.records.length >= 30);
+    expect(decompressed).toBeLessThanOrEqual(4);
+    await t.until(() => reader.records.length === 400, 100_000);
+  }, { topics: [{ name: "orders", partitions: 20 }] });
+});
+
 describe("the lag", () => {
   scenario("keeps growing while a partition is paused or its handler is stuck", async (t) => {
     t.append(10, 0, { bytes: 1_000 });

@@ -298,6 +298,16 @@ for (const transactionVersion of [1, 2] as const) {
       );
     }
 
+    it(
+      "fails together with one that is nested in it",
+      withTransactions({ transactionTimeoutMs: 5_000 }, async (t) => {
+        let inner: Promise<string> | undefined;
+        const outer = await transact(t.producer, () => inner = transact(t.producer, "x"));
+        expect([outer, await inner]).toEqual(["TRANSACTION_ABORTED no", "TRANSACTION_ABORTED no"]);
+        expect([await transact(t.producer, "a"), await t.readLog()]).toEqual(["committed", "a"]);
+      }),
+    );
+
     // https://jepsen.io/analyses/bufstream-0.1.0
     it(
       "is not ended by a delayed EndTxn of the previous one",
