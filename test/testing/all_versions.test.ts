@@ -423,7 +423,7 @@ function newBroker(throttleTimeMs = 0): FakeBroker {
     throttleTimeMs,
   });
   broker.cluster.topic("orders")!.partitions[0]!.log.append(batch);
-  broker.cluster.transactions.initProducer(producer, 1000);
+  broker.cluster.transactions.initProducer(producer, { timeoutMs: 1000, version: 2 });
   broker.cluster.transactions.add(producer, ["g"], 0);
   return broker;
 }
