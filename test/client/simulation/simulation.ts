@@ -107,7 +107,8 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
   await world.sleep(world.lateUntilMs - clock.nowMs());
 
   let areProducersDone = false;
-  void Promise.all(producers).then(() => areProducersDone = true);
+  // With `acks: 0`, a producer's last record is still on its way when it has closed.
+  void Promise.all(producers).then(() => world.sleep(1_000)).then(() => areProducersDone = true);
   const findUnfinished = () => {
     if (!areProducersDone) return "a producer cannot write or close";
     cluster.transactions.expire(clock.nowMs());

@@ -124,9 +124,7 @@ class Writer {
       process.record({ type: "failed", id, sent });
       world.note(`sent:${sent}`, `${error}`);
       world.seen.add(`send:${reason}`);
-      if (!transaction && !isExpectedOfSend(error as ClientError)) {
-        world.complain(`${id} has failed: ${(error as Error).stack}`);
-      }
+      if (!transaction) void checkSendError(world, id, error as ClientError);
       return false;
     } finally {
       world.unsettledCount--;
@@ -172,13 +170,19 @@ class Writer {
   }
 }
 
-function isExpectedOfSend(error: ClientError): boolean {
+async function checkSendError(world: World, id: string, error: ClientError): Promise<void> {
   const { reason, errorCode, sent } = error;
+  if (["DELIVERY_TIMEOUT", "QUEUE_FULL", "CLOSED"].includes(reason) || isTransient(error)) return;
   // A batch that may be in the log cannot be split, or be renumbered after a gap in its sequence.
-  const isStuck = errorCode === ErrorCode.MESSAGE_TOO_LARGE ||
-    errorCode === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
-  return ["DELIVERY_TIMEOUT", "QUEUE_FULL", "CLOSED"].includes(reason) ||
-    isStuck && sent === "maybe" || isTransient(error);
+  if (errorCode === ErrorCode.MESSAGE_TOO_LARGE && sent === "maybe") return;
+  if (errorCode === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER) {
+    // The batches ahead of it fail at the same moment, or they could end up behind it.
+    const failedMs = world.clock.nowMs();
+    if (sent === "maybe") world.lastUncertainGapMs = failedMs;
+    else await world.sleep(1);
+    if (world.lastUncertainGapMs >= failedMs) return;
+  }
+  world.complain(`${id} has failed: ${(error as Error).stack}`);
 }
 
 /** Takes no time, some time or far too long, and sometimes throws. */

@@ -47,6 +47,8 @@ export class World {
   isQuiet = false;
   nextPauseMs = 0;
   unsettledCount = 0;
+  /** When a record last failed with an unknown outcome because of a gap in its sequence. */
+  lastUncertainGapMs = -1;
   /** Until when a delayed request can still arrive. */
   lateUntilMs = 0;
   readonly #trace: ((line: string) => void) | undefined;
