@@ -60,7 +60,7 @@ type DisconnectedEvent = Extract<ConnectionEffect, { readonly type: "disconnecte
 const TIMEOUTS: readonly Timer[] = ["callDeadline", "drainTimeout"];
 
 /** The reasons for a disconnect that do not indicate a problem with the node. */
-const ORDERLY_DISCONNECTS: readonly FailureReason[] = [
+export const ORDERLY_DISCONNECTS: readonly FailureReason[] = [
   "PEER_IDLE_CLOSE",
   "IDLE_EXPIRED",
   "DRAIN_TIMEOUT",

@@ -2,11 +2,14 @@ import { trackRequest } from "../../platform/workers.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ClientError } from "../client_error.ts";
+import { ORDERLY_DISCONNECTS } from "../cluster/cluster.ts";
 import type { Route } from "../cluster/inputs.ts";
 import type { ClusterView } from "../cluster/view.ts";
 import { type ConfigFollower, followConfig } from "../dynamic_config/follow_config.ts";
 import type { FollowConfigOptions } from "../dynamic_config/options.ts";
+import type { FailureDetail } from "../connection/effects.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
+import type { FailureReason } from "../machine/failure.ts";
 import { timerDelayMs } from "../machine/machine.ts";
 import { Random } from "../machine/random.ts";
 import { type Clock, systemClock } from "../promises/clock.ts";
@@ -21,6 +24,8 @@ type Unnumbered<Event> = Event extends unknown ? Omit<Event, "seq"> : never;
 
 /** A coordinator needs only a few milliseconds to finish the previous transaction (KAFKA-5477). */
 const CONCURRENT_TRANSACTIONS_BACKOFF_MS = 20;
+
+const MAX_REMEMBERED_FAILURES = 100;
 
 /**
  * What the parts of one producer or consumer share: its cluster client, clock and events, and one
@@ -43,6 +48,8 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
   readonly #waiters = new Set<() => void>();
   readonly #cleanups: (() => void)[] = [];
   readonly #isOtherRequest = trackRequest();
+  /** The latest connection failures, oldest first. */
+  readonly #failures: (FailureDetail & { reason: FailureReason; atMs: number })[] = [];
   #view: ClusterView;
   #isClosed = false;
 
@@ -222,6 +229,22 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     }
   }
 
+  /**
+   * Returns the latest connection failure since `sinceMs`, of one node or of any. It is the usual
+   * reason for a timeout, and a call that is still waiting for a connection has not reported it.
+   */
+  findConnectionFailure(
+    sinceMs: number,
+    nodeId?: number,
+  ): { lastFailure: FailureReason; remark: string } | undefined {
+    const node = this.#view.nodes.find((node) => node.nodeId === nodeId);
+    const failure = this.#failures.filter(({ atMs, advertised: { host, port } }) =>
+      atMs >= sinceMs && (nodeId === undefined || host === node?.host && port === node.port)
+    ).at(-1);
+    return failure &&
+      { lastFailure: failure.reason, remark: `Last connection failure: ${failure.message}.` };
+  }
+
   /** Starts to follow the dynamic configuration (KIP-649), and calls `onChange` after each event. */
   followConfig(
     options: Pick<FollowConfigOptions, "role" | "config">,
@@ -268,6 +291,10 @@ export class Context<Settings extends CommonSettings, Event extends { readonly s
     for await (const event of this.client.events()) {
       if (event.type === "callCompleted" || event.type === "callFailed") continue;
       if (event.type === "topicsChanged") this.#updateView();
+      if (event.type === "disconnected" && !ORDERLY_DISCONNECTS.includes(event.reason)) {
+        const failure = { ...event.detail, reason: event.reason, atMs: this.clock.nowMs() };
+        if (this.#failures.push(failure) > MAX_REMEMBERED_FAILURES) this.#failures.shift();
+      }
       this.#events.emit(event);
     }
   }

@@ -61,12 +61,14 @@ export class Subscription {
       const hasResult = (topic: string) =>
         context.view.errorCodeOf(topic) !== undefined ||
         context.view.partitionsOf(topic).length > 0;
-      const deadlineMs = clock.nowMs() + settings.defaultApiTimeoutMs;
+      const startMs = clock.nowMs();
+      const deadlineMs = startMs + settings.defaultApiTimeoutMs;
       if (!await context.waitUntil(() => this.#names.every(hasResult), deadlineMs)) {
         const topic = this.#names.find((name) => !hasResult(name));
+        const { lastFailure, remark = "" } = context.findConnectionFailure(startMs) ?? {};
         const message = `Cannot read topic ${JSON.stringify(topic)}: no broker has returned its ` +
-          `metadata within defaultApiTimeoutMs (${settings.defaultApiTimeoutMs} ms).`;
-        throw new ClientError(message, { reason: "CALL_TIMEOUT", topic });
+          `metadata within defaultApiTimeoutMs (${settings.defaultApiTimeoutMs} ms). ${remark}`;
+        throw new ClientError(message.trimEnd(), { reason: "CALL_TIMEOUT", topic, lastFailure });
       }
       const isFinal = () => {
         const error = this.#findError();

@@ -288,12 +288,23 @@ export class Accumulator implements QueueOwner {
   /** Rejects the waiting records whose deadline is not after `expiryMs`. */
   #failWaiting(topic: Topic, cause: ClientError, expiryMs: number): void {
     const count = topic.waiting.findIndex(({ deadlineMs }) => deadlineMs > expiryMs);
+    const sinceMs = (topic.waiting[0]?.receipt.deadlineMs ?? Infinity) -
+      this.#context.settings.deliveryTimeoutMs;
+    const failure = expiryMs === Infinity
+      ? undefined
+      : this.#context.findConnectionFailure(sinceMs);
+    const { lastFailure = cause.lastFailure, remark } = failure ?? {};
     for (
       const { record, receipt, memory } of topic.waiting.splice(0, count < 0 ? Infinity : count)
     ) {
       this.usedMemory -= memory;
-      const details = { topic: topic.name, partition: record.partition, sent: "no" } as const;
-      receipt.reject(addContext(`send to ${describeDestination(record)}`, cause, details));
+      const details = {
+        topic: topic.name,
+        partition: record.partition,
+        sent: "no",
+        lastFailure,
+      } as const;
+      receipt.reject(addContext(`send to ${describeDestination(record)}`, cause, details, remark));
     }
     this.#context.notify();
   }

@@ -82,8 +82,6 @@ export class Sender {
   readonly #timer: DeadlineTimer;
   /** The brokers that have a task. */
   readonly #busyNodes = new Set<number>();
-  /** Why brokers cannot be reached, to explain a delivery timeout. */
-  readonly #nodeErrors = new Map<number, ClientError>();
   #inFlightCount = 0;
   #isScheduled = false;
   #wakeMs = Infinity;
@@ -166,16 +164,16 @@ export class Sender {
     const { view, settings } = this.#context;
     for (let batch; (batch = queue.batches[0]) && batch.first.deadlineMs <= nowMs;) {
       const topicError = view.errorCodeOf(queue.topic);
-      const cause = topicError !== undefined
-        ? createResponseError(topicError)
-        : this.#nodeErrors.get(queue.leaderId) ?? batch.lastError;
-      const why = cause?.message ??
+      const cause = topicError !== undefined ? createResponseError(topicError) : batch.lastError;
+      const failure = this.#context.findConnectionFailure(batch.createdMs, queue.leaderId);
+      const why = failure?.remark ?? cause?.message ??
         (queue.leaderId < 0
           ? "The partition has no leader."
           : `Its leader, node ${queue.leaderId}, is unreachable or too slow.`);
       const message = `It was not acknowledged within deliveryTimeoutMs ` +
         `(${settings.deliveryTimeoutMs} ms). ${why}`;
-      const { errorCode, lastFailure } = cause ?? {};
+      const errorCode = cause?.errorCode;
+      const lastFailure = failure?.lastFailure ?? cause?.lastFailure;
       queue.failOldest(
         new ClientError(message, { reason: "DELIVERY_TIMEOUT", errorCode, lastFailure, cause }),
       );
@@ -190,7 +188,6 @@ export class Sender {
       await context.client.ready({ node: nodeId }, {
         timeoutMs: context.settings.requestTimeoutMs,
       });
-      this.#nodeErrors.delete(nodeId);
       let entries = this.#drain(nodeId);
       if (entries.length > 0) {
         this.#inFlightCount++;
@@ -199,7 +196,6 @@ export class Sender {
       }
     } catch (thrown) {
       const error = toClientError(thrown);
-      this.#nodeErrors.set(nodeId, error);
       if (isTransient(error)) {
         context.emit({ type: "retrying", error });
         await context.sleep(context.getBackoffMs(0));

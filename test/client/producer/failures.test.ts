@@ -426,3 +426,19 @@ describe("a batch that is too large for its topic", () => {
     );
   }
 });
+
+describe("a record for a broker that cannot be reached", () => {
+  for (const topic of ["orders", "unused"]) {
+    it(
+      `fails with the connection's error, though no request has timed out (${topic})`,
+      withProducer({ deliveryTimeoutMs: 3_000, connectTimeoutMs: 300 }, async (t) => {
+        await t.send("a");
+        for (const id of [1, 2, 3]) t.network.listener(`broker-${id}:9092`).mode = "blackHole";
+        for (const socket of t.network.listOpenSockets()) socket.cut();
+        const error = await catchError(t.producer.send({ topic, value: "b" }));
+        expect(error).toMatchObject({ sent: "no", lastFailure: "CONNECT_TIMEOUT" });
+        expect(error.message).toContain("connect timed out after 300 ms");
+      }),
+    );
+  }
+});
