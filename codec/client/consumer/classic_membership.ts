@@ -171,7 +171,8 @@ export class ClassicMembership extends Membership {
     const isEager = this.#protocols.some(({ isCooperative }) => !isCooperative);
     await context.waitFor(this.#config.gate);
     for (let failures = 0;;) {
-      await context.waitUntil(() => this.#needsJoin && this.isActive && rebalancer.isSettled);
+      const canJoin = () => this.#needsJoin && this.isActive && rebalancer.isSettled;
+      do await context.waitUntil(canJoin); while (!canJoin());
       if (isEager && assignment.size > 0) {
         rebalancer.setTarget([]);
         continue;
@@ -266,7 +267,7 @@ export class ClassicMembership extends Membership {
     if (term !== this.term) return;
     const { assignedPartitions } = decodeAssignment(throwOnError(synced).assignment);
     const isOutdated = this.#hasOldAssignment === true;
-    // The assignor of kafkajs gives every member the leader's topics.
+    // kafkajs assigns the leader's topics to every member.
     const subscribed = new Set(isOutdated ? [] : topics);
     const target = flattenPartitions(assignedPartitions.filter((it) => subscribed.has(it.topic)));
     this.#hasOldAssignment = false;

@@ -165,7 +165,7 @@ export class Committer {
     throw createStaleError(record, "the consumer has moved back, and will deliver it again");
   }
 
-  /** `select` is called for each attempt, so that it has the latest offsets of the current partitions. */
+  /** `select` is called for each attempt, so that a retry has the latest offsets. */
   #commit(select: () => readonly PartitionOffset[]): Promise<void> {
     const context = this.#context;
     const deadlineMs = context.clock.nowMs() + context.settings.defaultApiTimeoutMs;
@@ -224,7 +224,7 @@ export class Committer {
     }
   }
 
-  /** Gives the partitions their committed offsets. It throws if some have to try again. */
+  /** Moves the partitions to their committed offsets. It throws if some have to try again. */
   async #fetch(partitions: readonly AssignedPartition[], timeoutMs: number): Promise<void> {
     const context = this.#context;
     if (partitions.length === 0) return;

@@ -24,7 +24,7 @@ export class Delivery {
   hasReportedEnd = false;
   readonly #context: ConsumerContext;
   readonly #assignment: Assignment;
-  /** By partition key, so that a partition that is lost and assigned again is not processed twice at once. */
+  /** By key, so that a partition that is lost and assigned again waits for its old handler. */
   readonly #inProgress = new Map<string, Turn>();
   #waitingCount = 0;
   #lastActiveMs: number;
@@ -200,7 +200,7 @@ export class Delivery {
     return undefined;
   }
 
-  /** Returns why a partition cannot continue. The next loop tries again, unless the application seeks. */
+  /** Returns why a partition cannot continue. The next loop tries again. */
   #takeError(partition: AssignedPartition): ClientError {
     const { buffer } = partition;
     let { error } = partition;

@@ -199,7 +199,9 @@ export abstract class Membership implements CommitAuthority {
     for (let failures = 0;;) {
       const dueMs = this.#heartbeatDueMs;
       await context.waitUntil(() => this.#heartbeatDueMs < dueMs, dueMs);
-      await context.waitUntil(() => this.#isActive && this.canSendHeartbeat);
+      // The member can leave before this task resumes, and a heartbeat would make it join again.
+      const canSend = () => this.#isActive && this.canSendHeartbeat;
+      do await context.waitUntil(canSend); while (!canSend());
       const sentMs = clock.nowMs();
       const number = ++this.#sentCount;
       const { term } = this;

@@ -58,7 +58,7 @@ export class AssignedPartition implements TopicPartition {
 
   /** The end of what can be read, as of the last response. */
   endOffset: bigint | undefined;
-  /** Since when it has not been requested. The fetcher sets it when it next looks at the partition. */
+  /** About when `endOffset` was last requested. The fetcher sets it if it is `undefined`. */
   endOffsetMs: number | undefined;
   /** For `until: "end"`, the offset at which it is complete. */
   stopOffset: bigint | undefined;
@@ -124,7 +124,7 @@ export class AssignedPartition implements TopicPartition {
     if (this.#epochs.push({ leaderEpoch, startOffset }) > MAX_EPOCHS) this.#epochs.shift();
   }
 
-  /** Returns where the fetched records stop matching a log whose epoch `end.leaderEpoch` ends at `end.offset`. */
+  /** Returns where the fetched records stop matching a log in which an epoch ends at `end`. */
   findDivergence(end: EpochOffset): bigint {
     const unknown = this.#epochs.find(({ leaderEpoch }) => leaderEpoch > end.leaderEpoch);
     return unknown && unknown.startOffset < end.offset ? unknown.startOffset : end.offset;
@@ -230,11 +230,8 @@ export class AssignedPartition implements TopicPartition {
 
   remove(reason: ClientError): void {
     this.status = "removed";
-    this.#unfinishedOffset =
-      this.lookup =
-      this.buffer =
-      this.error =
-        undefined;
+    this.lookup = this.buffer = this.error = undefined;
+    this.#unfinishedOffset = undefined;
     this.#controller.abort(reason);
   }
 }

@@ -50,7 +50,7 @@ export interface PartitionProgress extends TopicPartition {
   readonly position: bigint | undefined;
   /** The group's committed offset. */
   readonly committed: bigint | undefined;
-  /** The number of offsets from `position` to the end of what this consumer can read, a few seconds ago at most. */
+  /** The number of offsets from `position` to the readable end, as of the last few seconds. */
   readonly lag: bigint | undefined;
   /** Whether `pause` applies to it. */
   readonly isPaused: boolean;

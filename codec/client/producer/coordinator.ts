@@ -2,8 +2,8 @@
 //
 // In version 1 of the protocol, the producer registers each partition before it writes to it, and
 // keeps its epoch from one transaction to the next. In version 2 (KIP-890), a write registers its
-// partition, and each transaction ends with a new epoch. The version of a request tells the broker
-// which protocol is meant.
+// partition, and each transaction ends with a new epoch. The version of a request determines
+// which protocol the broker applies.
 
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { AddOffsetsToTxn } from "../../protocol/messages/add-offsets-to-txn.ts";

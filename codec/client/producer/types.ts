@@ -88,7 +88,8 @@ export interface Producer extends AsyncDisposal {
   /**
    * Runs `callback` in a transaction, commits it and returns the callback's result. It aborts if
    * the callback throws, a send fails, or an `input` partition is no longer assigned. Concurrent
-   * transactions run one after another, so they cannot be nested. It requires the `transactionalId` option.
+   * transactions run one after another, so they cannot be nested. It requires the
+   * `transactionalId` option.
    *
    * @throws What the callback throws.
    * @throws {ClientError} With `sent: "no"` if the transaction will not commit, or `"maybe"` if the

@@ -578,3 +578,28 @@ describeGroups("a failure outside the loop", (group) => {
     expect(t.committed()).toBeUndefined();
   });
 });
+
+describe("a KIP-848 member that closes", () => {
+  for (let turns = 0; turns < 12; turns++) {
+    scenario(
+      `does not join again if a heartbeat ends ${turns} microtasks after its commit`,
+      async (t) => {
+        const reader = await t.start(KIP_848);
+        await t.until(() => t.committed() === 0);
+        reader.network.held.add("OffsetCommit");
+        const closing = reader.consumer.close();
+        await t.sleep(1_500);
+        const socket = reader.network.sockets.find(({ requests }) =>
+          requests.some(({ apiName }) => apiName === "OffsetCommit")
+        )!;
+        reader.network.held.clear();
+        socket.listener.latencyMs = 0;
+        socket.release(1);
+        for (let i = 0; i < turns; i++) await undefined;
+        socket.release();
+        await closing;
+        expect(reader.requests("ConsumerGroupHeartbeat").at(-1).memberEpoch).toBe(-1);
+      },
+    );
+  }
+});
