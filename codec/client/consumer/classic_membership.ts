@@ -287,7 +287,7 @@ export class ClassicMembership extends Membership {
   /**
    * Returns whether this static member has restarted with other topics, or some of their partitions
    * have no owner: new ones, or those that it was releasing. The coordinator would return its old
-   * partitions without a rebalance, and nobody would read the others.
+   * partitions without a rebalance, and the others would stay unassigned.
    */
   async #isOldAssignmentOutdated(): Promise<boolean> {
     const { context, subscription } = this.parts;

@@ -16,7 +16,7 @@ const TURN_MS = 100;
 export class Delivery {
   /** Until when the consumer is certainly a member of its group. Later, records are held back. */
   leaseEndMs: number = Infinity;
-  /** Called when there may be new room in a buffer. */
+  /** Called when a buffer may have more free space. */
   onBufferSpace: () => void = () => {};
   /** Checked while a loop waits. If it returns `true`, the consumer is about to stop. */
   isComplete: () => boolean = () => false;

@@ -4,6 +4,7 @@ import { groupBy } from "../../protocol/group_by.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import { isTransient, toClientError } from "../common/errors.ts";
+import { coalesce } from "../common/coalesce.ts";
 import { DeadlineTimer } from "../promises/clock.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerContext } from "./context.ts";
@@ -30,7 +31,7 @@ const MAX_STALE_LEADER_RETRIES = 10;
 /**
  * Fills the buffers of the assigned partitions, with one request in flight to each leader. A
  * partition first gets a position, then has it confirmed by any new leader, and is then fetched
- * while it has room, whatever the application is doing.
+ * while its buffer is not full, whatever the application is doing.
  */
 export class Fetcher {
   readonly #context: ConsumerContext;
@@ -39,7 +40,6 @@ export class Fetcher {
   readonly #timer: DeadlineTimer;
   readonly #busyNodes = new Set<number>();
   readonly #lastFetchMs = new Map<number, number>();
-  #isScheduled = false;
   #isStopped = false;
   /** Whether a full buffer has kept a partition from being fetched. */
   #isHeldBack = false;
@@ -52,14 +52,7 @@ export class Fetcher {
   }
 
   /** Looks for work once the current code has finished. */
-  wake(): void {
-    if (this.#isScheduled) return;
-    this.#isScheduled = true;
-    queueMicrotask(() => {
-      this.#isScheduled = false;
-      this.#run();
-    });
-  }
+  readonly wake: () => void = coalesce(() => this.#run());
 
   handleBufferSpace(): void {
     if (this.#isHeldBack) this.wake();
@@ -92,8 +85,8 @@ export class Fetcher {
   #run(): void {
     if (this.#isStopped || this.#context.isClosed) return;
     const nowMs = this.#context.clock.nowMs();
-    const hasRoom = this.#makeRoom();
-    this.#isHeldBack = !hasRoom;
+    const hasSpace = this.#freeSpace();
+    this.#isHeldBack = !hasSpace;
     const { groupId } = this.#context.settings;
     let wakeMs = Infinity;
     const due = [...this.#assignment].filter((partition) => {
@@ -114,7 +107,7 @@ export class Fetcher {
       else if (unconfirmed.length > 0) this.#validate(nodeId, unconfirmed);
       else {
         wakeMs = Math.min(wakeMs, this.#maybeRefreshEnds(nodeId, partitions, nowMs));
-        if (!hasRoom || this.#busyNodes.has(nodeId)) continue;
+        if (!hasSpace || this.#busyNodes.has(nodeId)) continue;
         wakeMs = Math.min(wakeMs, this.#maybeFetch(nodeId, partitions, nowMs));
       }
     }
@@ -122,8 +115,8 @@ export class Fetcher {
     this.#context.notify();
   }
 
-  /** Returns whether all buffers together have room, after dropping those of paused partitions. */
-  #makeRoom(): boolean {
+  /** Returns whether the buffers are below `fetchMaxBytes`, after dropping paused ones if needed. */
+  #freeSpace(): boolean {
     const getSize = ({ buffer }: AssignedPartition) =>
       buffer ? buffer.bytes + buffer.decodedBytes : 0;
     let bytes = 0;

@@ -37,7 +37,7 @@ const ADVICE: { readonly [errorCode: number]: string } = /* @__PURE__ */ (() => 
  * What both group protocols share: heartbeats, the session, and the identity for commits.
  *
  * The coordinator keeps a member for one session timeout after each heartbeat that it receives. So
- * until then, counted from when that was sent, nobody else can own the member's partitions. After
+ * until then, counted from when that was sent, no other member can own the member's partitions. After
  * this lease, records are held back, and the partitions are lost as soon as a heartbeat fails.
  *
  * The coordinator also removes a member that takes longer than `maxPollIntervalMs` to follow a
@@ -58,7 +58,7 @@ export abstract class Membership implements CommitAuthority {
   #stableMs = -Infinity;
   #sentCount = 0;
   /** The number of the last heartbeat that the coordinator has responded to. */
-  #answeredCount = 0;
+  #respondedCount = 0;
 
   constructor(parts: MembershipParts) {
     const { groupId, groupInstanceId = null } = parts.context.settings;
@@ -77,7 +77,7 @@ export abstract class Membership implements CommitAuthority {
   protected abstract get canSendHeartbeat(): boolean;
   /** Sends a heartbeat and applies its response. Returns whether it has renewed the session. */
   protected abstract sendHeartbeat(timeoutMs: number): Promise<boolean>;
-  /** Leaves the group, and prepares to join it anew. */
+  /** Leaves the group, and prepares to join it again. */
   protected abstract sendLeave(timeoutMs: number): Promise<void>;
   /** Called when the partitions are lost, so that the protocol requests new ones. */
   protected abstract handleLoss(): void;
@@ -218,7 +218,7 @@ export abstract class Membership implements CommitAuthority {
           this.renewLease(sentMs, !this.isRebalancing);
         }
         failures = 0;
-        this.#answeredCount = number;
+        this.#respondedCount = number;
         const intervalMs = Math.min(this.heartbeatIntervalMs, settings.maxPollIntervalMs / 3);
         this.#heartbeatDueMs = Math.min(this.#heartbeatDueMs, sentMs + intervalMs);
         context.notify();
@@ -240,7 +240,7 @@ export abstract class Membership implements CommitAuthority {
     const sentCount = this.#sentCount;
     if (this.#identity === used) this.requestHeartbeat();
     await this.parts.context.waitUntil(
-      () => this.#identity !== used || !this.isJoining && this.#answeredCount > sentCount,
+      () => this.#identity !== used || !this.isJoining && this.#respondedCount > sentCount,
       deadlineMs,
     );
     return this.#identity !== used && this.#identity !== undefined;

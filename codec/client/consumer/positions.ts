@@ -88,7 +88,7 @@ export class Positions {
     }
   }
 
-  /** Handles a position that is not in the log: it was deleted, or the topic was created anew. */
+  /** Handles a position that is not in the log: it was deleted, or the topic was recreated. */
   handleOutOfRange(partition: AssignedPartition, isNewTopic: boolean = false): void {
     const { autoOffsetReset } = this.#context.settings;
     const { position: invalidOffset, isSought } = partition;

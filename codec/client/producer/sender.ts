@@ -9,6 +9,7 @@ import {
   toClientError,
 } from "../common/errors.ts";
 import { nestByTopic } from "../common/topics.ts";
+import { coalesce } from "../common/coalesce.ts";
 import { DeadlineTimer } from "../promises/clock.ts";
 import { getGraceMs } from "../promises/driver.ts";
 import type { Accumulator } from "./accumulator.ts";
@@ -83,7 +84,6 @@ export class Sender {
   /** The brokers that have a task. */
   readonly #busyNodes = new Set<number>();
   #inFlightCount = 0;
-  #isScheduled = false;
   #wakeMs = Infinity;
   #graceEndMs = -Infinity;
 
@@ -106,14 +106,7 @@ export class Sender {
   }
 
   /** Looks for work once the current code has finished, so that its records share batches. */
-  wake(): void {
-    if (this.#isScheduled) return;
-    this.#isScheduled = true;
-    queueMicrotask(() => {
-      this.#isScheduled = false;
-      this.#run();
-    });
-  }
+  readonly wake: () => void = coalesce(() => this.#run());
 
   stop(): void {
     this.#timer.set(Infinity);

@@ -74,7 +74,7 @@ export interface Producer extends AsyncDisposal {
    */
   send(record: ProducerRecord): Promise<RecordMetadata>;
   /**
-   * Resolves when the buffer has room for another record. Await it before each `send` that you do
+   * Resolves when the buffer has space for another record. Await it before each `send` that you do
    * not await.
    *
    * @throws {ClientError} If the producer is closed or has failed.

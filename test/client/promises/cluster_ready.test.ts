@@ -16,7 +16,7 @@ describe("ClusterClient.ready", () => {
     await world.end();
   });
 
-  it("waits for the earlier calls and for room in flight", async () => {
+  it("waits for the earlier calls and until another may be in flight", async () => {
     const world = await new ClusterWorld().begin({ maxInFlightRequestsPerConnection: 1 });
     const call = () => track(world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route }));
     const calls = [call(), call()];

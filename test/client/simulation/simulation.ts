@@ -31,12 +31,13 @@ export async function simulate(seed: number, trace?: (line: string) => void): Pr
   const getRandomValues = (bytes: Uint8Array) => ids.bytes(bytes.length);
   Object.defineProperty(crypto, "getRandomValues", { value: getRandomValues, configurable: true });
   const world = new World(seed, trace);
-  const complain = (error: unknown) => world.complain(`${(error as Error)?.stack ?? error}`);
-  process.on("unhandledRejection", complain);
+  const reportProblem = (error: unknown) =>
+    world.reportProblem(`${(error as Error)?.stack ?? error}`);
+  process.on("unhandledRejection", reportProblem);
   const groups: Group[] = [];
-  await world.clock.run(runPhases(world, createPlan(seed), groups)).catch(complain);
+  await world.clock.run(runPhases(world, createPlan(seed), groups)).catch(reportProblem);
   await setImmediate(); // The runtime reports unhandled rejections between tasks.
-  process.off("unhandledRejection", complain);
+  process.off("unhandledRejection", reportProblem);
   Reflect.deleteProperty(crypto, "getRandomValues");
   const { events, problems, seen } = world;
   const logs = world.partitions.map((partition) => world.readLog(partition));
@@ -118,12 +119,14 @@ async function runPhases(world: World, plan: Plan, groups: Group[]): Promise<voi
   const deadlineMs = clock.nowMs() + MAX_RECOVERY_MS;
   while (findUnfinished() && clock.nowMs() < deadlineMs) await world.sleep(3_000);
   const unfinished = findUnfinished();
-  if (unfinished) world.complain(`There is no progress: ${unfinished}`);
+  if (unfinished) world.reportProblem(`There is no progress: ${unfinished}`);
 
   world.phase = "end";
   await Promise.all(Array.from(world.processes, (process) => process.close()));
   await Promise.all([...producers, ...members]);
-  if (world.unsettledCount > 0) world.complain(`${world.unsettledCount} sends have not settled`);
+  if (world.unsettledCount > 0) {
+    world.reportProblem(`${world.unsettledCount} sends have not settled`);
+  }
 }
 
 /** Describes a partition whose last record the group has not finished and committed. */

@@ -36,7 +36,7 @@ async function supervise(
     } catch (error) {
       world.trace(() => `${process.name} has failed: ${error}`);
       if (process.isRunning && !isExpected(error)) {
-        world.complain(`${process.name} has failed: ${(error as Error).stack}`);
+        world.reportProblem(`${process.name} has failed: ${(error as Error).stack}`);
       }
     }
     await process.exit();
@@ -182,7 +182,7 @@ async function checkSendError(world: World, id: string, error: ClientError): Pro
     else await world.sleep(1);
     if (world.lastUncertainGapMs >= failedMs) return;
   }
-  world.complain(`${id} has failed: ${(error as Error).stack}`);
+  world.reportProblem(`${id} has failed: ${(error as Error).stack}`);
 }
 
 /** Takes no time, some time or far too long, and sometimes throws. */
@@ -285,7 +285,9 @@ export function consume(world: World, options: ConsumerOptions): Promise<void> {
     const consumer = await connectMember(world, process, { ...options, enableAutoCommit });
     const commit = (finished?: ConsumerRecord) =>
       consumer.commit(finished).catch((error) => {
-        if (!(error instanceof ClientError)) world.complain(`commit has failed: ${error.stack}`);
+        if (!(error instanceof ClientError)) {
+          world.reportProblem(`commit has failed: ${error.stack}`);
+        }
       });
     const handle = async (records: readonly ConsumerRecord[]) => {
       const last = records.at(-1)!;

@@ -99,7 +99,7 @@ export class World {
     this.trace(() => toJson(observation));
   }
 
-  complain(problem: string): void {
+  reportProblem(problem: string): void {
     this.problems.push(`${problem} (at ${this.clock.nowMs()} ms)`);
     this.trace(() => `PROBLEM ${problem}`);
   }
@@ -262,7 +262,7 @@ export class Process {
     this.#world.processes.delete(this);
     const leaks = { ...this.network.countLeaks(), timers: this.#timerCount };
     if (Object.values(leaks).some(Boolean)) {
-      this.#world.complain(`${this.name} has left ${toJson(leaks)}`);
+      this.#world.reportProblem(`${this.name} has left ${toJson(leaks)}`);
     }
   }
 
@@ -271,7 +271,7 @@ export class Process {
     const nowMs = this.network.clientClock.nowMs();
     if (nowMs !== this.#reads.nowMs) this.#reads = { nowMs, count: 0 };
     if (++this.#reads.count === MAX_CLOCK_READS) {
-      this.#world.complain(`${this.name} is in a busy loop`);
+      this.#world.reportProblem(`${this.name} is in a busy loop`);
       queueMicrotask(() => this.crash());
     }
     return nowMs;

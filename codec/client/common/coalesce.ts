@@ -1,0 +1,12 @@
+/** Returns a function that runs `task` in a microtask, once for all calls until then. */
+export function coalesce(task: () => void): () => void {
+  let isScheduled = false;
+  return () => {
+    if (isScheduled) return;
+    isScheduled = true;
+    queueMicrotask(() => {
+      isScheduled = false;
+      task();
+    });
+  };
+}
