@@ -33,7 +33,7 @@ export const batches: Suite = {
 };
 
 /** A record as any of the libraries returns it. */
-export interface ReadRecord {
+interface ReadRecord {
   readonly key: Uint8Array | string | null;
   readonly value: Uint8Array | string | null;
 }
@@ -94,7 +94,7 @@ function createReadCase(shape: BatchShape, codec: Codec): Case {
 }
 
 /** Throws unless the keys and values are the expected ones. */
-export function assertSameRecords(
+function assertSameRecords(
   found: readonly ReadRecord[],
   expected: readonly SampleRecord[],
 ): void {
@@ -149,7 +149,7 @@ function writeWithKafkaTs(records: SampleRecord[]): Write {
 }
 
 /** Returns a partition of a Produce request in the form that kafka-ts encodes. */
-export function toKafkaTsBatch(records: readonly SampleRecord[]): object {
+function toKafkaTsBatch(records: readonly SampleRecord[]): object {
   return {
     index: 0,
     baseOffset: 0n,

@@ -5,7 +5,7 @@ import type { MetadataResponseInit } from "kafka-wire/messages/metadata";
 
 export const BASE_TIMESTAMP = 1_700_000_000_000;
 
-/** The batches that are written, read, produced and fetched. */
+/** The batches that are written and read. */
 export const BATCH_SHAPES = [
   { name: "1,000 × 100 B", count: 1_000, valueBytes: 100 },
   { name: "500 × 1 kB", count: 500, valueBytes: 1_000 },
@@ -29,6 +29,28 @@ export function createRecords({ count, valueBytes }: BatchShape): SampleRecord[]
       timestamp: BigInt(BASE_TIMESTAMP + i),
     };
   });
+}
+
+const ID_START = '{"id":"'.length;
+const ID_DIGITS = 8;
+
+/** Returns one of 1,000 keys. */
+export function createKey(id: number): string {
+  return `${id % 1_000}`;
+}
+
+/** Returns JSON text of exactly `size` bytes, from which {@linkcode readId} reads `id`. */
+export function createValue(id: number, size: number): string {
+  const start = `{"id":"${`${id}`.padStart(ID_DIGITS, "0")}","total":${id % 997},"note":"`;
+  return `${start.padEnd(size - 2, "ring twice, ")}"}`;
+}
+
+export function readId(value: Uint8Array | string): number {
+  let id = 0;
+  for (let i = ID_START; i < ID_START + ID_DIGITS; i++) {
+    id = id * 10 + (typeof value === "string" ? value.charCodeAt(i) : value[i]!) - 0x30;
+  }
+  return id;
 }
 
 /** The numbers of brokers, topics and partitions per topic. */

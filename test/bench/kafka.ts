@@ -1,84 +1,128 @@
-// Provides the broker and the topic for broker.ts.
+// Provides the brokers and the topics.
 
+import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import process from "node:process";
-import { setTimeout as sleep } from "node:timers/promises";
 import {
-  type BrokerClient,
-  connectBroker,
+  callWithRetries,
+  type ClusterClient,
   connectCluster,
-  findErrors,
+  connectProducer,
   OffsetSpec,
   throwOnError,
 } from "kafka-wire";
 import { CreateTopics, DeleteTopics, ListOffsets, Metadata } from "kafka-wire/messages";
-import { Broker } from "../interop/broker.ts";
-import { broker, type Target } from "./broker.ts";
-import type { Row, Settings } from "./measure.ts";
-import { measureSuite, selectCases } from "./suite.ts";
+import { Broker, Cluster } from "../interop/broker.ts";
+import { createKey, createValue, list } from "./data.ts";
 
-const TIMEOUT_MS = 30_000;
+const TIMEOUT_MS = 60_000;
 const { KAFKA_BOOTSTRAP, KAFKA_LIB = "build/kafka-lib" } = process.env;
 
-/** Measures the broker suite on `KAFKA_BOOTSTRAP`, or on a broker that it starts and stops. */
-export async function* measureBroker(settings: Settings): AsyncGenerator<Row> {
-  if (selectCases(broker, settings).length === 0) return;
-  if (KAFKA_BOOTSTRAP) return yield* measureOn(KAFKA_BOOTSTRAP, settings);
-  const kafka = await Broker.start();
-  // Ctrl-C does not reach the broker. It ends the workers, and their failure stops the broker.
-  const ignore = () => {};
-  process.on("SIGINT", ignore);
-  try {
-    yield* measureOn(`127.0.0.1:${kafka.port}`, settings);
-  } finally {
-    await kafka.stop();
-    process.off("SIGINT", ignore);
-  }
+/** By default, broker.sh limits the JIT compiler and the heap to start quickly. */
+const ENVIRONMENT = {
+  KAFKA_HEAP: "1g",
+  KAFKA_JVM_ARGS: "-XX:TieredStopAtLevel=4",
+  KAFKA_EXTRA: "log.segment.delete.delay.ms=0",
+};
+
+/** The running brokers. */
+export interface Kafka extends AsyncDisposable {
+  readonly brokers: string[];
+  readonly client: ClusterClient;
 }
 
-/** Describes the broker that {@linkcode measureBroker} has used. */
+/** Connects to `KAFKA_BOOTSTRAP`, or to brokers that it starts and that disposal stops. */
+export async function openKafka(nodeCount: 1 | 3): Promise<Kafka> {
+  await using stack = new AsyncDisposableStack();
+  let brokers = KAFKA_BOOTSTRAP?.split(",");
+  if (!brokers) {
+    const nodes = await (nodeCount === 1 ? Broker : Cluster).start(ENVIRONMENT);
+    // Ctrl-C does not reach the brokers. It ends the workers, and their failure stops the brokers.
+    const ignore = () => {};
+    process.on("SIGINT", ignore);
+    stack.defer(() => nodes.stop().then(() => void process.off("SIGINT", ignore)));
+    brokers = ("port" in nodes ? [nodes.port] : nodes.ports).map((port) => `127.0.0.1:${port}`);
+  }
+  const client = stack.use(await connectCluster({ bootstrapServers: brokers.join() }));
+  const resources = stack.move();
+  return { brokers, client, [Symbol.asyncDispose]: () => resources.disposeAsync() };
+}
+
+/** Describes the brokers that {@linkcode openKafka} has used. */
 export function describeBroker(): string {
   if (KAFKA_BOOTSTRAP) return "an existing broker (`KAFKA_BOOTSTRAP`)";
   const [, version] = /kafka-clients-([\d.]+)\.jar/.exec(readdirSync(KAFKA_LIB).join())!;
-  return `Apache Kafka ${version}, one node on the same machine`;
+  return `Apache Kafka ${version} on the same machine, with one node (three for the backlog)`;
 }
 
-async function* measureOn(bootstrapServers: string, settings: Settings): AsyncGenerator<Row> {
-  const cluster = await connectCluster({ bootstrapServers });
-  const { brokers } = await cluster.call(Metadata, { topics: [] }).finally(() => cluster.close());
-  const { nodeId, host, port } = brokers[0]!;
-  const client = await connectBroker({ host, port });
-  const topic = `kafka-wire-bench-${Date.now()}`;
-  try {
-    const target: Target = {
-      nodeId,
-      host,
-      port,
-      topic,
-      topicId: await createTopic(client, topic, nodeId),
-    };
-    yield* measureSuite(broker, settings, target);
-  } finally {
-    const request = { topicNames: [topic], timeoutMs: TIMEOUT_MS };
-    await client.call(DeleteTopics, request, { version: 5 }).finally(() => client.close());
-  }
-}
+/** Topics with one replica, which disposal deletes. */
+export class Topics implements AsyncDisposable {
+  readonly names: string[];
+  readonly #kafka: Kafka;
 
-/** Creates a topic with one partition on a broker, and returns its ID once it has a leader. */
-async function createTopic(client: BrokerClient, name: string, nodeId: number): Promise<string> {
-  const topic = {
-    name,
-    numPartitions: -1,
-    replicationFactor: -1,
-    assignments: [{ partitionIndex: 0, brokerIds: [nodeId] }],
-    configs: [{ name: "retention.ms", value: "-1" }], // The records have old timestamps.
-  };
-  const created = await client.call(CreateTopics, { topics: [topic], timeoutMs: TIMEOUT_MS });
-  const { topicId } = throwOnError(created).topics[0]!;
-  const topics = [{ name, partitions: [{ partitionIndex: 0, timestamp: OffsetSpec.LATEST }] }];
-  for (const deadline = Date.now() + TIMEOUT_MS; Date.now() < deadline; await sleep(100)) {
-    const response = await client.call(ListOffsets, { replicaId: -1, topics });
-    if (findErrors(response).length === 0) return topicId;
+  /** Creates topics, and waits until their partitions have leaders. */
+  static async create(kafka: Kafka, count: number, numPartitions: number): Promise<Topics> {
+    const created = new Topics(kafka, count);
+    const topics = created.names.map((name) => ({ name, numPartitions, replicationFactor: 1 }));
+    throwOnError(await kafka.client.call(CreateTopics, { topics, timeoutMs: TIMEOUT_MS }));
+    await created.countRecords();
+    return created;
   }
-  throw new Error(`The topic "${name}" has no leader after ${TIMEOUT_MS} ms`);
+
+  private constructor(kafka: Kafka, count: number) {
+    const prefix = `bench-${crypto.randomUUID().slice(0, 8)}`;
+    this.names = list(count, (index) => `${prefix}-${index}`);
+    this.#kafka = kafka;
+  }
+
+  /** Returns the brokers, and the partitions of these topics. */
+  describe() {
+    const request = { topics: this.names.map((name) => ({ name })), allowAutoTopicCreation: false };
+    return callWithRetries(this.#kafka.client, Metadata, request);
+  }
+
+  /** Returns the sum of the end offsets. */
+  async countRecords(): Promise<number> {
+    const metadata = await this.describe();
+    let count = 0;
+    for (const { nodeId: node } of metadata.brokers) {
+      const topics = metadata.topics.map(({ name, partitions }) => ({
+        name: name!,
+        partitions: partitions.filter(({ leaderId }) => leaderId === node)
+          .map(({ partitionIndex }) => ({ partitionIndex, timestamp: OffsetSpec.LATEST })),
+      }));
+      const request = { replicaId: -1, topics };
+      const options = { route: { node } };
+      const response = await callWithRetries(this.#kafka.client, ListOffsets, request, options);
+      for (const { offset } of response.topics.flatMap(({ partitions }) => partitions)) {
+        count += Number(offset);
+      }
+    }
+    return count;
+  }
+
+  /** Spreads `count` records evenly over the first `partitions` partitions of the topics. */
+  async fill(count: number, valueBytes: number, partitions: number): Promise<void> {
+    // The batches have Java's default size, so that kafka-wire's defaults do not affect the peers.
+    const bootstrapServers = this.#kafka.brokers.join();
+    await using producer = await connectProducer({ bootstrapServers, batchSize: 16_384 });
+    for (let start = 0; start < count; start += 10_000) {
+      await Promise.all(list(Math.min(10_000, count - start), (index) => {
+        const id = start + index;
+        const slot = Math.floor(id * this.names.length * partitions / count);
+        return producer.send({
+          topic: this.names[Math.floor(slot / partitions)]!,
+          partition: slot % partitions,
+          key: createKey(id),
+          value: createValue(id, valueBytes),
+        });
+      }));
+    }
+    assert.equal(await this.countRecords(), count);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    const request = { topicNames: this.names, timeoutMs: TIMEOUT_MS };
+    throwOnError(await this.#kafka.client.call(DeleteTopics, request, { version: 5 }));
+  }
 }

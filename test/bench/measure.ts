@@ -1,8 +1,12 @@
 // Alternates contenders, and turns their samples into rows of results.
 
-/** The clients that kafka-wire is compared with. */
+/** The clients that kafka-wire is compared with in every section. */
 export const PEERS = ["@platformatic/kafka", "kafkajs", "kafka-ts"] as const;
 export type Peer = typeof PEERS[number];
+
+/** The libraries whose producers and consumers are compared. */
+export const LIBRARIES = ["kafka-wire", ...PEERS, "@kafkats/client"] as const;
+export type Library = typeof LIBRARIES[number];
 
 /** A JavaScript runtime, and the command that runs a script with it. */
 export interface Runtime {
@@ -24,6 +28,8 @@ export interface Section {
   readonly title: string;
   /** What is compared, in Markdown. */
   readonly description: string;
+  /** The details of the cases, as items of a list. */
+  readonly notes?: readonly string[];
 }
 
 /** The cost of one unit of work, such as a message or a record. */
@@ -33,7 +39,17 @@ export interface Sample {
   readonly wallMicros?: number;
   /** The size of the output, if the case reports it. */
   readonly bytes?: number;
+  /** The peak resident memory of the process. */
+  readonly peakBytes?: number;
+  /** Percentiles of the time from sending a record to receiving it. */
+  readonly p50Micros?: number;
+  readonly p99Micros?: number;
+  /** The CPU time divided by the elapsed time. */
+  readonly coreShare?: number;
 }
+
+/** A quantity in a sample. Lower is better for all of them. */
+export type Metric = keyof Sample;
 
 /** A peer's median sample, and its CPU time as a multiple of kafka-wire's. */
 export interface Comparison extends Sample {
@@ -48,6 +64,8 @@ export interface Row {
   readonly own: Sample;
   /** A string is the reason why the peer was not measured. */
   readonly peers: Readonly<Record<string, Comparison | string>>;
+  /** kafka-wire's result for easier work, if the case is compared with that instead of the peers. */
+  readonly baseline?: { readonly metric: Metric; readonly sample: Sample };
 }
 
 /** Returns whether `--only` selects a case. */
@@ -75,14 +93,11 @@ export function compare(peer: readonly Sample[], own: readonly Sample[]): Compar
   return { ...summarize(peer), ratio: median(ratios) };
 }
 
-/** Returns the median of each time. */
+/** Returns the median of each metric. */
 export function summarize(samples: readonly Sample[]): Sample {
-  const [first] = samples;
-  return {
-    ...first,
-    cpuMicros: median(samples.map(({ cpuMicros }) => cpuMicros)),
-    ...first!.wallMicros && { wallMicros: median(samples.map(({ wallMicros }) => wallMicros!)) },
-  };
+  const metrics = Object.keys(samples[0]!) as Metric[];
+  const medians = metrics.map((metric) => [metric, median(samples.map((it) => it[metric]!))]);
+  return Object.fromEntries(medians);
 }
 
 export function median(values: readonly number[]): number {

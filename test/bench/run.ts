@@ -7,8 +7,8 @@ import process from "node:process";
 import { parseArgs } from "node:util";
 import { batches } from "./batches.ts";
 import { measureCaptures } from "./captures.ts";
+import { measureClients } from "./clients.ts";
 import { measureImports } from "./imports.ts";
-import { measureBroker } from "./kafka.ts";
 import type { Row, Runtime, Settings } from "./measure.ts";
 import { messages } from "./messages.ts";
 import { formatLine, PAGE, writePage } from "./report.ts";
@@ -19,6 +19,7 @@ const MIN_NODE = 22;
 const { values } = parseArgs({
   options: {
     only: { type: "string", default: "" },
+    runtime: { type: "string", default: "" },
     quick: { type: "boolean", default: false },
   },
 });
@@ -29,7 +30,7 @@ const deno = {
   command: [Deno.execPath(), "run", "--allow-all", "--config=deno.json"],
 };
 const settings: Settings = {
-  runtimes: [findNode(), deno],
+  runtimes: [findNode(), deno].filter(({ name }) => name.toLowerCase().includes(values.runtime)),
   only: values.only,
   isQuick: values.quick,
 };
@@ -41,16 +42,16 @@ for await (const row of measureAll(settings)) {
   console.log(formatLine(row));
   rows.push(row);
 }
-if (rows.length === 0) throw new Error(`No case matches --only=${values.only}`);
-if (!values.only && !values.quick) {
+if (rows.length === 0) throw new Error(`No case matches ${process.argv.slice(2).join(" ")}`);
+if (!values.only && !values.runtime && !values.quick) {
   writePage(rows, settings.runtimes);
   console.log(`\nWrote ${PAGE}`);
 }
 
 async function* measureAll(settings: Settings): AsyncGenerator<Row> {
+  yield* measureClients(settings);
   yield* measureSuite(messages, settings, undefined);
   yield* measureSuite(batches, settings, undefined);
-  yield* measureBroker(settings);
   yield* measureImports(settings);
   yield* measureCaptures(settings);
 }
@@ -68,7 +69,7 @@ function findNode(): Runtime {
   process.exit(1);
 }
 
-/** Installs dist/ as a package next to the compiled worker, so that imports use its exports. */
+/** Installs dist/ as a package next to the compiled workers, so that imports use its exports. */
 async function createApplication(): Promise<void> {
   rmSync(APPLICATION, { recursive: true, force: true });
   for (const path of ["package.json", "dist"]) {
@@ -77,7 +78,7 @@ async function createApplication(): Promise<void> {
   writeFileSync(`${APPLICATION}/package.json`, '{ "type": "module" }');
   writeFileSync(`${APPLICATION}/deno.json`, '{ "nodeModulesDir": "manual", "lock": false }');
   await esbuild.build({
-    entryPoints: ["test/bench/worker.ts"],
+    entryPoints: ["test/bench/worker.ts", "test/bench/client_worker.ts"],
     outdir: APPLICATION,
     bundle: true,
     packages: "external",
