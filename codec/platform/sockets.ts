@@ -6,6 +6,7 @@ import { findBuiltin } from "./builtins.ts";
 export interface Socket {
   readonly destroyed: boolean;
   on(event: string, listener: (value: never) => void): this;
+  emit(event: "data", chunk: Uint8Array): unknown;
   pause(): this;
   resume(): this;
   write(bytes: Uint8Array, done: (error?: unknown) => void): unknown;
@@ -45,6 +46,14 @@ export function hasSockets(): boolean {
 /** Loads a module of a runtime that `hasSockets`. `node:tls` is slow to load, so ask late. */
 export function getSocketModule<Name extends keyof SocketModules>(name: Name): SocketModules[Name] {
   return findBuiltin(name)!;
+}
+
+/**
+ * Returns whether sockets can share one buffer in their `onread` option. Node passes each read to the
+ * callback before it starts another. Deno and Bun emulate the option, and do not promise that.
+ */
+export function canShareReadBuffer(): boolean {
+  return !isDeno() && !("Bun" in globalThis);
 }
 
 export function isDeno(): boolean {

@@ -1,3 +1,4 @@
+import { isInReadBuffer } from "../../protocol/frame/read_buffer.ts";
 import type { Duplex } from "./dialer.ts";
 
 /** The number of bytes that may be buffered in each direction before backpressure applies. */
@@ -41,7 +42,8 @@ export function findDirectWrite(writable: WritableStream): DirectWrite | undefin
 
 /**
  * Lets a stream of `pushDuplex` pass its chunks to `onChunk` while a read is pending. That read then
- * settles only when the stream ends. It has no effect on other streams.
+ * settles only when the stream ends. It has no effect on other streams. A chunk that `isInReadBuffer`
+ * is valid only until `onChunk` returns.
  */
 export function readDirectly(readable: ReadableStream, onChunk: (bytes: Uint8Array) => void): void {
   directReads.set(readable, onChunk);
@@ -84,7 +86,7 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
         onChunk(bytes);
         return true;
       }
-      source.enqueue(bytes);
+      source.enqueue(isInReadBuffer(bytes) ? bytes.slice() : bytes);
       return source.desiredSize! > -BUFFER_BYTES;
     },
     end: () => stopReading(() => source.close()),

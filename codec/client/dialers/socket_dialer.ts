@@ -1,10 +1,12 @@
 import {
+  canShareReadBuffer,
   getSocketModule,
   hasSockets,
   isDeno,
   type PrivateKey,
   type Socket,
 } from "../../platform/sockets.ts";
+import { getReadBuffer } from "../../protocol/frame/read_buffer.ts";
 import { OptionsError } from "../../protocol/options/options_error.ts";
 import { findOptionIssues, throwOnErrors } from "../../protocol/options/validate.ts";
 import { ClientError } from "../client_error.ts";
@@ -62,7 +64,7 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
     requiresTls: Object.keys(tls).length > 0,
     ...(!isDeno() && { resolve }),
     async open({ host, address, port }, signal) {
-      const socket = getSocketModule("node:net").connect({
+      const socket: Socket = getSocketModule("node:net").connect({
         host: address ?? host,
         port,
         noDelay: true,
@@ -70,6 +72,13 @@ export function socketDialer(tls: TlsOptions = {}): Dialer & Required<Pick<Diale
         keepAliveInitialDelay: KEEPALIVE_MS,
         allowHalfOpen: true,
         autoSelectFamily: address === null, // Otherwise the connection tries each address itself.
+        // This replaces the socket's own data events. It has no effect once TLS has been started.
+        onread: !canShareReadBuffer() ? undefined : {
+          buffer: getReadBuffer(),
+          callback(length: number, buffer: Uint8Array) {
+            socket.emit("data", buffer.subarray(0, length));
+          },
+        },
       });
       return await waitUntilOpen(socket, "connect", signal).catch((error) => {
         throw error?.name === "NotCapable" ? permissionError(host, port, error) : error;

@@ -11,6 +11,7 @@ import {
   MAX_SIZE,
   PREFIX,
 } from "./frame_size.ts";
+import { isInReadBuffer, releaseBlocks, takeBlock } from "./read_buffer.ts";
 
 /** The default of Kafka's `socket.request.max.bytes`. */
 const DEFAULT_MAX_SIZE = 104_857_600;
@@ -80,6 +81,7 @@ export class FrameReader {
   private parts: Uint8Array[] = [];
   private block: Uint8Array = this.empty;
   private blockLength = 0;
+  private readonly takenBlocks: Uint8Array[] = [];
 
   /**
    * Creates a reader at the start of a stream.
@@ -179,12 +181,11 @@ export class FrameReader {
       return undefined;
     }
     this.position = end;
-    const isInOneChunk = this.partsLength === 0 && from >= PREFIX;
-    const frame = isInOneChunk
-      ? this.chunk.subarray(from - PREFIX, end)
-      : this.joinParts(this.chunk.subarray(from, end));
     this.prefixLength = 0;
-    return frame;
+    const { chunk } = this;
+    if (this.partsLength > 0 || from < PREFIX) return this.joinParts(chunk.subarray(from, end));
+    const start = from - PREFIX;
+    return isInReadBuffer(chunk) ? chunk.slice(start, end) : chunk.subarray(start, end);
   }
 
   /** Continues reading the size prefix. Returns `true` once it is complete and valid. */
@@ -232,7 +233,8 @@ export class FrameReader {
    * it is large and fills most of its buffer, since a view keeps the whole buffer alive.
    */
   private addPart(part: Uint8Array): void {
-    if (part.length >= MIN_RETAINED_LENGTH && 2 * part.length > part.buffer.byteLength) {
+    const isLarge = part.length >= MIN_RETAINED_LENGTH && 2 * part.length > part.buffer.byteLength;
+    if (isLarge && !isInReadBuffer(part)) {
       this.flushBlock();
       this.parts.push(part);
       this.partsLength += part.length;
@@ -245,7 +247,7 @@ export class FrameReader {
     if (part.length > free) {
       this.copy(part.subarray(0, free));
       const rest = part.subarray(free);
-      this.grow(rest.length);
+      this.grow(rest);
       this.copy(rest);
       return;
     }
@@ -255,13 +257,18 @@ export class FrameReader {
   }
 
   /**
-   * Starts a block that doubles the memory for this frame, but does not exceed the frame's size.
+   * Starts a block for `part`. Unless it is a reusable one, it doubles the memory for this frame, but
+   * does not exceed the frame's size.
    */
-  private grow(minLength: number): void {
+  private grow(part: Uint8Array): void {
     this.flushBlock();
-    this.block = new Uint8Array(
-      Math.min(Math.max(minLength, this.partsLength), this.size - this.partsLength),
-    );
+    if (isInReadBuffer(part)) {
+      this.block = takeBlock();
+      this.takenBlocks.push(this.block);
+    } else {
+      const length = Math.max(part.length, this.partsLength);
+      this.block = new Uint8Array(Math.min(length, this.size - this.partsLength));
+    }
   }
 
   /** Moves the filled region of the current block to the list of parts. */
@@ -293,6 +300,7 @@ export class FrameReader {
     this.parts = [];
     this.block = this.empty;
     this.partsLength = 0;
+    releaseBlocks(this.takenBlocks);
   }
 
   /** Returns the error for a stream that ends inside a frame. */

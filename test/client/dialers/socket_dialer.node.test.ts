@@ -32,7 +32,22 @@ describe("socketDialer", () => {
       noDelay: true,
       allowHalfOpen: true,
       autoSelectFamily: false,
+      onread: expect.any(Object),
     });
+  });
+
+  it("does not overwrite a chunk that the readable stream has returned", async () => {
+    const target = { host: "127.0.0.1", address: null, port: ports.echo };
+    const duplex = await socketDialer().open(target, signal);
+    const reader = duplex.readable.getReader();
+    const writer = duplex.writable.getWriter();
+    const chunks = [];
+    for (const byte of [1, 2]) {
+      await writer.write(Uint8Array.of(byte));
+      chunks.push((await reader.read()).value!);
+    }
+    duplex.close?.();
+    expect(chunks).toEqual([Uint8Array.of(1), Uint8Array.of(2)]);
   });
 
   it("resolves a host name to its addresses", async () => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { FrameReader } from "../../../codec/protocol/frame/mod.ts";
+import { getReadBuffer } from "../../../codec/protocol/frame/read_buffer.ts";
 import { detached } from "../../support/detached.ts";
 import { ascii, concat, createFrame, createPrefix } from "./bytes.ts";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
@@ -505,6 +506,63 @@ describe("FrameReader memory", () => {
     });
     expect(got?.length).toBe(frame.length);
     expect(sum(grown)).toBeLessThanOrEqual(1.1 * frame.length);
+  });
+});
+
+describe("FrameReader with the sockets' read buffer", () => {
+  /** Passes bytes through the read buffer, overwrites it, and returns the completed frames. */
+  function read(reader: FrameReader, bytes: Uint8Array): Uint8Array[] {
+    const chunk = getReadBuffer().subarray(0, bytes.length);
+    chunk.set(bytes);
+    reader.push(chunk);
+    const frames = [];
+    for (let frame; (frame = reader.next());) frames.push(frame);
+    chunk.fill(0xee);
+    return frames;
+  }
+
+  for (const step of [999, 65_536, 100_001, MIB]) {
+    it(`returns frames that own their buffers while two readers alternate every ${step} bytes`, () => {
+      const streams = [1, 2].map((n) => {
+        const sizes = [10, 200_000, 0, MIB + n, 5_000, 70_000];
+        const sent = sizes.map((size, i) => createFrame(size).fill(10 * n + i, 4));
+        const received: Uint8Array[] = [];
+        return { reader: new FrameReader(), sent, bytes: concat(...sent), received };
+      });
+      for (let i = 0; i < 2 * MIB; i += step) {
+        for (const { reader, bytes, received } of streams) {
+          received.push(...read(reader, bytes.subarray(i, i + step)));
+        }
+      }
+      for (const { sent, received } of streams) {
+        expect(received.map(({ buffer }) => buffer.byteLength)).toEqual(
+          sent.map((it) => it.length),
+        );
+        expect(received.findIndex((frame, i) => frame.some((byte, j) => byte !== sent[i]![j])))
+          .toBe(-1);
+      }
+    });
+  }
+
+  it("allocates nothing but the frame once it has read one of that size", () => {
+    const frame = createFrame(3 * MIB);
+    const reader = new FrameReader();
+    const readFrame = () => {
+      for (let i = 0; i < frame.length; i += 100_000) read(reader, frame.subarray(i, i + 100_000));
+    };
+    readFrame();
+    expect(allocations(readFrame)).toEqual([frame.length]);
+  });
+
+  it("keeps at most 16 MiB for later frames", () => {
+    const frame = createFrame(20 * MIB);
+    const reader = new FrameReader();
+    const readStart = () => {
+      for (let i = 0; i < 20; i++) read(reader, frame.subarray(i * MIB, (i + 1) * MIB));
+    };
+    readStart();
+    expect(read(reader, frame.subarray(20 * MIB)).length).toBe(1);
+    expect(sum(allocations(readStart))).toBe(4 * MIB);
   });
 });
 
