@@ -35,8 +35,8 @@ export interface Call extends Required<Pick<CallCommand, "message" | "route" | "
   nodeId: number | undefined;
   lastFailure: RequestFailureReason | undefined;
   errorCode: number | undefined;
-  /** The set that holds the call. Only `RequestQueue` changes it. */
-  location: Set<Call> | undefined;
+  /** The state of a pending call, or the set in which it waits. Only `RequestQueue` changes it. */
+  location: "inFlight" | "backingOff" | "awaitingMetadata" | Set<Call> | undefined;
   /** The connection that the call waits for or is in flight on. Only `RequestQueue` changes it. */
   connection: NodeConnection | undefined;
 }
@@ -61,14 +61,11 @@ export interface Backlog {
 /**
  * Holds every pending call. A call is in exactly one state: it is about to be routed, it is in
  * flight, or it waits for its backoff, for metadata, for a coordinator, for one connection or for
- * any node of a group. Each state is a set in first-in, first-out order.
+ * any node of a group. Calls that are routed or sent in turn are kept in first-in, first-out sets.
  */
 export class RequestQueue {
   readonly #calls = new Map<number, Call>();
   readonly #unrouted = new Set<Call>();
-  readonly #inFlight = new Set<Call>();
-  readonly #backingOff = new Set<Call>();
-  readonly #awaitingMetadata = new Set<Call>();
   readonly #awaitingCoordinator = new Map<string, Set<Call>>();
   readonly #groups = new Map<string, { readonly route: GroupRoute; readonly calls: Set<Call> }>();
   #backlogs = new WeakMap<NodeConnection, Backlog & { readonly calls: Set<Call> }>();
@@ -107,11 +104,11 @@ export class RequestQueue {
   }
 
   isInFlight(call: Call): boolean {
-    return call.location === this.#inFlight;
+    return call.location === "inFlight";
   }
 
   isBackingOff(call: Call): boolean {
-    return call.location === this.#backingOff;
+    return call.location === "backingOff";
   }
 
   /**
@@ -147,19 +144,19 @@ export class RequestQueue {
   }
 
   backOff(call: Call): void {
-    this.#move(call, this.#backingOff);
+    this.#move(call, "backingOff");
   }
 
   awaitMetadata(call: Call): void {
-    this.#move(call, this.#awaitingMetadata);
+    this.#move(call, "awaitingMetadata");
   }
 
   /** Returns `true` if the caller must start a lookup, because none is in progress. */
   awaitCoordinator(call: Call, route: CoordinatorRoute): boolean {
     const key = toCoordinatorKey(route);
     const waiting = this.#awaitingCoordinator.get(key);
-    this.#move(call, waiting ?? new Set());
-    this.#awaitingCoordinator.set(key, call.location!);
+    if (!waiting) this.#awaitingCoordinator.set(key, new Set());
+    this.#move(call, this.#awaitingCoordinator.get(key));
     return waiting === undefined;
   }
 
@@ -201,7 +198,7 @@ export class RequestQueue {
   }
 
   markInFlight(call: RequestCall, connection: NodeConnection, requestId: number): void {
-    this.#move(call, this.#inFlight, connection);
+    this.#move(call, "inFlight", connection);
     this.#requests.set(requestId, call);
   }
 
@@ -218,13 +215,13 @@ export class RequestQueue {
 
   rerouteAwaitingMetadata(): void {
     for (const call of this.#calls.values()) {
-      if (call.location === this.#awaitingMetadata) this.reroute(call);
+      if (call.location === "awaitingMetadata") this.reroute(call);
     }
   }
 
   /** Reroutes every call whose destination may have changed with new metadata. */
   rerouteAfterUpdate(): void {
-    const lookups = new Set<Set<Call> | undefined>(this.#awaitingCoordinator.values());
+    const lookups = new Set<Call["location"]>(this.#awaitingCoordinator.values());
     for (const call of this.#calls.values()) {
       if (this.isInFlight(call) || this.isBackingOff(call) || lookups.has(call.location)) continue;
       this.reroute(call);
@@ -239,10 +236,11 @@ export class RequestQueue {
     this.rerouteAfterUpdate();
   }
 
-  #move(call: Call, location: Set<Call> | undefined, connection?: NodeConnection): void {
+  #move(call: Call, location: Call["location"], connection?: NodeConnection): void {
     call.connection = connection;
     if (call.location === location) return;
-    call.location?.delete(call);
-    call.location = location?.add(call);
+    if (typeof call.location === "object") call.location.delete(call);
+    if (typeof location === "object") location.add(call);
+    call.location = location;
   }
 }

@@ -47,8 +47,8 @@ export class Driver<Input, Event extends MachineEvent> {
   readonly #timer: DeadlineTimer;
   readonly #onEvent: (event: Event) => void;
   readonly #afterInput: () => void;
-  /** The transports in use, by connection and attempt. */
-  readonly #transports = new Map<string, Transport>();
+  /** The transport of each connection's current attempt. */
+  readonly #transports = new Map<string | undefined, Transport>();
   readonly #closingTransports = new Map<Transport, Promise<void>>();
   #wakeMs = Infinity;
   #deadlineMs = Infinity;
@@ -150,9 +150,7 @@ export class Driver<Input, Event extends MachineEvent> {
   #handleEvent(event: Event): void {
     // The machine emits no `abort` for a DNS lookup or for a socket that the peer has closed.
     if (event.type === "stateChanged" && STATES_WITHOUT_TRANSPORT.includes(event.to!)) {
-      for (const [key, { connection }] of this.#transports) {
-        if (connection === event.connection) this.#endTransport(key, "abort");
-      }
+      this.#endTransport(event.connection, "abort");
     }
     this.#onEvent(event);
   }
@@ -173,7 +171,8 @@ export class Driver<Input, Event extends MachineEvent> {
         return this.#getTransport(action).write(action);
       case "close":
       case "abort":
-        return this.#endTransport(getTransportKey(action), action.type);
+        if (this.#transports.get(action.connection)?.attempt !== action.attempt) return;
+        return this.#endTransport(action.connection, action.type);
     }
   }
 
@@ -217,20 +216,19 @@ export class Driver<Input, Event extends MachineEvent> {
   }
 
   #getTransport(action: Action): Transport {
-    const key = getTransportKey(action);
-    let transport = this.#transports.get(key);
+    let transport = this.#transports.get(action.connection);
     if (!transport) {
       const onReport = (report: Report) => this.#report(action, report);
-      transport = new Transport(this.#config.dialer, onReport, action.connection);
-      this.#transports.set(key, transport);
+      transport = new Transport(this.#config.dialer, onReport, action.attempt);
+      this.#transports.set(action.connection, transport);
     }
     return transport;
   }
 
-  #endTransport(key: string, method: "close" | "abort"): void {
-    const transport = this.#transports.get(key);
+  #endTransport(connection: string | undefined, method: "close" | "abort"): void {
+    const transport = this.#transports.get(connection);
     if (!transport) return;
-    this.#transports.delete(key);
+    this.#transports.delete(connection);
     const closing = transport[method]().then(() => void this.#closingTransports.delete(transport));
     this.#closingTransports.set(transport, closing);
   }
@@ -238,10 +236,6 @@ export class Driver<Input, Event extends MachineEvent> {
 
 export function getGraceMs(latenessMs: number): number {
   return Math.min(Math.max(latenessMs, MIN_GRACE_MS), MAX_GRACE_MS);
-}
-
-function getTransportKey({ connection, attempt }: Action): string {
-  return `${attempt} ${connection}`;
 }
 
 /** Returns the message of any thrown value without throwing itself. */

@@ -27,8 +27,7 @@ const TLS_IGNORED =
  * dialer that throws or returns anything.
  */
 export class Transport {
-  /** For a cluster, the ID of the connection. */
-  readonly connection: string | undefined;
+  readonly attempt: number;
   saslExchange: SaslExchange | undefined;
   readonly #dialer: Dialer;
   readonly #onReport: (report: Report) => void;
@@ -40,8 +39,8 @@ export class Transport {
   #usesTlsUpgrade = false;
   #hasEnded = false;
 
-  constructor(dialer: Dialer, onReport: (report: Report) => void, connection?: string) {
-    this.connection = connection;
+  constructor(dialer: Dialer, onReport: (report: Report) => void, attempt: number) {
+    this.attempt = attempt;
     this.#dialer = dialer;
     this.#onReport = onReport;
   }
