@@ -138,7 +138,7 @@ async function measureConsumer(warmUp: Backlog, backlog: Backlog) {
 async function measureIdleConsumer(backlog: Backlog): Promise<Sample> {
   await consumeBacklog(backlog);
   await sleep(2 * warmUpMs);
-  const { cpuMicros, wallMicros } = await measure(() => sleep(7 * sampleMs, 1));
+  const { cpuMicros, wallMicros } = await measure(() => sleep(10 * sampleMs, 1));
   return { cpuMicros, coreShare: cpuMicros / wallMicros };
 }
 
@@ -170,7 +170,7 @@ async function measureLatency(topics: string[]): Promise<Sample> {
   }
 
   await sendAtRate(1);
-  await sendAtRate(warmUpMs);
+  await sendAtRate(2 * warmUpMs);
   latencies.length = 0;
   const { cpuMicros } = await measure(() => sendAtRate(2 * sampleMs));
   latencies.sort((a, b) => a - b);

@@ -26,9 +26,11 @@ import { APPLICATION, measureSuite, selectCases } from "./suite.ts";
 
 /** How long to measure. `scale` multiplies the sizes of the backlogs. */
 export const CLIENT_EFFORT = {
-  full: { warmUpMs: 600, sampleMs: 700, rounds: 3, scale: 1 },
+  full: { warmUpMs: 600, sampleMs: 500, rounds: 3, scale: 1 },
   quick: { warmUpMs: 100, sampleMs: 150, rounds: 1, scale: 0.1 },
 };
+/** A measurement of this length is steady enough to be used for all rounds, which saves time. */
+export const LONG_RUN_MS = 2_000;
 const RUN_TIMEOUT_MS = 60_000;
 
 /** The numbers of topics, of partitions per topic, and of those that have a backlog. */
@@ -59,7 +61,7 @@ const comparison: Section = {
   title: "Producers and consumers",
   description: `CPU time per record of each library's complete producer or consumer, with
     \`acks=all\`, idempotence and no compression. The topic has 6 partitions, and the records have
-    1,000 keys and JSON values. kafka-wire has its default options, except that it commits every
+    keys and JSON values. kafka-wire has its default options, except that it commits every
     ${COMMIT_INTERVAL_MS} ms like the peers.`,
   notes: [
     `_send each_ makes one call per record, with 5,000 outstanding. kafkajs and @kafkats/client do
@@ -68,7 +70,7 @@ const comparison: Section = {
       may put ${
       BATCH_RECORDS.toLocaleString("en")
     } records in a request, which is more than their defaults.`,
-    `_send 1,000_ passes 1,000 records per call, with 5 calls outstanding. kafka-wire has no such call,
+    `_send 1,000 per call_ passes 1,000 records per call, with 5 calls outstanding. kafka-wire has no such call,
       and uses \`Promise.all\` of \`send\`.`,
     "_await each send_ has one record outstanding. All libraries use their plain `send`.",
     `_consume_ connects, joins a group and reads a backlog of 16 kB batches with the default fetch
@@ -78,6 +80,8 @@ const comparison: Section = {
       after every fetch.`,
     `_send to handler_ has the producer of _send each_ and the consumer in one process, and sends 1,000
       records per second. Its CPU time includes both, and the timer that paces them.`,
+    `The runs are short, so the two cases with few records (_await each send_ and _send to handler_)
+      still include compilation. Peak memory grows in longer runs, because V8 enlarges its heap.`,
     `@platformatic/kafka and @kafkats/client compute checksums with the native addon @node-rs/crc32,
       which is installed.`,
     `@confluentinc/kafka-javascript is not measured, because its native addon needs an install script.
@@ -121,7 +125,7 @@ const CASES: readonly Case[] = [
 ];
 const BACKLOG: Case = {
   name: "backlog on one partition",
-  setup: consume(100, 500_000),
+  setup: consume(100, 200_000),
   scaling: { metric: "wallMicros", layout: [1, 6, 1], baseline: [1, 1] },
 };
 
@@ -131,6 +135,7 @@ export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
   const hasCalls = selectCases(broker, settings).length > 0;
   if (hasCalls || CASES.some(isWanted)) {
     await using kafka = await openKafka(1);
+    if (!settings.isQuick) await warmUpBroker(kafka);
     const cases = CASES.filter(isWanted);
     for (const it of cases) if (!it.scaling) yield* measureCase(kafka, it, settings);
     if (hasCalls) yield* measureCalls(kafka, settings);
@@ -140,6 +145,12 @@ export async function* measureClients(settings: Settings): AsyncGenerator<Row> {
     await using kafka = await openKafka(3);
     yield* measureCase(kafka, BACKLOG, settings);
   }
+}
+
+/** Otherwise, the first library would share the processor with the JVM's compiler. */
+async function warmUpBroker(kafka: Kafka): Promise<void> {
+  await using topics = await Topics.create(kafka, 1, 6);
+  await topics.fill(100_000, 1_000, 6);
 }
 
 async function* measureCalls(kafka: Kafka, settings: Settings): AsyncGenerator<Row> {
@@ -158,12 +169,12 @@ async function* measureCase(kafka: Kafka, it: Case, settings: Settings): AsyncGe
   for (const runtime of settings.runtimes) {
     const samplers = new Map<string, () => Promise<Sample>>();
     for (const library of runBaseline ? [own] : LIBRARIES) {
-      samplers.set(library, createSampler(context, () => run(runtime, library)));
+      samplers.set(library, createSampler(() => run(runtime, library)));
     }
     if (runBaseline) {
       samplers.set(
         "baseline",
-        createSampler(context, () => runBaseline(runtime, own)),
+        createSampler(() => runBaseline(runtime, own)),
       );
     }
     const samples = await alternate(effort.rounds, samplers);
@@ -178,11 +189,10 @@ async function* measureCase(kafka: Kafka, it: Case, settings: Settings): AsyncGe
   }
 }
 
-/** To save time, a run that alone lasts as long as all rounds should is used for all of them. */
-function createSampler({ effort }: Context, run: () => Promise<Outcome>): () => Promise<Sample> {
+function createSampler(run: () => Promise<Outcome>): () => Promise<Sample> {
   let last: Outcome | undefined;
   return async () => {
-    if (!last || last.elapsedMs < effort.rounds * effort.sampleMs) last = await run();
+    if (!last || last.elapsedMs < LONG_RUN_MS) last = await run();
     return last.sample;
   };
 }

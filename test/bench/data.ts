@@ -45,6 +45,12 @@ export function createValue(id: number, size: number): string {
   return `${start.padEnd(size - 2, "ring twice, ")}"}`;
 }
 
+export function writeId(value: Uint8Array, id: number): void {
+  for (let i = ID_START + ID_DIGITS - 1; i >= ID_START; i--, id = Math.floor(id / 10)) {
+    value[i] = 0x30 + id % 10;
+  }
+}
+
 export function readId(value: Uint8Array | string): number {
   let id = 0;
   for (let i = ID_START; i < ID_START + ID_DIGITS; i++) {

@@ -1,21 +1,26 @@
 // Provides the brokers and the topics.
 
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
 import { readdirSync } from "node:fs";
 import process from "node:process";
 import {
   callWithRetries,
   type ClusterClient,
   connectCluster,
-  connectProducer,
   OffsetSpec,
   throwOnError,
 } from "kafka-wire";
-import { CreateTopics, DeleteTopics, ListOffsets, Metadata } from "kafka-wire/messages";
+import { CreateTopics, DeleteTopics, ListOffsets, Metadata, Produce } from "kafka-wire/messages";
+import { encodeBatch } from "kafka-wire/records";
 import { Broker, Cluster } from "../interop/broker.ts";
-import { createKey, createValue, list } from "./data.ts";
+import { createKey, createValue, list, writeId } from "./data.ts";
 
 const TIMEOUT_MS = 60_000;
+/** The Java producer's default `batch.size`. */
+const BATCH_BYTES = 16_384;
+/** The approximate size of a record without its value. */
+const OVERHEAD_BYTES = 13;
 const { KAFKA_BOOTSTRAP, KAFKA_LIB = "build/kafka-lib" } = process.env;
 
 /** By default, broker.sh limits the JIT compiler and the heap to start quickly. */
@@ -103,21 +108,34 @@ export class Topics implements AsyncDisposable {
 
   /** Spreads `count` records evenly over the first `partitions` partitions of the topics. */
   async fill(count: number, valueBytes: number, partitions: number): Promise<void> {
-    // The batches have Java's default size, so that kafka-wire's defaults do not affect the peers.
-    const bootstrapServers = this.#kafka.brokers.join();
-    await using producer = await connectProducer({ bootstrapServers, batchSize: 16_384 });
-    for (let start = 0; start < count; start += 10_000) {
-      await Promise.all(list(Math.min(10_000, count - start), (index) => {
-        const id = start + index;
-        const slot = Math.floor(id * this.names.length * partitions / count);
-        return producer.send({
-          topic: this.names[Math.floor(slot / partitions)]!,
-          partition: slot % partitions,
-          key: createKey(id),
-          value: createValue(id, valueBytes),
-        });
+    const { topics } = await this.describe();
+    this.#kafka.client.useTopics(this.names);
+    const perPartition = Math.floor(count / topics.length / partitions);
+    const perBatch = Math.min(
+      Math.floor(BATCH_BYTES / (valueBytes + OVERHEAD_BYTES)),
+      perPartition,
+    );
+    let nextBatch = 0;
+    await Promise.all(list(5, async () => {
+      // Creating new records for each batch would take most of the time.
+      const template = list(perBatch, (id) => ({
+        key: Buffer.from(createKey(id)),
+        value: Buffer.from(createValue(id, valueBytes)),
+        timestamp: BigInt(Date.now()),
       }));
-    }
+      while (nextBatch * perBatch < count) {
+        const batch = nextBatch++;
+        const records = template.slice(0, count - batch * perBatch);
+        records.forEach(({ value }, index) => writeId(value, batch * perBatch + index));
+        const { name, topicId } = topics[Math.floor(batch / partitions) % topics.length]!;
+        const index = batch % partitions;
+        const partitionData = [{ index, records: await encodeBatch({ codec: "none", records }) }];
+        const topicData = [{ name: name!, topicId, partitionData }];
+        const request = { acks: -1, timeoutMs: TIMEOUT_MS, topicData };
+        const route = { leader: name!, partition: index };
+        throwOnError(await this.#kafka.client.call(Produce, request, { route }));
+      }
+    }));
     assert.equal(await this.countRecords(), count);
   }
 

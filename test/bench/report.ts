@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { arch, availableParallelism, cpus, totalmem, type } from "node:os";
 import { findTsharkVersion } from "./captures.ts";
-import { CLIENT_EFFORT } from "./clients.ts";
+import { CLIENT_EFFORT, LONG_RUN_MS } from "./clients.ts";
 import { describeBroker } from "./kafka.ts";
 import {
   type Comparison,
@@ -193,7 +193,7 @@ function formatMethod(): string {
     `For producers, consumers and scaling, the libraries take turns for ${clients.rounds} rounds, with a
       new process each time. It warms up for at least ${clients.warmUpMs} ms, and is measured for at least
       ${clients.sampleMs} ms and until its sends or its backlog are complete. A measurement that lasts
-      longer than ${clients.rounds * clients.sampleMs} ms is not repeated.`,
+      longer than ${LONG_RUN_MS / 1_000} s is not repeated.`,
     `For messages, batches and small calls, each library has its own process. It warms up for
       ${warmUpMs} ms per case (${firstWarmUpMs} ms for the first), and then the libraries take turns for ${rounds} rounds of ${sampleMs}
       ms. For startup and captures, they take turns with a new process each time.`,
