@@ -50,10 +50,10 @@ export function getSocketModule<Name extends keyof SocketModules>(name: Name): S
 
 /**
  * Returns whether sockets can share one buffer in their `onread` option. Node passes each read to the
- * callback before it starts another. Deno and Bun emulate the option, and do not promise that.
+ * callback before it starts another. The other runtimes emulate the option, and do not promise that.
  */
 export function canShareReadBuffer(): boolean {
-  return !isDeno() && !("Bun" in globalThis);
+  return !["Deno", "Bun", "WebSocketPair"].some((name) => name in globalThis);
 }
 
 export function isDeno(): boolean {

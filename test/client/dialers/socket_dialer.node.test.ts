@@ -36,6 +36,22 @@ describe("socketDialer", () => {
     });
   });
 
+  for (const name of ["Deno", "Bun", "WebSocketPair"]) {
+    it(`shares no read buffer between sockets in a runtime with a global ${name}`, async () => {
+      const connect = mock.method(Socket.prototype, "connect");
+      Reflect.set(globalThis, name, {});
+      const opening = socketDialer().open(
+        { host: "127.0.0.1", address: null, port: ports.echo },
+        signal,
+      );
+      Reflect.deleteProperty(globalThis, name);
+      const [options] = connect.mock.calls[0]!.arguments.flat();
+      connect.mock.restore();
+      (await opening).close?.();
+      expect(options).toHaveProperty("onread", undefined);
+    });
+  }
+
   it("does not overwrite a chunk that the readable stream has returned", async () => {
     const target = { host: "127.0.0.1", address: null, port: ports.echo };
     const duplex = await socketDialer().open(target, signal);
