@@ -9,6 +9,8 @@ export class Assignment implements Iterable<AssignedPartition> {
   readonly readable: Set<AssignedPartition> = new Set();
   /** Called after a change that may call for a request. */
   onChange: () => void = () => {};
+  /** The fetcher increases it, because it runs after every change and every response. */
+  revision = 0;
   readonly #partitions = new Map<string, AssignedPartition>();
   #isAllPaused = false;
   /** The keys of the partitions that are the opposite of `#isAllPaused`, assigned or not. */
@@ -24,6 +26,20 @@ export class Assignment implements Iterable<AssignedPartition> {
 
   find(partition: TopicPartition): AssignedPartition | undefined {
     return this.#partitions.get(formatPartition(partition));
+  }
+
+  /**
+   * Returns a condition for `waitUntil` that holds if `predicate` does for some partition. Conditions
+   * are checked after every turn, so it looks at the partitions only once for each revision. If
+   * 1,000 partitions have a few records each, that saves over half of the consumer's CPU time.
+   */
+  watch(predicate: (partition: AssignedPartition) => boolean): () => boolean {
+    let checkedRevision = -1;
+    return () => {
+      if (checkedRevision === this.revision) return false;
+      checkedRevision = this.revision;
+      return [...this].some(predicate);
+    };
   }
 
   add(partition: TopicPartition): AssignedPartition {

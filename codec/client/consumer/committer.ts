@@ -196,25 +196,27 @@ export class Committer {
     const context = this.#context;
     const { autoCommitIntervalMs, autoOffsetReset } = context.settings;
     // If this member fails before its first commit, the next would start at a later end.
-    const hasFirstPosition = () =>
-      autoOffsetReset === "latest" &&
-      [...this.#assignment].some(({ status, committed, position }) =>
-        status === "active" && committed === undefined && position !== undefined
-      );
+    const hasFirstPosition = ({ status, committed, position }: AssignedPartition) =>
+      autoOffsetReset === "latest" && status === "active" && committed === undefined &&
+      position !== undefined;
     for (let hasFailed = false;;) {
       const dueMs = context.clock.nowMs() + Math.max(autoCommitIntervalMs, 1);
-      await context.waitUntil(() => !hasFailed && hasFirstPosition(), dueMs);
+      await context.waitUntil(
+        this.#assignment.watch((it) => !hasFailed && hasFirstPosition(it)),
+        dueMs,
+      );
       await this.commitAutomatically();
-      hasFailed = hasFirstPosition();
+      hasFailed = [...this.#assignment].some(hasFirstPosition);
     }
   }
 
   async #fetchWhenNeeded(): Promise<never> {
     const context = this.#context;
-    const listWaiting = () =>
-      [...this.#assignment].filter(({ lookup, error }) => lookup?.type === "committed" && !error);
+    const isWaiting = ({ lookup, error }: AssignedPartition) =>
+      lookup?.type === "committed" && !error;
+    const listWaiting = () => [...this.#assignment].filter(isWaiting);
     for (;;) {
-      await context.waitUntil(() => listWaiting().length > 0);
+      await context.waitUntil(this.#assignment.watch(isWaiting));
       try {
         await context.retry((timeoutMs) => this.#fetch(listWaiting(), timeoutMs));
       } catch (error) {

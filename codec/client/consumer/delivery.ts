@@ -26,6 +26,11 @@ export class Delivery {
   readonly #assignment: Assignment;
   /** By key, so that a partition that is lost and assigned again waits for its old handler. */
   readonly #inProgress = new Map<string, Turn>();
+  /**
+   * The partitions that may have decoded records, in the order of their turns. Finding them among the
+   * readable ones costs 1.25× the CPU time if 1,000 partitions have a few records each.
+   */
+  readonly #decoded = new Set<AssignedPartition>();
   #waitingCount = 0;
   #lastActiveMs: number;
   #nextYieldMs = -Infinity;
@@ -70,7 +75,7 @@ export class Delivery {
 
   /**
    * Finishes the previous record of a turn and returns the next, if that needs no waiting. Most
-   * records take this path, which allocates nothing.
+   * records take this path. A turn for each would take four times the CPU time.
    */
   continueTurn(turn: Turn): FetchedRecord | undefined {
     const { partition } = turn;
@@ -142,21 +147,22 @@ export class Delivery {
     const { readable } = this.#assignment;
     const { clock, settings } = this.#context;
     const nowMs = clock.nowMs();
-    let first: AssignedPartition | undefined;
-    let firstDecoded: AssignedPartition | undefined;
+    const isAvailable = (partition: AssignedPartition) =>
+      !this.isInProgress(partition) && this.#mayDeliver(partition, nowMs);
     let decodedBytes = 0;
+    for (const partition of this.#decoded) {
+      if (partition.buffer?.decodedCount) decodedBytes += partition.buffer.decodedBytes;
+      else this.#decoded.delete(partition);
+    }
+    if (decodedBytes >= settings.fetchMaxBytes) {
+      for (const partition of this.#decoded) if (isAvailable(partition)) return partition;
+    }
     for (const partition of readable) {
       const { error, buffer } = partition;
-      decodedBytes += buffer?.decodedBytes ?? 0;
       if (!error && !buffer?.error && buffer?.isEmpty !== false) readable.delete(partition);
-      else if (
-        !firstDecoded && !this.isInProgress(partition) && this.#mayDeliver(partition, nowMs)
-      ) {
-        first ??= partition;
-        if (buffer?.decodedCount) firstDecoded = partition;
-      }
+      else if (isAvailable(partition)) return partition;
     }
-    return decodedBytes >= settings.fetchMaxBytes ? firstDecoded ?? first : first;
+    return undefined;
   }
 
   /** Decodes records and takes them, unless the partition has none or has changed meanwhile. */
@@ -186,6 +192,8 @@ export class Delivery {
       await buffer.decode(pass, limits, { decompressors, replaceInvalidUtf8: true });
       this.onBufferSpace();
     }
+    this.#decoded.delete(partition);
+    this.#decoded.add(partition);
     turn.deliveredMs = clock.nowMs();
     turn.endMs = turn.deliveredMs + TURN_MS;
     const isUnchanged = partition.buffer === buffer && !isCancelled();

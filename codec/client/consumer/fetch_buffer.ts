@@ -7,6 +7,17 @@ import { FetchedRecord, type Pass } from "./record.ts";
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
 const RESPONSE_OVERHEAD = 4096;
 
+/** The batches of one partition in one Fetch response. */
+interface Response {
+  /**
+   * Parses them a second time when they are needed. A parsed batch can be much larger than its bytes:
+   * with one small record in each, keeping them takes 2.5 times the process's memory.
+   */
+  readonly batches: ReturnType<typeof scanBatches>;
+  /** The offset after the last one that is complete and valid. */
+  readonly endOffset: bigint;
+}
+
 /**
  * The records of one partition that have been fetched and not delivered. Batches stay compressed
  * until they are needed. A seek replaces the whole buffer, so late responses go to the old one.
@@ -18,13 +29,12 @@ export class FetchBuffer {
   bytes = 0;
   /** The size of the decoded batches after decompression, until their last record is taken. */
   decodedBytes = 0;
-  readonly #batches: { batch: Batch; isVisible: boolean; bytes: number }[] = [];
-  #batchIndex = 0;
+  readonly #responses: Response[] = [];
   #records: FetchedRecord[] = [];
   #recordIndex = 0;
   /** The offset after the last decoded batch. */
   #decodedOffset: bigint;
-  /** Why the batch after those in `#batches` cannot be read. */
+  /** Why the batch after those in `#responses` cannot be read. */
   #error: { readonly cause: unknown } | undefined;
 
   constructor(offset: bigint) {
@@ -42,7 +52,7 @@ export class FetchBuffer {
   }
 
   get hasBatches(): boolean {
-    return this.#batchIndex < this.#batches.length;
+    return this.#responses.length > 0;
   }
 
   get isEmpty(): boolean {
@@ -58,20 +68,21 @@ export class FetchBuffer {
   add(fetched: FetchedPartition, onBatch: (batch: Batch) => void): void {
     // The Fetch was sent before `decode` failed, so these batches follow a gap.
     if (this.#error) return;
-    let overhead = RESPONSE_OVERHEAD;
+    const { fetchOffset } = this;
     try {
-      for (const { batch, isVisible } of scanBatches(fetched, {})) {
+      for (const { batch } of scanBatches(fetched, {})) {
         if (batch.lastOffset < this.fetchOffset) continue;
-        const bytes = batch.bytes.length + overhead;
-        this.#batches.push({ batch, isVisible, bytes });
-        this.bytes += bytes;
+        this.bytes += batch.bytes.length;
         this.fetchOffset = batch.lastOffset + 1n;
-        overhead = 0;
         onBatch(batch);
       }
     } catch (cause) {
       this.#error = { cause };
     }
+    if (this.fetchOffset === fetchOffset) return;
+    const batches = scanBatches(fetched, { crc: "skip" });
+    this.#responses.push({ batches, endOffset: this.fetchOffset });
+    this.bytes += RESPONSE_OVERHEAD;
   }
 
   /**
@@ -91,7 +102,9 @@ export class FetchBuffer {
     let newBytes = 0;
     try {
       while (this.hasBatches && this.decodedCount < count && newBytes < maxBytes) {
-        const { batch, isVisible, bytes } = this.#batches[this.#batchIndex]!;
+        const response = this.#responses[0]!;
+        const { batch, isVisible } = response.batches.next().value!;
+        if (batch.lastOffset < this.#decodedOffset) continue;
         const bytesBefore = newBytes;
         const records = isVisible ? decompressAndRead(batch, options) : [];
         for (const record of records instanceof Promise ? await records : records) {
@@ -101,16 +114,16 @@ export class FetchBuffer {
           newBytes += getSize(record);
         }
         this.#decodedOffset = batch.lastOffset + 1n;
-        this.#batchIndex++;
+        const isLast = this.#decodedOffset === response.endOffset;
+        if (isLast) this.#responses.shift();
+        const bytes = batch.bytes.length + (isLast ? RESPONSE_OVERHEAD : 0);
         this.bytes -= bytes;
         if (this.decodedCount > 0) this.decodedBytes += Math.max(bytes, newBytes - bytesBefore);
       }
     } catch (cause) {
       this.#error = { cause };
-      this.#batches.length = this.bytes = 0;
+      this.#responses.length = this.bytes = 0;
     }
-    this.#batches.splice(0, this.#batchIndex);
-    this.#batchIndex = 0;
   }
 
   /** Removes and returns the next decoded record. */

@@ -112,6 +112,7 @@ export class Fetcher {
       }
     }
     this.#timer.set(wakeMs);
+    this.#assignment.revision++;
     this.#context.notify();
   }
 

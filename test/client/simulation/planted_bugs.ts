@@ -75,7 +75,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "delivers the records of aborted transactions",
     file: "consumer/fetch_buffer.ts",
-    correct: "scanBatches(fetched, {})",
+    correct: 'scanBatches(fetched, { crc: "skip" })',
     wrong: "scanBatches({ records: fetched.records }, {})",
     kinds: ["abortedRead"],
     isRelevant: ({ modes, reader }) => modes.includes("transactional") && reader !== "none",
