@@ -1,6 +1,7 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { Metadata } from "../../protocol/messages/metadata.ts";
 import { estimateBatchSize } from "../../protocol/records/batch_builder.ts";
+import { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
@@ -16,8 +17,13 @@ import {
   describeDestination,
   type OutgoingRecord,
   type Receipt,
+  serializeRecord,
 } from "./record.ts";
-import type { RecordMetadata } from "./types.ts";
+import { StringEncoder } from "./string_encoder.ts";
+import type { ProducerRecord, RecordMetadata } from "./types.ts";
+
+/** Only the strings of unusually large records need more. */
+const STRING_BUFFER_BYTES = 64 << 10;
 
 /** A record that waits for the metadata of its topic. */
 interface WaitingRecord {
@@ -43,12 +49,14 @@ interface Topic {
 /** Holds the records that have not been acknowledged, by topic and partition. */
 export class Accumulator implements QueueOwner {
   readonly epochs: ProducerEpochs;
+  readonly buffers: BufferPool = new BufferPool();
   readonly maxRetries: number;
   readonly activeQueues: Set<PartitionQueue> = new Set();
   usedMemory = 0;
   /** Called when a batch may have become ready to send. */
   onBatch: () => void = () => {};
   readonly #context: ProducerContext;
+  readonly #strings: StringEncoder;
   readonly #topics = new Map<string, Topic>();
   /** The topics whose metadata the cluster client keeps up to date. */
   readonly #topicsInUse = new Set<Topic>();
@@ -61,6 +69,8 @@ export class Accumulator implements QueueOwner {
     this.#context = context;
     this.epochs = epochs;
     this.maxRetries = context.settings.retries;
+    // A partitioner may keep the key and the value, or call `send`, so it cannot share a buffer.
+    this.#strings = new StringEncoder(context.settings.partitioner ? 0 : STRING_BUFFER_BYTES);
   }
 
   get isFull(): boolean {
@@ -75,10 +85,11 @@ export class Accumulator implements QueueOwner {
     return this.#context.getBackoffMs(failures, errorCode);
   }
 
-  /** Copies a record, and returns the promise of its delivery. */
-  append(record: OutgoingRecord): Promise<RecordMetadata> {
+  /** Validates and copies a record, and returns the promise of its delivery. */
+  append(input: ProducerRecord): Promise<RecordMetadata> {
     return new Promise((resolve, reject) => {
       const { settings, clock } = this.#context;
+      const record = serializeRecord(input, this.#strings);
       const size = this.#checkSize(record);
       const nowMs = clock.nowMs();
       const deadlineMs = nowMs + settings.deliveryTimeoutMs;

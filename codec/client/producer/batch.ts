@@ -5,6 +5,7 @@ import {
   type SerializedRecord,
   setProducerFields,
 } from "../../protocol/records/batch_builder.ts";
+import type { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import { appendCompressed } from "../../protocol/records/encode_batch.ts";
 import { CODECS, V2_HEADER_SIZE } from "../../protocol/records/layout.ts";
 import { readBatches } from "../../protocol/records/read_batches.ts";
@@ -41,11 +42,14 @@ export class ProducerBatch {
   lastError: ClientError | undefined;
   acknowledgement: Acknowledgement | undefined;
   readonly createdMs: number;
-  readonly #builder = new BatchBuilder();
+  readonly #pool: BufferPool;
+  readonly #builder: BatchBuilder;
   #compressed: Uint8Array | undefined;
   #isSealed = false;
 
-  constructor(createdMs: number) {
+  constructor(createdMs: number, pool: BufferPool) {
+    this.#pool = pool;
+    this.#builder = new BatchBuilder(pool);
     this.createdMs = createdMs;
   }
 
@@ -83,6 +87,11 @@ export class ProducerBatch {
     this.#isSealed = true;
   }
 
+  /** Lets another batch use its buffer. No request may be pending that has yet to copy it. */
+  release(): void {
+    this.#builder.release();
+  }
+
   /** Compresses the records once, so that every attempt has the same bytes. */
   async compress({ codec, compress }: Compression): Promise<void> {
     if (this.#compressed) return;
@@ -100,15 +109,18 @@ export class ProducerBatch {
     return bytes;
   }
 
-  /** Returns two halves that take over its records, and its range of sequence numbers. */
+  /**
+   * Returns two halves that take over its records, and its range of sequence numbers. If an earlier
+   * attempt has written the whole batch, the broker therefore rejects them.
+   */
   split(): ProducerBatch[] {
     const [plain] = readBatches(this.#builder.build(), { crc: "skip" });
-    const halves = [new ProducerBatch(this.createdMs), new ProducerBatch(this.createdMs)] as const;
+    const halves = [0, 1].map(() => new ProducerBatch(this.createdMs, this.#pool));
     const encoder = new TextEncoder();
     const records = readRecords(plain!, { limits: { budget: Infinity, elements: Infinity } });
     for (const [i, { key, value, headers }] of records.entries()) {
       const receipt = this.receipts[i]!;
-      halves[i < records.length / 2 ? 0 : 1].tryAppend(
+      halves[i < records.length / 2 ? 0 : 1]!.tryAppend(
         {
           timestamp: receipt.timestamp,
           key,
@@ -119,12 +131,15 @@ export class ProducerBatch {
         Infinity,
       );
     }
-    const [first, second] = halves;
+    const [first, second] = halves as [ProducerBatch, ProducerBatch];
     first.producer = this.producer!;
     second.producer = first.producer.baseSequence < 0
       ? first.producer
       : { ...first.producer, baseSequence: first.nextSequence };
-    for (const half of halves) half.seal();
+    for (const half of halves) {
+      half.seal();
+      half.mayBeWritten = this.mayBeWritten;
+    }
     return [first, second];
   }
 }

@@ -22,9 +22,15 @@ export interface ProducerOptions extends CommonOptions {
   readonly acks?: "all" | -1 | 0 | 1;
   /** Keeps retries from duplicating records. Default `true`, unless `acks` or `retries` rule it out. */
   readonly enableIdempotence?: boolean;
-  /** How long a batch waits for more records, in milliseconds. Default 5. */
+  /**
+   * How long a batch waits for more records, in milliseconds. By default it waits only while its
+   * broker has not responded to an earlier request, and for at most 5 ms.
+   */
   readonly lingerMs?: number;
-  /** The size at which a batch is full, in bytes before compression. Default 16384. */
+  /**
+   * The size at which a batch is full, in bytes before compression. Default 256 KiB, or 16 KiB
+   * without idempotence.
+   */
   readonly batchSize?: number;
   /** How batches are compressed. Default `"none"`. */
   readonly compressionType?: Codec | "none";
@@ -48,7 +54,7 @@ export interface ProducerOptions extends CommonOptions {
   readonly transactionTimeoutMs?: number;
 }
 
-type Optional = "compressors" | "partitioner" | "transactionalId";
+type Optional = "compressors" | "lingerMs" | "partitioner" | "transactionalId";
 
 export interface ProducerSettings
   extends
@@ -59,6 +65,11 @@ export interface ProducerSettings
 /** A broker remembers this many batches of each producer and partition, to detect duplicates. */
 export const MAX_IN_FLIGHT_BATCHES = 5;
 
+/** The Java producer's default `batch.size`, which hardly any topic rejects as too large. */
+export const SMALL_BATCH_SIZE = 16_384;
+/** With the small size, 1 kB records take 1.6 times the CPU time. 1 MB gains nothing more. */
+const LARGE_BATCH_SIZE = 262_144;
+
 export const PRODUCER_SETTINGS: OwnSettings<ProducerOptions> = /* @__PURE__ */ (() => ({
   acks: setting("acks", oneOf("all", -1, 0, 1), "all"),
   retries: setting("retries", anInteger(0), 2_147_483_647),
@@ -67,8 +78,15 @@ export const PRODUCER_SETTINGS: OwnSettings<ProducerOptions> = /* @__PURE__ */ (
     aBoolean,
     ({ acks, retries }: ProducerSettings) => (acks === "all" || acks === -1) && retries > 0,
   ),
-  lingerMs: setting("linger.ms", anInteger(0), 5),
-  batchSize: setting("batch.size", anInteger(0), 16_384),
+  lingerMs: setting("linger.ms", anInteger(0)),
+  // With `acks: 0`, a batch that is too large would be lost without an error. The cluster can switch
+  // to that (KIP-649) unless the producer is idempotent.
+  batchSize: setting(
+    "batch.size",
+    anInteger(0),
+    (settings: ProducerSettings) =>
+      settings.enableIdempotence ? LARGE_BATCH_SIZE : SMALL_BATCH_SIZE,
+  ),
   compressionType: setting(
     "compression.type",
     oneOf("none", "gzip", "snappy", "lz4", "zstd"),
@@ -85,7 +103,7 @@ export const PRODUCER_SETTINGS: OwnSettings<ProducerOptions> = /* @__PURE__ */ (
 }))();
 
 export function findProducerConflicts(settings: ProducerSettings): OptionIssue[] {
-  const { acks, retries, enableIdempotence, transactionalId, lingerMs } = settings;
+  const { acks, retries, enableIdempotence, transactionalId, lingerMs = 0 } = settings;
   const issues: OptionIssue[] = [];
   if (enableIdempotence || transactionalId !== undefined) {
     const why = `because ${enableIdempotence ? "enableIdempotence" : "transactionalId"} is set`;

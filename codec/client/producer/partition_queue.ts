@@ -16,16 +16,18 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
+import type { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import type { ClientError } from "../client_error.ts";
 import { addContext, hasErrorCode, isTransient } from "../common/errors.ts";
 import { type Acknowledgement, ProducerBatch } from "./batch.ts";
-import { MAX_IN_FLIGHT_BATCHES } from "./options.ts";
+import { MAX_IN_FLIGHT_BATCHES, SMALL_BATCH_SIZE } from "./options.ts";
 import type { ProducerEpochs, ProducerId } from "./producer_id.ts";
 import { describeDestination, type Receipt } from "./record.ts";
 
 /** What the queues of one producer share. */
 export interface QueueOwner {
   readonly epochs: ProducerEpochs;
+  readonly buffers: BufferPool;
   readonly maxRetries: number;
   /** The queues that have batches. */
   readonly activeQueues: Set<PartitionQueue>;
@@ -53,6 +55,8 @@ export class PartitionQueue {
   /** Whether the oldest batch has been the only one in flight since it was sent. */
   #isAlone = false;
   #failures = 0;
+  /** Lowered when the topic rejects a batch as too large, so that the next ones need no splitting. */
+  #maxBatchSize = Infinity;
   #retryAtMs = -Infinity;
 
   constructor(topic: string, partition: number, owner: QueueOwner) {
@@ -83,16 +87,17 @@ export class PartitionQueue {
 
   /** Adds a record to the newest batch or to a new one. Returns whether it started a new one. */
   append(record: SerializedRecord, receipt: Receipt, batchSize: number, nowMs: number): boolean {
+    const maxSize = Math.min(batchSize, this.#maxBatchSize);
     const last = this.#batches.at(-1);
     const memoryBefore = last?.memory ?? 0;
-    if (last?.tryAppend(record, receipt, batchSize)) {
+    if (last?.tryAppend(record, receipt, maxSize)) {
       this.#owner.usedMemory += last.memory - memoryBefore;
       return false;
     }
     last?.seal();
-    const batch = new ProducerBatch(nowMs);
-    batch.tryAppend(record, receipt, batchSize);
-    if (batch.size >= batchSize) batch.seal();
+    const batch = new ProducerBatch(nowMs, this.#owner.buffers);
+    batch.tryAppend(record, receipt, maxSize);
+    if (batch.size >= maxSize) batch.seal();
     this.#batches.push(batch);
     this.#owner.usedMemory += batch.memory;
     this.#owner.activeQueues.add(this);
@@ -141,6 +146,7 @@ export class PartitionQueue {
     batch.state = "acknowledged";
     batch.mayBeWritten = true;
     batch.acknowledgement = acknowledgement;
+    batch.release();
     // Without sequence numbers, only one batch at a time keeps the order.
     const canPipeline = this.#inFlightCount === 0 || nowMs < this.#pipelineUntilMs;
     if (canPipeline && this.#owner.epochs.mode !== "plain") {
@@ -163,7 +169,7 @@ export class PartitionQueue {
     if (isSequenceError(error)) {
       if (!this.#isAlone) return void batch.attempts--;
       this.#handleSequenceError(error);
-    } else if (isTooLarge(error) && batch.receipts.length > 1 && !batch.mayBeWritten) {
+    } else if (isTooLarge(error) && batch.receipts.length > 1) {
       return this.#split(batch);
     } else if (!isTransient(error) || batch.attempts > this.#owner.maxRetries) {
       return this.failOldest(error);
@@ -180,6 +186,7 @@ export class PartitionQueue {
 
   #split(batch: ProducerBatch): void {
     const halves = batch.split();
+    this.#maxBatchSize = Math.max(Math.min(batch.size >> 1, this.#maxBatchSize), SMALL_BATCH_SIZE);
     this.#batches.splice(0, 1, ...halves);
     this.#owner.usedMemory += halves[0]!.memory + halves[1]!.memory - batch.memory;
   }

@@ -1,7 +1,7 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
 import type { Random } from "../machine/random.ts";
 import { partitionForKey } from "../toolkit/partitioner.ts";
-import type { ProducerSettings } from "./options.ts";
+import { type ProducerSettings, SMALL_BATCH_SIZE } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 import { createRecordError, type OutgoingRecord } from "./record.ts";
 
@@ -12,8 +12,9 @@ const MIN_RECORD_SIZE = 7;
 
 /**
  * Chooses the partitions of one topic's records. A key decides alone, whatever the state of its
- * partition. Other records stick to one partition for `batchSize` bytes, and then move to a random
- * one, preferring those with short queues (KIP-794).
+ * partition. Other records stick to one partition for 16 KiB, and then move to a random one,
+ * preferring those with short queues (KIP-794). Java uses `batchSize`, but our larger default would
+ * leave most consumers of a quiet topic idle.
  */
 export class TopicPartitioner {
   readonly #settings: ProducerSettings;
@@ -29,28 +30,19 @@ export class TopicPartitioner {
   /** @throws {ClientError} If the partition does not exist, or the `partitioner` option throws. */
   choose(record: OutgoingRecord, queues: readonly PartitionQueue[], nowMs: number): PartitionQueue {
     const choice = record.partition ?? this.#callPartitioner(record, queues.length);
-    const getQueue = (partition: unknown) => {
-      const queue = Number.isInteger(partition) && queues[partition as number];
-      if (queue) return queue;
-      const found = typeof partition === "number"
-        ? partition
-        : `a value of type ${typeof partition}`;
-      const origin = record.partition === undefined
-        ? `the partitioner returned ${found}, but `
-        : "";
-      throw createRecordError(record, `${origin}the partitions are 0 to ${queues.length - 1}`);
-    };
-    if (choice !== null && !Array.isArray(choice)) return getQueue(choice);
+    if (choice !== null && !Array.isArray(choice)) return getQueue(queues, choice, record);
 
     let sticky = this.#sticky;
+    const maxBytes = Math.min(this.#settings.batchSize, SMALL_BATCH_SIZE);
     const canStay = sticky && sticky === queues[sticky.partition] &&
-      this.#stickyBytes < this.#settings.batchSize && this.#isAvailable(sticky, nowMs) &&
+      this.#stickyBytes < maxBytes && this.#isAvailable(sticky, nowMs) &&
       (choice === null || choice.includes(sticky.partition));
     if (!sticky || !canStay) {
       if (choice?.length === 0) {
         throw createRecordError(record, "the partitioner returned no partition");
       }
-      sticky = this.#sticky = this.#draw(choice?.map(getQueue) ?? queues, nowMs);
+      const candidates = choice?.map((partition) => getQueue(queues, partition, record));
+      sticky = this.#sticky = this.#draw(candidates ?? queues, nowMs);
       this.#stickyBytes = 0;
     }
     this.#stickyBytes += (record.value?.length ?? 0) + MIN_RECORD_SIZE;
@@ -81,7 +73,7 @@ export class TopicPartitioner {
   }
 
   #isAvailable({ leaderId, batches }: PartitionQueue, nowMs: number): boolean {
-    const dueMs = (batches[0]?.createdMs ?? nowMs) + this.#settings.lingerMs;
+    const dueMs = (batches[0]?.createdMs ?? nowMs) + (this.#settings.lingerMs ?? 0);
     return leaderId >= 0 && nowMs < dueMs + STALLED_MS;
   }
 
@@ -96,4 +88,16 @@ export class TopicPartitioner {
     let rest = this.#random.draw() * candidates.reduce((sum, queue) => sum + weigh(queue), 0);
     return candidates.find((queue) => (rest -= weigh(queue)) < 0)!;
   }
+}
+
+function getQueue(
+  queues: readonly PartitionQueue[],
+  partition: unknown,
+  record: OutgoingRecord,
+): PartitionQueue {
+  const queue = Number.isInteger(partition) && queues[partition as number];
+  if (queue) return queue;
+  const found = typeof partition === "number" ? partition : `a value of type ${typeof partition}`;
+  const origin = record.partition === undefined ? `the partitioner returned ${found}, but ` : "";
+  throw createRecordError(record, `${origin}the partitions are 0 to ${queues.length - 1}`);
 }

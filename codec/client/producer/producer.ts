@@ -32,7 +32,6 @@ import {
   type ProducerSettings,
 } from "./options.ts";
 import { ProducerEpochs, readProducerId } from "./producer_id.ts";
-import { serializeRecord } from "./record.ts";
 import { Sender } from "./sender.ts";
 import { TransactionManager } from "./transactions.ts";
 import type {
@@ -150,7 +149,7 @@ class ProducerImpl {
           "transaction. Use producer.transaction((transaction) => transaction.send(record)).";
         throw new ClientError(message, { reason: "INVALID_RECORD" });
       }
-      return this.#accumulator.append(serializeRecord(record));
+      return this.#accumulator.append(record);
     } catch (error) {
       return Promise.reject(error);
     }

@@ -2,9 +2,10 @@
 // option validator. Errors name types and never values, which may be sensitive.
 
 import type { SerializedRecord } from "../../protocol/records/batch_builder.ts";
-import { EMPTY, isBytes } from "../../protocol/wire/mod.ts";
+import { isBytes } from "../../protocol/wire/mod.ts";
 import { ClientError } from "../client_error.ts";
 import { aTopicName } from "../cluster/validate_input.ts";
+import type { StringEncoder } from "./string_encoder.ts";
 import type { ProducerRecord, RecordMetadata } from "./types.ts";
 
 /** A record between `send` and its batch. */
@@ -28,10 +29,8 @@ const FIELDS: readonly string[] = ["topic", "key", "value", "headers", "partitio
 /** The longest name that Kafka accepts. */
 const MAX_TOPIC_LENGTH = 249;
 
-const encoder = /* @__PURE__ */ new TextEncoder();
-
 /** @throws {ClientError} With the reason `INVALID_RECORD`. */
-export function serializeRecord(record: ProducerRecord): OutgoingRecord {
+export function serializeRecord(record: ProducerRecord, strings: StringEncoder): OutgoingRecord {
   const { topic, key = null, value, headers, partition, timestamp = Date.now() } = Object(record);
   if (!aTopicName.test(topic) || topic.length > MAX_TOPIC_LENGTH) {
     const message =
@@ -51,22 +50,30 @@ export function serializeRecord(record: ProducerRecord): OutgoingRecord {
   if (!Number.isSafeInteger(time) || time < -1) {
     throw createRecordError(record, "timestamp must be an integer in epoch milliseconds");
   }
+  // No getter runs after this. It could transfer bytes that have been validated, or call `send`.
+  const entries = headers === undefined ? undefined : listHeaders(record, headers);
+  strings.reset();
   return {
     topic,
     partition,
     timestamp: time,
-    // These come first, because their getters could transfer bytes that have been validated.
-    headers: headers === undefined ? EMPTY : serializeHeaders(record, headers),
-    key: toBytes(record, "key", key),
-    value: toBytes(record, "value", value),
+    headers: entries?.map(([key, value]) => ({
+      key: strings.encode(key),
+      value: toBytes(record, strings, "value", value, key),
+    })) ?? [],
+    key: toBytes(record, strings, "key", key),
+    value: toBytes(record, strings, "value", value),
   };
 }
 
-/** Returns a record that shares no memory with the caller's. */
+/** Returns a record that shares no memory with the caller's, or with the next record. */
 export function copyRecord(record: OutgoingRecord): OutgoingRecord {
   // The `slice` of a Node.js Buffer does not copy.
   const copy = (bytes: Uint8Array | null) => bytes && new Uint8Array(bytes);
-  const headers = record.headers.map(({ key, value }) => ({ key, value: copy(value) }));
+  const headers = record.headers.map(({ key, value }) => ({
+    key: key.slice(),
+    value: copy(value),
+  }));
   return { ...record, key: copy(record.key), value: copy(record.value), headers };
 }
 
@@ -90,7 +97,7 @@ export function createRecordError(
   return new ClientError(message, { reason, topic, partition, cause });
 }
 
-function serializeHeaders(record: ProducerRecord, headers: unknown): SerializedRecord["headers"] {
+function listHeaders(record: ProducerRecord, headers: unknown): [string, unknown][] {
   // A Map or a Headers object has no entries as properties, so its headers would be dropped.
   const isObject = typeof headers === "object" && headers && !(Symbol.iterator in headers);
   if (!isObject && !Array.isArray(headers)) {
@@ -99,22 +106,22 @@ function serializeHeaders(record: ProducerRecord, headers: unknown): SerializedR
       "headers must be a plain object, or an array of { key, value }",
     );
   }
-  const entries = Array.isArray(headers)
-    ? Array.from(headers, (header) => [header?.key, header?.value])
-    : Object.entries(headers);
-  return entries.map(([key, value]) => {
+  if (!Array.isArray(headers)) return Object.entries(headers);
+  return Array.from(headers, (header) => {
+    const { key, value } = Object(header);
     if (typeof key !== "string") throw createRecordError(record, "a header's key must be a string");
-    return { key: encoder.encode(key), value: toBytes(record, "value", value, key) };
+    return [key, value];
   });
 }
 
 function toBytes(
   record: ProducerRecord,
+  strings: StringEncoder,
   field: "key" | "value",
   data: unknown,
   headerKey?: string,
 ): Uint8Array | null {
-  if (typeof data === "string") return encoder.encode(data);
+  if (typeof data === "string") return strings.encode(data);
   if (data === null || isBytes(data)) return data;
   const isHeader = headerKey !== undefined;
   const name = isHeader ? `header ${JSON.stringify(headerKey.slice(0, 99))}` : field;

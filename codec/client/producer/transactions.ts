@@ -7,7 +7,7 @@ import type { Accumulator } from "./accumulator.ts";
 import type { ProducerContext } from "./context.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
-import { describeDestination, serializeRecord } from "./record.ts";
+import { describeDestination } from "./record.ts";
 import type { Sender, SendPolicy } from "./sender.ts";
 import type { ProducerRecord, RecordMetadata, Transaction } from "./types.ts";
 
@@ -275,7 +275,7 @@ class OpenTransaction implements SendPolicy {
     const sending = (async () => {
       if (this.#failure) throw this.#createAbortError();
       if (this.#state === "open") {
-        return await this.#parts.accumulator.append(serializeRecord(record));
+        return await this.#parts.accumulator.append(record);
       }
       const message =
         "Cannot send: the transaction has ended. Make its callback wait for all work.";

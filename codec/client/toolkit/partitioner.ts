@@ -54,11 +54,11 @@ const MURMUR_MULTIPLIER = 0x5bd1_e995;
 /** Returns the signed 32-bit MurmurHash2 of a key, as Kafka's `Utils.murmur2` does. */
 export function murmur2(key: Uint8Array): number {
   const { length } = key;
-  const view = new DataView(key.buffer, key.byteOffset, length);
   const tailStart = length & ~3;
   let hash = MURMUR_SEED ^ length;
   for (let i = 0; i < tailStart; i += 4) {
-    const word = Math.imul(view.getInt32(i, true), MURMUR_MULTIPLIER);
+    const input = key[i]! | key[i + 1]! << 8 | key[i + 2]! << 16 | key[i + 3]! << 24;
+    const word = Math.imul(input, MURMUR_MULTIPLIER);
     hash = Math.imul(hash, MURMUR_MULTIPLIER) ^ Math.imul(word ^ word >>> 24, MURMUR_MULTIPLIER);
   }
   for (let i = tailStart; i < length; i++) hash ^= key[i]! << 8 * (i - tailStart);

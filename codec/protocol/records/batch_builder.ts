@@ -1,6 +1,7 @@
 // Builds a batch of magic 2 one record at a time, as a producer needs to. Unlike `encodeBatch`, it
 // does not validate its input.
 
+import type { BufferPool } from "./buffer_pool.ts";
 import { LOG_OVERHEAD, MAGIC_OFFSET, toDataView, TRANSACTIONAL, V2_HEADER_SIZE } from "./layout.ts";
 import { finishBatch } from "./write_batch.ts";
 
@@ -40,12 +41,18 @@ export function estimateBatchSize(record: SerializedRecord): number {
 }
 
 export class BatchBuilder {
+  readonly #pool: BufferPool;
   /** It grows as needed, because most batches of a producer with many partitions stay small. */
-  #bytes = new Uint8Array(0);
+  #bytes: Uint8Array;
   #size = V2_HEADER_SIZE;
   #count = 0;
   #baseTimestamp = 0;
   #maxTimestamp = -1;
+
+  constructor(pool: BufferPool) {
+    this.#pool = pool;
+    this.#bytes = pool.take(V2_HEADER_SIZE).fill(0, 0, V2_HEADER_SIZE);
+  }
 
   /** The size of the uncompressed batch in bytes. */
   get size(): number {
@@ -61,12 +68,14 @@ export class BatchBuilder {
     const size = this.#size + sizeOfVarint(length) + length;
     if (size > maxSize && this.#count > 0) return false;
     if (size > this.#bytes.length) {
-      const grown = new Uint8Array(this.#count === 0 ? size : Math.min(4 * size, maxSize));
+      // Doubling keeps the copies few beyond the sizes that the pool rounds up to.
+      const grown = this.#pool.take(Math.max(size, Math.min(2 * this.#bytes.length, maxSize)));
       grown.set(this.#bytes);
+      this.release();
       this.#bytes = grown;
     }
     this.#writeVarint(length);
-    this.#size++; // The attributes are unused.
+    this.#bytes[this.#size++] = 0; // The attributes are unused.
     this.#writeVarint(timestampDelta);
     this.#writeVarint(this.#count++);
     this.#writeBytes(record.key);
@@ -92,6 +101,11 @@ export class BatchBuilder {
     view.setBigInt64(MAX_TIMESTAMP, BigInt(this.#maxTimestamp));
     view.setInt32(RECORD_COUNT, this.#count);
     return bytes;
+  }
+
+  /** Returns the buffer to the pool. The results of `build` are no longer valid then. */
+  release(): void {
+    this.#pool.release(this.#bytes);
   }
 
   #writeBytes(bytes: Uint8Array | null): void {

@@ -1,6 +1,7 @@
 // Order, duplicates and `sent` when requests fail. With `batchSize: 0`, each record is a batch.
 
 import { describe, expect, it } from "vitest";
+import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
 import { ProducerBatch } from "../../../codec/client/producer/batch.ts";
 import { InitProducerIdServer } from "../../../codec/protocol/messages/init-producer-id.ts";
 import { ErrorCode } from "../../../mod.ts";
@@ -125,7 +126,7 @@ describe("an idempotent producer", () => {
 
   // https://github.com/twmb/franz-go/issues/216, https://github.com/tulios/kafkajs/issues/1790
   it("wraps its sequence numbers around to 0, also when it splits a batch", () => {
-    const batch = new ProducerBatch(0);
+    const batch = new ProducerBatch(0, new BufferPool());
     const receipt = { id: 0, deadlineMs: 0, timestamp: 0, resolve() {}, reject() {} };
     const record = { timestamp: 0, key: null, value: null, headers: [] };
     for (const _ of range(5)) batch.tryAppend(record, receipt, Infinity);
@@ -425,6 +426,51 @@ describe("a batch that is too large for its topic", () => {
       }),
     );
   }
+
+  const limited = { topics: [{ name: "orders", configs: { "max.message.bytes": "20000" } }] };
+  const kilobytes = range(200).map((i) => `${i},`.padEnd(1_000));
+
+  // https://github.com/kafka4beam/wolff/pull/64
+  it(
+    "makes the next batches of its partition smaller",
+    withProducer({ cluster: limited }, async (t) => {
+      expect(await t.send(kilobytes)).toEqual(range(200));
+      const countBefore = t.listBatches().length;
+      expect(await t.send(kilobytes)).toEqual(range(200, 200));
+      const sizes = t.listBatches().slice(countBefore).map(({ bytes }) => bytes.length);
+      expect(Math.max(...sizes)).toBeLessThanOrEqual(20_000);
+      expect(sizes[0]).toBeGreaterThan(15_000);
+    }),
+  );
+
+  it(
+    "is split although an earlier attempt had an unknown outcome",
+    withProducer({ cluster: limited }, async (t) => {
+      t.fail("Produce", "REQUEST_TIMED_OUT");
+      expect(await t.send(kilobytes)).toEqual(range(200));
+      expect(await t.readLog()).toBe(kilobytes.join(""));
+    }),
+  );
+
+  it(
+    "is not written twice if the limit was lowered after an earlier attempt had written it",
+    withProducer({}, async (t) => {
+      t.fail("Produce", "REQUEST_TIMED_OUT", { applied: true });
+      t.fail("Produce", "MESSAGE_TOO_LARGE");
+      expect(await t.send("ab")).toEqual(range(2).map(() => "OUT_OF_ORDER_SEQUENCE_NUMBER maybe"));
+      expect(await t.send("c")).toEqual([2]);
+      expect(await t.readLog()).toBe("abc");
+    }),
+  );
+
+  it(
+    "does not arise from the default batchSize with acks 0, where it would go unnoticed",
+    withProducer({ cluster: limited, acks: 0 }, async (t) => {
+      await t.send(kilobytes);
+      await t.sleep(100);
+      expect(await t.readLog()).toBe(kilobytes.join(""));
+    }),
+  );
 });
 
 describe("a record for a broker that cannot be reached", () => {

@@ -38,6 +38,33 @@ describe("a producer's batches", () => {
   );
 
   it(
+    "do not linger by default if each send is awaited",
+    withProducer({}, async (t) => {
+      await t.send("a");
+      const flushedMs = await t.measure(Promise.all([t.send("b"), t.producer.flush()]));
+      for (const value of "cde") expect(await t.measure(t.send(value))).toBe(flushedMs);
+    }),
+  );
+
+  it(
+    "collect records for a while by default if their own broker has a request in flight",
+    withProducer({ cluster: placeOn(1, 2) }, async (t) => {
+      for (const partition of [0, 1]) await t.send("a", { partition });
+      t.network.held.add("Produce");
+      const sends = [];
+      for (const partition of [0, 0, 1, 1, 0]) {
+        sends.push(t.send("b", { partition }));
+        await t.sleep(1);
+      }
+      await t.sleep(100);
+      const listCounts = (partition: number) => t.listBatches(partition).map(({ count }) => count);
+      expect([0, 1].map(listCounts)).toEqual([[1, 1, 2], [1, 1, 1]]);
+      t.release();
+      expect((await Promise.all(sends)).flat()).toEqual([1, 2, 1, 2, 3]);
+    }),
+  );
+
+  it(
     "share a request up to maxRequestSize, and no partition starves",
     withProducer({ cluster: placeOn(1, 1, 1), maxRequestSize: 1_000, batchSize: 0 }, async (t) => {
       const values = range(4).map(() => "x".repeat(400));
@@ -136,6 +163,25 @@ describe("a producer's batches", () => {
 });
 
 describe("a producer's records", () => {
+  it(
+    "keep their strings of any length, whether or not they wait for metadata",
+    withProducer({}, async (t) => {
+      const texts = [0, 1, 5_000, 10_922, 21_845, 21_846, 70_000]
+        .flatMap((length) => ["a", "é", "€", "😀", "\ud800"].map((it) => it.repeat(length)));
+      const records = texts.map((text) => (
+        { key: `k${text}`, value: text, headers: { [`h${text.length}`]: `${text}h` } }
+      ));
+      for (const _ of ["waiting", "known"]) {
+        await Promise.all(records.map((it) => t.producer.send({ topic: "orders", ...it })));
+      }
+      const found = (await t.cluster.readRecords("orders"))
+        .map(({ key, value, headers }) => JSON.stringify({ key, value, headers }));
+      const expected = records.map((it) => JSON.stringify(it).replaceAll("\\ud800", "\ufffd"));
+      expect(found.map((it) => expected.indexOf(it)))
+        .toEqual([...expected, ...expected].map((it) => expected.indexOf(it)));
+    }),
+  );
+
   it(
     "keep their key, value, headers and timestamp",
     withProducer({}, async (t) => {
@@ -255,6 +301,15 @@ describe("a producer's partitioning", () => {
       const chosen = await findPartitions(t, range(300).map(() => ({ value: "x".repeat(93) })));
       expect(new Set(chosen).size).toBe(3);
       expect(chosen).toEqual(chosen.map((_, i) => chosen[i - i % 10]));
+    }),
+  );
+
+  it(
+    "spreads records without keys before a batch of the default size is full",
+    withProducer({ cluster: placeOn(1, 2, 3) }, async (t) => {
+      const chosen = await findPartitions(t, range(200).map(() => ({ value: "x".repeat(1_017) })));
+      expect(new Set(chosen).size).toBe(3);
+      expect(chosen).toEqual(chosen.map((_, i) => chosen[i - i % 16]));
     }),
   );
 

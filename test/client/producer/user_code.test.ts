@@ -55,6 +55,18 @@ describe("a producer's partitioner", () => {
   );
 
   it(
+    "receives bytes that it can keep, and that have their own buffer",
+    withProducer({}, async (t) => {
+      const buffers: ArrayBufferLike[] = [];
+      t.producer = await t.connectProducer({
+        partitioner: ({ key, value }) => (buffers.push(key!.buffer, value!.buffer), 0),
+      });
+      for (const value of "abc") await t.send(value, { key: "k" });
+      expect(buffers.map((it) => new TextDecoder().decode(it)).join("")).toBe("kakbkc");
+    }),
+  );
+
+  it(
     "fails only its own record if it transfers the value",
     withProducer({
       partitioner: ({ key, value }) => {
@@ -83,6 +95,25 @@ describe("a getter of a record", () => {
       };
       const outcomes = await Promise.all([t.send("b"), t.send("x", { value, headers })]);
       expect(outcomes.flat()).toEqual([1, "INVALID_RECORD no"]);
+    }),
+  );
+
+  it(
+    "can send another record",
+    withProducer({}, async (t) => {
+      await t.send("a");
+      const sendAnother = () => (t.send("b", { key: "other key" }), "2");
+      const headers = [{ key: "first", value: "1" }, {
+        key: "second",
+        get value() {
+          return sendAnother();
+        },
+      }];
+      await t.send("c", { key: "k", headers });
+      expect((await t.cluster.readRecords("orders")).slice(1)).toMatchObject([
+        { key: "other key", value: "b" },
+        { key: "k", value: "c", headers: { first: "1", second: "2" } },
+      ]);
     }),
   );
 

@@ -66,8 +66,8 @@ class Writer {
   static async connect(world: World, process: Process, mode: typeof MODES[number], name: string) {
     const { random } = world;
     const options: ProducerOptions = {
-      lingerMs: random.one([0, 5, 100]),
-      batchSize: random.one([0, 150, 1_000, 16_384]),
+      ...random.chance(60) && { lingerMs: random.one([0, 5, 100]) },
+      ...random.chance(75) && { batchSize: random.one([0, 150, 1_000]) },
       bufferMemory: random.one([3_000, 1 << 20, 1 << 20]),
       deliveryTimeoutMs: random.one([1_000, 4_000, 15_000, 120_000]),
       maxBlockMs: random.one([1_000, 5_000, 60_000]),

@@ -5,6 +5,7 @@ import {
   type SerializedRecord,
   setProducerFields,
 } from "../../../codec/protocol/records/batch_builder.ts";
+import { BufferPool } from "../../../codec/protocol/records/buffer_pool.ts";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
 import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
@@ -28,7 +29,9 @@ function createRecord(random: Random): SerializedRecord {
 }
 
 describe("BatchBuilder", () => {
-  it("writes the same bytes as encodeBatch", async () => {
+  const pool = new BufferPool();
+
+  it("writes the same bytes as encodeBatch, also into the buffers of earlier batches", async () => {
     for (let seed = 0; seed < 200; seed++) {
       const random = new Random(seed);
       const records = Array.from({ length: random.one([1, 2, 9, 70]) }, () => createRecord(random));
@@ -38,7 +41,7 @@ describe("BatchBuilder", () => {
         baseSequence: random.one([-1, 0, 2 ** 31 - 1]),
         isTransactional: random.chance(50),
       };
-      const builder = new BatchBuilder();
+      const builder = new BatchBuilder(pool);
       for (const record of records) builder.tryAppend(record, Infinity);
       const built = builder.build();
       setProducerFields(built, fields, 0);
@@ -51,6 +54,7 @@ describe("BatchBuilder", () => {
         })),
       });
       expect(toHex(built), `seed ${seed}`).toBe(toHex(expected));
+      builder.release();
     }
   });
 
@@ -58,7 +62,7 @@ describe("BatchBuilder", () => {
     const random = new Random(1);
     for (let i = 0; i < 200; i++) {
       const [first, second] = [createRecord(random), createRecord(random)];
-      const [unlimited, builder] = [new BatchBuilder(), new BatchBuilder()];
+      const [unlimited, builder] = [new BatchBuilder(pool), new BatchBuilder(pool)];
       for (const record of [first, second]) unlimited.tryAppend(record, Infinity);
       expect(builder.tryAppend(first, 0)).toBe(true);
       expect(builder.size).toBeLessThanOrEqual(estimateBatchSize(first));
@@ -66,5 +70,18 @@ describe("BatchBuilder", () => {
       expect(builder.tryAppend(second, unlimited.size)).toBe(true);
       expect(toHex(builder.build())).toBe(toHex(unlimited.build()));
     }
+  });
+});
+
+describe("BufferPool", () => {
+  it("keeps at most 8 MiB, and no buffer of a very large batch", () => {
+    const pool = new BufferPool();
+    const countReused = (size: number) => {
+      const take = () => Array.from({ length: 200 }, () => pool.take(size));
+      const released = new Set(take());
+      for (const buffer of released) pool.release(buffer);
+      return take().filter((buffer) => released.has(buffer)).length;
+    };
+    expect([1_000, 65_536, 300_000].map(countReused)).toEqual([200, 128, 0]);
   });
 });
