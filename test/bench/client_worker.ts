@@ -126,17 +126,25 @@ async function measureProducer(topics: string[], perCall: number, concurrency: n
 
 /** Measures whole backlogs, because some libraries decode 50 MB before they deliver a record. */
 async function measureConsumer(warmUp: Backlog, backlog: Backlog) {
-  async function read(backlog: Backlog): Promise<number> {
-    const close = await consumeBacklog(backlog);
+  async function read({ topics, count }: Backlog): Promise<number> {
+    const receiver = new Receiver(count);
+    const groupId = crypto.randomUUID();
+    const close = await client.consume({ brokers, topics, groupId }, receiver.handle);
+    await receiver.waitFor(count);
     void close(); // Some consumers first wait 5 s for the response to their last fetch.
-    return backlog.count;
+    return count;
   }
   await repeatFor(warmUpMs, () => read(warmUp));
   return await measure(() => repeatFor(sampleMs, () => read(backlog)));
 }
 
-async function measureIdleConsumer(backlog: Backlog): Promise<Sample> {
-  await consumeBacklog(backlog);
+async function measureIdleConsumer({ topics, count }: Backlog): Promise<Sample> {
+  const { connectConsumer } = await import("kafka-wire");
+  const groupId = crypto.randomUUID();
+  const consumer = await connectConsumer({ bootstrapServers: brokers.join(), groupId, topics });
+  const receiver = new Receiver(count);
+  void consumer.forEach(({ key, value }) => receiver.handle(key, value));
+  await receiver.waitFor(count);
   await sleep(2 * warmUpMs);
   const { cpuMicros, wallMicros } = await measure(() => sleep(10 * sampleMs, 1));
   return { cpuMicros, coreShare: cpuMicros / wallMicros };
@@ -176,15 +184,6 @@ async function measureLatency(topics: string[]): Promise<Sample> {
   latencies.sort((a, b) => a - b);
   const findPercentile = (rank: number) => latencies[Math.ceil(rank * latencies.length) - 1]! * 1e3;
   return { cpuMicros, p50Micros: findPercentile(0.5), p99Micros: findPercentile(0.99) };
-}
-
-/** Reads a backlog in a new group, and returns a function that closes the consumer. */
-async function consumeBacklog({ topics, count }: Backlog) {
-  const receiver = new Receiver(count);
-  const groupId = crypto.randomUUID();
-  const close = await client.consume({ brokers, topics, groupId }, receiver.handle);
-  await receiver.waitFor(count);
-  return close;
 }
 
 /** Repeats `work` until `ms` have passed, and returns the sum of its results. */

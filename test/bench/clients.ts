@@ -26,7 +26,7 @@ import { APPLICATION, measureSuite, selectCases } from "./suite.ts";
 
 /** How long to measure. `scale` multiplies the sizes of the backlogs. */
 export const CLIENT_EFFORT = {
-  full: { warmUpMs: 600, sampleMs: 500, rounds: 3, scale: 1 },
+  full: { warmUpMs: 1_000, sampleMs: 750, rounds: 3, scale: 1 },
   quick: { warmUpMs: 100, sampleMs: 150, rounds: 1, scale: 0.1 },
 };
 /** A measurement of this length is steady enough to be used for all rounds, which saves time. */
@@ -97,7 +97,7 @@ const scaling: Section = {
     "The 1,000 partitions are in 100 topics, and their baseline is one topic with 6 partitions.",
     `The backlog is on one of 6 partitions, and the other partitions and their brokers are idle. Its
       baseline is a topic with only that partition.`,
-    "The idle consumer is in a group, and has read and committed all records.",
+    "The idle consumer is in a group, has read all records, and has only default options.",
   ],
 };
 
