@@ -6,6 +6,11 @@ import { FetchedRecord, type Pass } from "./record.ts";
 
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
 const RESPONSE_OVERHEAD = 4096;
+/**
+ * A view of a response keeps the bytes of all its partitions alive, so a partition that falls behind
+ * copies its batches from further responses. A backlog fills the buffer with two, and needs no copy.
+ */
+const MAX_SHARED_RESPONSES = 2;
 
 /** The batches of one partition in one Fetch response. */
 interface Response {
@@ -80,7 +85,10 @@ export class FetchBuffer {
       this.#error = { cause };
     }
     if (this.fetchOffset === fetchOffset) return;
-    const batches = scanBatches(fetched, { crc: "skip" });
+    const { abortedTransactions = null } = fetched;
+    const isShared = this.#responses.length < MAX_SHARED_RESPONSES;
+    const records = isShared ? fetched.records : fetched.records!.slice();
+    const batches = scanBatches({ records, abortedTransactions }, { crc: "skip" });
     this.#responses.push({ batches, endOffset: this.fetchOffset });
     this.bytes += RESPONSE_OVERHEAD;
   }

@@ -14,7 +14,11 @@ export interface ConsumerRecord extends TopicPartition {
   readonly timestamp: number;
   /** The key. */
   readonly key: Uint8Array | null;
-  /** The value, or `null` for a tombstone. */
+  /**
+   * The value, or `null` for a tombstone. Like the key and the headers, it shares its `buffer` with
+   * other records, and transferring that empties them. To transfer it to a worker, or to keep it for
+   * long, copy it with `slice()`.
+   */
   readonly value: Uint8Array | null;
   /** The headers, in order. A key can occur more than once. */
   readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];

@@ -275,6 +275,22 @@ describe("fetching", () => {
     await t.until(() => reader.records.length === 600, 110_000);
   }, { ...ONE_BROKER, topics: [{ name: "orders", partitions: 30 }] });
 
+  scenario("alternates between the partitions of a slow handler", async (t) => {
+    for (const partition of [0, 1]) t.append(3, partition);
+    const reader = await t.connect({ until: "end" });
+    await reader.read(() => t.sleep(200));
+    expect(reader.records.map(({ offset }) => Number(offset))).toEqual([0, 0, 1, 1, 2, 2]);
+  }, ONE_BROKER);
+
+  scenario("passes a batch above fetchMaxBytes to one handler at a time", async (t) => {
+    t.log().append(encodeOffsets(range(0, 20)));
+    const reader = await t.start({ fetchMaxBytes: 100 }, hang);
+    await t.sleep(1_000);
+    reader.read(hang);
+    await t.sleep(1_000);
+    expect(reader.offsets()).toEqual([0]);
+  });
+
   // https://github.com/confluentinc/confluent-kafka-javascript/issues/528
   scenario(
     "drops the buffer of a paused partition if it needs room, and loses nothing",
@@ -546,6 +562,9 @@ describe("compressed batches", () => {
     const reader = await t.start(options, () => t.sleep(200));
     await t.until(() => reader.records.length >= 30);
     expect(decompressed).toBeLessThanOrEqual(4);
+    // The two partitions that have been decompressed alternate.
+    expect(reader.records.slice(0, 6).map(({ offset }) => Number(offset)))
+      .toEqual([0, 0, 1, 1, 2, 2]);
     await t.until(() => reader.records.length === 400, 100_000);
   }, { topics: [{ name: "orders", partitions: 20 }] });
 });

@@ -237,3 +237,37 @@ describeGroups("a handler that throws", (group) => {
     expect(next.offsets()).toEqual([3, 4]);
   });
 });
+
+describe("a group without an offset for one of its partitions", () => {
+  const latest = { groupId: "g", autoOffsetReset: "latest", autoCommitIntervalMs: 60_000 } as const;
+
+  scenario("commits the end before the first interval has passed", async (t) => {
+    t.append(3);
+    t.setCommitted(0, 1);
+    await t.start(latest);
+    await t.until(() => t.committed() === 3);
+  });
+
+  scenario("waits for the interval if that commit fails", async (t) => {
+    t.append(3);
+    t.setCommitted(0, 1);
+    t.fail("OffsetCommit", ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
+    const reader = await t.start(latest);
+    await t.sleep(20_000);
+    expect(reader.requests("OffsetCommit")).toHaveLength(1);
+    await t.until(() => t.committed() === 3, 60_000);
+  });
+
+  scenario('requests it again with "none" only after a loop has thrown', async (t) => {
+    t.setCommitted(0, 1);
+    t.cluster.injectFault({ kind: "slow", api: "OffsetFetch", delayMs: 1_000, times: 100 });
+    const reader = await t.connect({ groupId: "g", autoOffsetReset: "none" });
+    await t.sleep(20_000);
+    expect(reader.requests("OffsetFetch")).toHaveLength(1);
+    t.append(3);
+    t.setCommitted(1);
+    await expect(reader.read()).rejects.toMatchObject({ reason: "NO_OFFSET" });
+    reader.read();
+    await t.until(() => reader.records.length === 2);
+  });
+});

@@ -75,8 +75,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "delivers the records of aborted transactions",
     file: "consumer/fetch_buffer.ts",
-    correct: 'scanBatches(fetched, { crc: "skip" })',
-    wrong: "scanBatches({ records: fetched.records }, {})",
+    correct: "scanBatches({ records, abortedTransactions },",
+    wrong: "scanBatches({ records },",
     kinds: ["abortedRead"],
     isRelevant: ({ modes, reader }) => modes.includes("transactional") && reader !== "none",
   },
