@@ -75,8 +75,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "delivers the records of aborted transactions",
     file: "consumer/fetch_buffer.ts",
-    correct: "scanBatches({ records, abortedTransactions },",
-    wrong: "scanBatches({ records },",
+    correct: "{ records, abortedTransactions }",
+    wrong: "{ records }",
     kinds: ["abortedRead"],
     isRelevant: ({ modes, reader }) => modes.includes("transactional") && reader !== "none",
   },
