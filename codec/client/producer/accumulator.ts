@@ -8,6 +8,7 @@ import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { addContext, createResponseError, isTransient, toClientError } from "../common/errors.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
 import type { ProducerContext } from "./context.ts";
+import { SMALL_BATCH_SIZE, STALLED_MS } from "./options.ts";
 import { PartitionQueue, type QueueOwner } from "./partition_queue.ts";
 import { TopicPartitioner } from "./partitioner.ts";
 import type { ProducerEpochs } from "./producer_id.ts";
@@ -178,8 +179,13 @@ export class Accumulator implements QueueOwner {
   }
 
   #enqueue(topic: Topic, record: OutgoingRecord, receipt: Receipt, nowMs: number): void {
-    const { batchSize, maxRequestSize } = this.#context.settings;
+    const { batchSize, maxRequestSize, lingerMs = 0 } = this.#context.settings;
     const queue = topic.partitioner.choose(record, topic.queues, nowMs);
+    // A batch expires with its oldest record. In an outage, a large one would fail many recent ones.
+    const last = queue.batches.at(-1);
+    if (last && last.size >= SMALL_BATCH_SIZE && nowMs > last.createdMs + lingerMs + STALLED_MS) {
+      last.seal();
+    }
     const isNewBatch = queue.append(record, receipt, Math.min(batchSize, maxRequestSize), nowMs);
     if (isNewBatch || this.isFull) this.onBatch();
   }

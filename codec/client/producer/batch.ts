@@ -132,8 +132,8 @@ export class ProducerBatch {
       );
     }
     const [first, second] = halves as [ProducerBatch, ProducerBatch];
-    first.producer = this.producer!;
-    second.producer = first.producer.baseSequence < 0
+    first.producer = this.producer;
+    second.producer = !first.producer || first.producer.baseSequence < 0
       ? first.producer
       : { ...first.producer, baseSequence: first.nextSequence };
     for (const half of halves) {

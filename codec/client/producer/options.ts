@@ -24,7 +24,7 @@ export interface ProducerOptions extends CommonOptions {
   readonly enableIdempotence?: boolean;
   /**
    * How long a batch waits for more records, in milliseconds. By default it waits only while its
-   * broker has not responded to an earlier request, and for at most 5 ms.
+   * broker has not responded to an earlier request, and for at most 5 ms. With `acks: 0` it is 5 ms.
    */
   readonly lingerMs?: number;
   /**
@@ -64,6 +64,9 @@ export interface ProducerSettings
 
 /** A broker remembers this many batches of each producer and partition, to detect duplicates. */
 export const MAX_IN_FLIGHT_BATCHES = 5;
+
+/** A partition counts as stalled when one of its batches has been due for this long. */
+export const STALLED_MS = 1_000;
 
 /** The Java producer's default `batch.size`, which hardly any topic rejects as too large. */
 export const SMALL_BATCH_SIZE = 16_384;

@@ -170,7 +170,7 @@ export class PartitionQueue {
       if (!this.#isAlone) return void batch.attempts--;
       this.#handleSequenceError(error);
     } else if (isTooLarge(error) && batch.receipts.length > 1) {
-      return this.#split(batch);
+      return this.#handleTooLarge();
     } else if (!isTransient(error) || batch.attempts > this.#owner.maxRetries) {
       return this.failOldest(error);
     }
@@ -184,10 +184,21 @@ export class PartitionQueue {
     while (this.#batches.some(({ mayBeWritten }) => mayBeWritten)) this.failOldest(error);
   }
 
-  #split(batch: ProducerBatch): void {
+  /** Splits the oldest batch, and the queued ones that the topic would reject in the same way. */
+  #handleTooLarge(): void {
+    const { size } = this.#batches[0]!;
+    this.#maxBatchSize = Math.max(Math.min(size >> 1, this.#maxBatchSize), SMALL_BATCH_SIZE);
+    for (let i = this.#batches.length - 1; i > 0; i--) {
+      const { state, size, receipts } = this.#batches[i]!;
+      if (state === "queued" && size > this.#maxBatchSize && receipts.length > 1) this.#split(i);
+    }
+    this.#split(0);
+  }
+
+  #split(index: number): void {
+    const batch = this.#batches[index]!;
     const halves = batch.split();
-    this.#maxBatchSize = Math.max(Math.min(batch.size >> 1, this.#maxBatchSize), SMALL_BATCH_SIZE);
-    this.#batches.splice(0, 1, ...halves);
+    this.#batches.splice(index, 1, ...halves);
     this.#owner.usedMemory += halves[0]!.memory + halves[1]!.memory - batch.memory;
   }
 

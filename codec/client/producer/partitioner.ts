@@ -1,12 +1,10 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
 import type { Random } from "../machine/random.ts";
 import { partitionForKey } from "../toolkit/partitioner.ts";
-import { type ProducerSettings, SMALL_BATCH_SIZE } from "./options.ts";
+import { type ProducerSettings, SMALL_BATCH_SIZE, STALLED_MS } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 import { createRecordError, type OutgoingRecord } from "./record.ts";
 
-/** Records without a key avoid a partition whose oldest batch has been due for this long. */
-const STALLED_MS = 1_000;
 /** The bytes that a record takes in a batch besides its key, value and headers, at least. */
 const MIN_RECORD_SIZE = 7;
 

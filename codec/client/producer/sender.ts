@@ -150,8 +150,9 @@ export class Sender {
     if (!batch) return Infinity;
     const { isFull, flushedId } = this.#accumulator;
     const lingers = !batch.isSealed && !isFull && batch.first.id > flushedId;
-    const lingerMs = this.#context.settings.lingerMs ??
-      (this.#inFlightCounts.has(queue.leaderId) ? MAX_DEFAULT_LINGER_MS : 0);
+    // With `acks: 0` a send waits for no I/O, so a loop that awaits each would block the event loop.
+    const shouldWait = this.#inFlightCounts.has(queue.leaderId) || this.#getAcks() === 0;
+    const lingerMs = this.#context.settings.lingerMs ?? (shouldWait ? MAX_DEFAULT_LINGER_MS : 0);
     return Math.max(batch.createdMs + (lingers ? lingerMs : 0), queue.retryAtMs);
   }
 

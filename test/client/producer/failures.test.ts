@@ -391,6 +391,24 @@ describe("a producer's delivery timeout", () => {
   );
 
   it(
+    "does not fail recent records together with an old one",
+    withProducer({ cluster: placeOn(1) }, async (t) => {
+      await t.send("a");
+      const recover = t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
+      const sends = [];
+      // The default deliveryTimeoutMs is 120 s.
+      for (const _ of range(125)) {
+        sends.push(t.send(["x".repeat(1_000)]));
+        await t.sleep(1_000);
+      }
+      recover();
+      const outcomes = (await Promise.all(sends)).flat();
+      expect(outcomes[0]).toBe("DELIVERY_TIMEOUT no");
+      expect(outcomes.slice(25).filter((it) => typeof it !== "number")).toEqual([]);
+    }),
+  );
+
+  it(
     "reads the responses that arrived during a pause of the process before it fails records",
     withProducer({ ...options, cluster: placeOn(1, 2), lingerMs: 1_000 }, async (t) => {
       await Promise.all([t.send("a", { partition: 0 }), t.send("a", { partition: 1 })]);
@@ -440,6 +458,25 @@ describe("a batch that is too large for its topic", () => {
       const sizes = t.listBatches().slice(countBefore).map(({ bytes }) => bytes.length);
       expect(Math.max(...sizes)).toBeLessThanOrEqual(20_000);
       expect(sizes[0]).toBeGreaterThan(15_000);
+    }),
+  );
+
+  it(
+    "makes the batches behind it smaller before they are sent",
+    withProducer({ cluster: limited }, async (t) => {
+      const backlog = range(2_000).map((i) => `${i},`.padEnd(1_000));
+      expect(await t.send(backlog)).toEqual(range(2_000));
+      expect(await t.readLog()).toBe(backlog.join(""));
+      const sentCount = t.listBatches().reduce((sum, { count }) => sum + count!, 0);
+      expect(sentCount).toBeLessThan(2 * backlog.length);
+    }),
+  );
+
+  it(
+    "does not split a batch of one record behind it",
+    withProducer({ cluster: limited }, async (t) => {
+      const outcomes = await t.send([...kilobytes, "x".repeat(300_000), "a"]);
+      expect(outcomes).toEqual([...range(200), "MESSAGE_TOO_LARGE no", 200]);
     }),
   );
 

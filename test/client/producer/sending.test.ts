@@ -47,6 +47,31 @@ describe("a producer's batches", () => {
   );
 
   it(
+    "linger by default with acks 0, so that a loop that awaits each send lets timers run",
+    withProducer({ acks: 0 }, async (t) => {
+      await t.send("a");
+      let hasFired = false;
+      const timer = t.sleep(10).then(() => hasFired = true);
+      for (const value of "bcdef") await t.send(value);
+      expect(hasFired).toBe(true);
+      await timer;
+    }),
+  );
+
+  it(
+    "grow to batchSize during a long lingerMs",
+    withProducer({ lingerMs: 10_000 }, async (t) => {
+      const sends = [];
+      for (const _ of range(8)) {
+        sends.push(t.send(["x".repeat(10_000)]));
+        await t.sleep(1_000);
+      }
+      await Promise.all(sends);
+      expect(t.listBatches().map(({ count }) => count)).toEqual([8]);
+    }),
+  );
+
+  it(
     "collect records for a while by default if their own broker has a request in flight",
     withProducer({ cluster: placeOn(1, 2) }, async (t) => {
       for (const partition of [0, 1]) await t.send("a", { partition });
