@@ -30,7 +30,7 @@ import type { Endpoint } from "./redirect/decision.ts";
  * | `NOT_ASSIGNED` | The consumer no longer owns the partition, or has moved back to before the record. |
  * | `NO_OFFSET` | A partition has no valid position, and the consumer may not reset it. |
  * | `CORRUPT_BATCH` | A fetched batch is damaged. `offset` is where the consumer has stopped. |
- * | `UNSUPPORTED_BATCH` | A fetched batch needs a decompressor that is missing, or is too large to decode. |
+ * | `UNSUPPORTED_BATCH` | A fetched batch needs a decompressor that is missing, is too large to decode, or has had its buffer transferred. |
  * | `UNSUPPORTED_VERSION` | The broker is too old for an option of the producer or the consumer. |
  */
 export type ClientErrorReason =

@@ -80,7 +80,7 @@ export class Delivery {
   continueTurn(turn: Turn): FetchedRecord | undefined {
     const { partition } = turn;
     const nowMs = this.#context.clock.nowMs();
-    if (nowMs >= turn.endMs || !partition.buffer?.decodedCount) return undefined;
+    if (nowMs >= turn.endMs || !partition.buffer?.canTake()) return undefined;
     if (!this.#mayDeliver(partition, nowMs)) return undefined;
     turn.deliveredMs = nowMs;
     return partition.take(true);
@@ -198,7 +198,7 @@ export class Delivery {
     turn.endMs = turn.deliveredMs + TURN_MS;
     const isUnchanged = partition.buffer === buffer && !isCancelled();
     if (isUnchanged && this.#mayDeliver(partition, turn.deliveredMs)) {
-      while (turn.records.length < count && buffer.decodedCount > 0) {
+      while (turn.records.length < count && buffer.canTake()) {
         turn.records.push(partition.take(turn.records.length === 0));
       }
     }

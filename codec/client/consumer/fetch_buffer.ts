@@ -2,6 +2,7 @@ import type { Batch, LogRecord } from "../../protocol/records/batch.ts";
 import { type FetchedPartition, scanBatches } from "../../protocol/records/fetched_records.ts";
 import { decompressAndRead } from "../../protocol/records/open_batch.ts";
 import type { OpenBatchOptions } from "../../protocol/records/options.ts";
+import { isBytes } from "../../protocol/wire/mod.ts";
 import { FetchedRecord, type Pass } from "./record.ts";
 
 /** Roughly what a response takes besides its records, so that many small ones are bounded too. */
@@ -11,6 +12,9 @@ const RESPONSE_OVERHEAD = 4096;
  * copies its batches from further responses. A backlog fills the buffer with two, and needs no copy.
  */
 const MAX_SHARED_RESPONSES = 2;
+
+const TRANSFERRED = "The buffer of an earlier record has been transferred, and records share " +
+  "their buffers. Transfer a copy, such as record.value.slice().";
 
 /** The batches of one partition in one Fetch response. */
 interface Response {
@@ -134,12 +138,31 @@ export class FetchBuffer {
     }
   }
 
+  /**
+   * Returns whether there is a decoded record to take. If the application has transferred the memory
+   * that it shares with an earlier one, it would appear empty, so the buffer ends with an error.
+   */
+  canTake(): boolean {
+    const record = this.#records[this.#recordIndex];
+    if (!record || isIntact(record)) return record !== undefined;
+    this.#error = { cause: new TypeError(TRANSFERRED) };
+    this.#decodedOffset = record.offset;
+    this.#records.length = this.#recordIndex = this.decodedBytes = 0;
+    this.#responses.length = this.bytes = 0;
+    return false;
+  }
+
   /** Removes and returns the next decoded record. */
   take(): FetchedRecord {
     const record = this.#records[this.#recordIndex++]!;
     if (this.decodedCount === 0) this.#records.length = this.#recordIndex = this.decodedBytes = 0;
     return record;
   }
+}
+
+function isIntact({ key, value, headers }: FetchedRecord): boolean {
+  return (!key || isBytes(key)) && (!value || isBytes(value)) &&
+    (headers.length === 0 || headers.every(({ value }) => !value || isBytes(value)));
 }
 
 function getSize({ key, value, headers }: LogRecord): number {

@@ -16,8 +16,8 @@ export interface ConsumerRecord extends TopicPartition {
   readonly key: Uint8Array | null;
   /**
    * The value, or `null` for a tombstone. Like the key and the headers, it shares its `buffer` with
-   * other records, and transferring that empties them. To transfer it to a worker, or to keep it for
-   * long, copy it with `slice()`.
+   * other records, so transferring that makes the loop fail. To transfer it to a worker, or to keep
+   * it for long, copy it with `slice()`.
    */
   readonly value: Uint8Array | null;
   /** The headers, in order. A key can occur more than once. */

@@ -7,8 +7,8 @@ import { ClientError } from "../client_error.ts";
 import { isFatalLookupError } from "../cluster/error_codes.ts";
 import { addContext, createResponseError, isTransient, toClientError } from "../common/errors.ts";
 import { RECEIPT_BYTES } from "./batch.ts";
+import { BatchSizeLimit } from "./batch_size.ts";
 import type { ProducerContext } from "./context.ts";
-import { SMALL_BATCH_SIZE, STALLED_MS } from "./options.ts";
 import { PartitionQueue, type QueueOwner } from "./partition_queue.ts";
 import { TopicPartitioner } from "./partitioner.ts";
 import type { ProducerEpochs } from "./producer_id.ts";
@@ -179,14 +179,8 @@ export class Accumulator implements QueueOwner {
   }
 
   #enqueue(topic: Topic, record: OutgoingRecord, receipt: Receipt, nowMs: number): void {
-    const { batchSize, maxRequestSize, lingerMs = 0 } = this.#context.settings;
     const queue = topic.partitioner.choose(record, topic.queues, nowMs);
-    // A batch expires with its oldest record. In an outage, a large one would fail many recent ones.
-    const last = queue.batches.at(-1);
-    if (last && last.size >= SMALL_BATCH_SIZE && nowMs > last.createdMs + lingerMs + STALLED_MS) {
-      last.seal();
-    }
-    const isNewBatch = queue.append(record, receipt, Math.min(batchSize, maxRequestSize), nowMs);
+    const isNewBatch = queue.append(record, receipt, nowMs);
     if (isNewBatch || this.isFull) this.onBatch();
   }
 
@@ -205,7 +199,7 @@ export class Accumulator implements QueueOwner {
   }
 
   #updateTopic(topic: Topic): void {
-    const { view } = this.#context;
+    const { view, settings } = this.#context;
     const { name, allQueues } = topic;
     const partitions = view.partitionsOf(name);
     if (partitions.length > 0) {
@@ -214,7 +208,9 @@ export class Accumulator implements QueueOwner {
       const minCount = topicId === topic.topicId && topicId !== ZERO_UUID ? topic.queues.length : 0;
       const count = Math.max(partitions.length, minCount);
       while (allQueues.length < count) {
-        allQueues.push(new PartitionQueue(name, allQueues.length, this));
+        allQueues.push(
+          new PartitionQueue(name, allQueues.length, this, new BatchSizeLimit(settings)),
+        );
       }
       topic.queues = allQueues.slice(0, count);
       topic.topicId = topicId;

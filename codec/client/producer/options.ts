@@ -28,8 +28,8 @@ export interface ProducerOptions extends CommonOptions {
    */
   readonly lingerMs?: number;
   /**
-   * The size at which a batch is full, in bytes before compression. Default 256 KiB, or 16 KiB
-   * without idempotence.
+   * The size at which a batch is full, in bytes before compression. By default it is 16 KiB, and an
+   * idempotent producer raises it to 256 KiB while a partition takes about 1 MB/s or more.
    */
   readonly batchSize?: number;
   /** How batches are compressed. Default `"none"`. */
@@ -54,7 +54,7 @@ export interface ProducerOptions extends CommonOptions {
   readonly transactionTimeoutMs?: number;
 }
 
-type Optional = "compressors" | "lingerMs" | "partitioner" | "transactionalId";
+type Optional = "batchSize" | "compressors" | "lingerMs" | "partitioner" | "transactionalId";
 
 export interface ProducerSettings
   extends
@@ -65,14 +65,6 @@ export interface ProducerSettings
 /** A broker remembers this many batches of each producer and partition, to detect duplicates. */
 export const MAX_IN_FLIGHT_BATCHES = 5;
 
-/** A partition counts as stalled when one of its batches has been due for this long. */
-export const STALLED_MS = 1_000;
-
-/** The Java producer's default `batch.size`, which hardly any topic rejects as too large. */
-export const SMALL_BATCH_SIZE = 16_384;
-/** With the small size, 1 kB records take 1.6 times the CPU time. 1 MB gains nothing more. */
-const LARGE_BATCH_SIZE = 262_144;
-
 export const PRODUCER_SETTINGS: OwnSettings<ProducerOptions> = /* @__PURE__ */ (() => ({
   acks: setting("acks", oneOf("all", -1, 0, 1), "all"),
   retries: setting("retries", anInteger(0), 2_147_483_647),
@@ -82,14 +74,7 @@ export const PRODUCER_SETTINGS: OwnSettings<ProducerOptions> = /* @__PURE__ */ (
     ({ acks, retries }: ProducerSettings) => (acks === "all" || acks === -1) && retries > 0,
   ),
   lingerMs: setting("linger.ms", anInteger(0)),
-  // With `acks: 0`, a batch that is too large would be lost without an error. The cluster can switch
-  // to that (KIP-649) unless the producer is idempotent.
-  batchSize: setting(
-    "batch.size",
-    anInteger(0),
-    (settings: ProducerSettings) =>
-      settings.enableIdempotence ? LARGE_BATCH_SIZE : SMALL_BATCH_SIZE,
-  ),
+  batchSize: setting("batch.size", anInteger(0)),
   compressionType: setting(
     "compression.type",
     oneOf("none", "gzip", "snappy", "lz4", "zstd"),

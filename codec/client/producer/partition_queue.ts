@@ -20,7 +20,8 @@ import type { BufferPool } from "../../protocol/records/buffer_pool.ts";
 import type { ClientError } from "../client_error.ts";
 import { addContext, hasErrorCode, isTransient } from "../common/errors.ts";
 import { type Acknowledgement, ProducerBatch } from "./batch.ts";
-import { MAX_IN_FLIGHT_BATCHES, SMALL_BATCH_SIZE } from "./options.ts";
+import type { BatchSizeLimit } from "./batch_size.ts";
+import { MAX_IN_FLIGHT_BATCHES } from "./options.ts";
 import type { ProducerEpochs, ProducerId } from "./producer_id.ts";
 import { describeDestination, type Receipt } from "./record.ts";
 
@@ -44,6 +45,7 @@ export class PartitionQueue {
   readonly topic: string;
   readonly partition: number;
   readonly #owner: QueueOwner;
+  readonly #sizeLimit: BatchSizeLimit;
   readonly #batches: ProducerBatch[] = [];
   #leaderId = -1;
   #producerId: ProducerId | undefined;
@@ -55,14 +57,13 @@ export class PartitionQueue {
   /** Whether the oldest batch has been the only one in flight since it was sent. */
   #isAlone = false;
   #failures = 0;
-  /** Lowered when the topic rejects a batch as too large, so that the next ones need no splitting. */
-  #maxBatchSize = Infinity;
   #retryAtMs = -Infinity;
 
-  constructor(topic: string, partition: number, owner: QueueOwner) {
+  constructor(topic: string, partition: number, owner: QueueOwner, sizeLimit: BatchSizeLimit) {
     this.topic = topic;
     this.partition = partition;
     this.#owner = owner;
+    this.#sizeLimit = sizeLimit;
   }
 
   get batches(): readonly ProducerBatch[] {
@@ -86,8 +87,8 @@ export class PartitionQueue {
   }
 
   /** Adds a record to the newest batch or to a new one. Returns whether it started a new one. */
-  append(record: SerializedRecord, receipt: Receipt, batchSize: number, nowMs: number): boolean {
-    const maxSize = Math.min(batchSize, this.#maxBatchSize);
+  append(record: SerializedRecord, receipt: Receipt, nowMs: number): boolean {
+    const maxSize = this.#sizeLimit.get(nowMs);
     const last = this.#batches.at(-1);
     const memoryBefore = last?.memory ?? 0;
     if (last?.tryAppend(record, receipt, maxSize)) {
@@ -147,6 +148,7 @@ export class PartitionQueue {
     batch.mayBeWritten = true;
     batch.acknowledgement = acknowledgement;
     batch.release();
+    this.#sizeLimit.handleAcknowledged(batch.size, nowMs);
     // Without sequence numbers, only one batch at a time keeps the order.
     const canPipeline = this.#inFlightCount === 0 || nowMs < this.#pipelineUntilMs;
     if (canPipeline && this.#owner.epochs.mode !== "plain") {
@@ -166,11 +168,12 @@ export class PartitionQueue {
     batch.lastError = error;
     // The error of a later batch may only be a consequence. It gets its turn as the oldest.
     if (batch !== this.#batches[0]) return void batch.attempts--;
+    if (isTooLarge(error)) this.#sizeLimit.handleTooLarge(batch.size, batch.receipts.length);
     if (isSequenceError(error)) {
       if (!this.#isAlone) return void batch.attempts--;
       this.#handleSequenceError(error);
     } else if (isTooLarge(error) && batch.receipts.length > 1) {
-      return this.#handleTooLarge();
+      return this.#splitLargeBatches();
     } else if (!isTransient(error) || batch.attempts > this.#owner.maxRetries) {
       return this.failOldest(error);
     }
@@ -185,12 +188,11 @@ export class PartitionQueue {
   }
 
   /** Splits the oldest batch, and the queued ones that the topic would reject in the same way. */
-  #handleTooLarge(): void {
-    const { size } = this.#batches[0]!;
-    this.#maxBatchSize = Math.max(Math.min(size >> 1, this.#maxBatchSize), SMALL_BATCH_SIZE);
+  #splitLargeBatches(): void {
+    const { topicLimit } = this.#sizeLimit;
     for (let i = this.#batches.length - 1; i > 0; i--) {
       const { state, size, receipts } = this.#batches[i]!;
-      if (state === "queued" && size > this.#maxBatchSize && receipts.length > 1) this.#split(i);
+      if (state === "queued" && size > topicLimit && receipts.length > 1) this.#split(i);
     }
     this.#split(0);
   }

@@ -1,18 +1,20 @@
 import { isBytes } from "../../protocol/wire/mod.ts";
 import type { Random } from "../machine/random.ts";
 import { partitionForKey } from "../toolkit/partitioner.ts";
-import { type ProducerSettings, SMALL_BATCH_SIZE, STALLED_MS } from "./options.ts";
+import { SMALL_BATCH_SIZE } from "./batch_size.ts";
+import type { ProducerSettings } from "./options.ts";
 import type { PartitionQueue } from "./partition_queue.ts";
 import { createRecordError, type OutgoingRecord } from "./record.ts";
 
+/** Records without a key avoid a partition whose oldest batch has been due for this long. */
+const STALLED_MS = 1_000;
 /** The bytes that a record takes in a batch besides its key, value and headers, at least. */
 const MIN_RECORD_SIZE = 7;
 
 /**
  * Chooses the partitions of one topic's records. A key decides alone, whatever the state of its
- * partition. Other records stick to one partition for 16 KiB, and then move to a random one,
- * preferring those with short queues (KIP-794). Java uses `batchSize`, but our larger default would
- * leave most consumers of a quiet topic idle.
+ * partition. Other records stick to one partition for `batchSize` bytes, and then move to a random
+ * one, preferring those with short queues (KIP-794).
  */
 export class TopicPartitioner {
   readonly #settings: ProducerSettings;
@@ -31,7 +33,7 @@ export class TopicPartitioner {
     if (choice !== null && !Array.isArray(choice)) return getQueue(queues, choice, record);
 
     let sticky = this.#sticky;
-    const maxBytes = Math.min(this.#settings.batchSize, SMALL_BATCH_SIZE);
+    const maxBytes = this.#settings.batchSize ?? SMALL_BATCH_SIZE;
     const canStay = sticky && sticky === queues[sticky.partition] &&
       this.#stickyBytes < maxBytes && this.#isAvailable(sticky, nowMs) &&
       (choice === null || choice.includes(sticky.partition));

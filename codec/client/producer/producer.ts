@@ -3,6 +3,7 @@
 //   Accumulator          takes a record from `send` to a batch of its partition
 //   TopicPartitioner     chooses that partition
 //   PartitionQueue       orders a partition's batches, and decides what happens after a failure
+//   BatchSizeLimit       decides when its batches are full
 //   Sender               builds the requests for each broker, and enforces the delivery timeout
 //   TransactionManager   runs a transaction's callback, and commits or aborts
 //

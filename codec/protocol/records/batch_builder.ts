@@ -51,7 +51,7 @@ export class BatchBuilder {
 
   constructor(pool: BufferPool) {
     this.#pool = pool;
-    this.#bytes = pool.take(V2_HEADER_SIZE).fill(0, 0, V2_HEADER_SIZE);
+    this.#bytes = pool.take(V2_HEADER_SIZE, Infinity).fill(0, 0, V2_HEADER_SIZE);
   }
 
   /** The size of the uncompressed batch in bytes. */
@@ -68,8 +68,7 @@ export class BatchBuilder {
     const size = this.#size + sizeOfVarint(length) + length;
     if (size > maxSize && this.#count > 0) return false;
     if (size > this.#bytes.length) {
-      // Doubling keeps the copies few beyond the sizes that the pool rounds up to.
-      const grown = this.#pool.take(Math.max(size, Math.min(2 * this.#bytes.length, maxSize)));
+      const grown = this.#pool.take(size, maxSize);
       grown.set(this.#bytes);
       this.release();
       this.#bytes = grown;

@@ -1,8 +1,5 @@
-const MIN_SIZE = 256;
-/** The factor between two sizes. With 2, a growing batch is copied too often. */
-const GROWTH = 4;
-/** A larger buffer has exactly the size that it needs, and is not reused. */
-const MAX_SIZE = 256 << 10;
+/** Smaller steps cost more, because a growing batch is copied at each. */
+const SIZES: readonly number[] = [256, 1_024, 4_096, 16_384, 65_536, 262_144];
 const MAX_FREE_BYTES = 8 << 20;
 
 /**
@@ -10,15 +7,16 @@ const MAX_FREE_BYTES = 8 << 20;
  * records takes 1.1 times the CPU time.
  */
 export class BufferPool {
-  /** By size. */
-  readonly #free = new Map<number, Uint8Array[]>();
+  readonly #free = new Map(SIZES.map((size) => [size, [] as Uint8Array[]]));
   #freeBytes = 0;
 
-  /** Returns a buffer of at least `minSize` bytes. It may still have its earlier content. */
-  take(minSize: number): Uint8Array {
-    if (minSize > MAX_SIZE) return new Uint8Array(minSize);
-    let size = MIN_SIZE;
-    while (size < minSize) size *= GROWTH;
+  /**
+   * Returns a buffer of at least `minSize` bytes, which may still have its earlier content. It has
+   * space to spare, but not beyond `maxSize`.
+   */
+  take(minSize: number, maxSize: number): Uint8Array {
+    const roundedSize = SIZES.find((size) => size >= minSize) ?? 2 * minSize;
+    const size = Math.max(minSize, Math.min(roundedSize, maxSize));
     const buffer = this.#free.get(size)?.pop();
     if (buffer) this.#freeBytes -= size;
     return buffer ?? new Uint8Array(size);
@@ -26,10 +24,9 @@ export class BufferPool {
 
   /** Accepts a buffer from `take` that nothing reads or writes any more. */
   release(buffer: Uint8Array): void {
-    const size = buffer.length;
-    if (size > MAX_SIZE || this.#freeBytes + size > MAX_FREE_BYTES) return;
-    this.#freeBytes += size;
-    if (this.#free.has(size)) this.#free.get(size)!.push(buffer);
-    else this.#free.set(size, [buffer]);
+    const free = this.#free.get(buffer.length);
+    if (!free || this.#freeBytes + buffer.length > MAX_FREE_BYTES) return;
+    free.push(buffer);
+    this.#freeBytes += buffer.length;
   }
 }

@@ -154,6 +154,26 @@ describe("a damaged batch", () => {
     expect(await t.readAll()).toEqual(range(0, length + 1));
   });
 
+  scenario(
+    "whose buffer a handler has transferred stops the loop, and is fetched again",
+    async (t) => {
+      t.append(3, 0, { bytes: 100 });
+      const reader = await t.connect(EAGER);
+      const reading = reader.read(({ value }) => {
+        structuredClone(value, { transfer: [value!.buffer as ArrayBuffer] });
+      });
+      await expect(Promise.race([reading, t.sleep(9_000)])).rejects.toThrow(
+        /offset 1.*Transfer a copy/,
+      );
+      await reader.consumer.commit();
+      expect(t.committed()).toBe(1);
+      reader.read();
+      await t.sleep(1_000);
+      expect(reader.offsets()).toEqual([0, 1, 2]);
+      expect(reader.records.slice(1).map(({ value }) => value!.length)).toEqual([100, 100]);
+    },
+  );
+
   const init = { baseOffset: 1n, records: [{ timestamp: 0n }] };
   const compressors = { snappy: () => Uint8Array.of(9, 9) };
   const damages = {

@@ -393,7 +393,7 @@ describe("a producer's delivery timeout", () => {
   it(
     "does not fail recent records together with an old one",
     withProducer({ cluster: placeOn(1) }, async (t) => {
-      await t.send("a");
+      await t.send(range(1_000).map(() => "x".repeat(1_000)));
       const recover = t.fail("Produce", "NOT_ENOUGH_REPLICAS", { times: Infinity });
       const sends = [];
       // The default deliveryTimeoutMs is 120 s.
@@ -451,7 +451,7 @@ describe("a batch that is too large for its topic", () => {
   // https://github.com/kafka4beam/wolff/pull/64
   it(
     "makes the next batches of its partition smaller",
-    withProducer({ cluster: limited }, async (t) => {
+    withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       expect(await t.send(kilobytes)).toEqual(range(200));
       const countBefore = t.listBatches().length;
       expect(await t.send(kilobytes)).toEqual(range(200, 200));
@@ -463,7 +463,7 @@ describe("a batch that is too large for its topic", () => {
 
   it(
     "makes the batches behind it smaller before they are sent",
-    withProducer({ cluster: limited }, async (t) => {
+    withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       const backlog = range(2_000).map((i) => `${i},`.padEnd(1_000));
       expect(await t.send(backlog)).toEqual(range(2_000));
       expect(await t.readLog()).toBe(backlog.join(""));
@@ -474,15 +474,24 @@ describe("a batch that is too large for its topic", () => {
 
   it(
     "does not split a batch of one record behind it",
-    withProducer({ cluster: limited }, async (t) => {
+    withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       const outcomes = await t.send([...kilobytes, "x".repeat(300_000), "a"]);
       expect(outcomes).toEqual([...range(200), "MESSAGE_TOO_LARGE no", 200]);
     }),
   );
 
   it(
+    "does not keep the next batches small if one record was the cause",
+    withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
+      expect(await t.send(["a", "x".repeat(21_000)])).toEqual([0, "MESSAGE_TOO_LARGE no"]);
+      await t.send(kilobytes.slice(0, 19));
+      expect(t.listBatches().at(-1)!.count).toBe(19);
+    }),
+  );
+
+  it(
     "is split although an earlier attempt had an unknown outcome",
-    withProducer({ cluster: limited }, async (t) => {
+    withProducer({ cluster: limited, batchSize: 262_144 }, async (t) => {
       t.fail("Produce", "REQUEST_TIMED_OUT");
       expect(await t.send(kilobytes)).toEqual(range(200));
       expect(await t.readLog()).toBe(kilobytes.join(""));
@@ -503,9 +512,9 @@ describe("a batch that is too large for its topic", () => {
   it(
     "does not arise from the default batchSize with acks 0, where it would go unnoticed",
     withProducer({ cluster: limited, acks: 0 }, async (t) => {
-      await t.send(kilobytes);
+      for (const _ of range(3)) await t.send(kilobytes);
       await t.sleep(100);
-      expect(await t.readLog()).toBe(kilobytes.join(""));
+      expect(await t.readLog()).toBe(kilobytes.join("").repeat(3));
     }),
   );
 });

@@ -59,15 +59,21 @@ describe("a producer's batches", () => {
   );
 
   it(
-    "grow to batchSize during a long lingerMs",
-    withProducer({ lingerMs: 10_000 }, async (t) => {
-      const sends = [];
-      for (const _ of range(8)) {
-        sends.push(t.send(["x".repeat(10_000)]));
-        await t.sleep(1_000);
+    "grow by default only while their partition has a high throughput",
+    withProducer({ cluster: placeOn(1) }, async (t) => {
+      const findLargestKiB = async () => {
+        const count = t.listBatches().length;
+        await t.send(range(400).map(() => "x".repeat(1_000)));
+        const sizes = t.listBatches().slice(count).map(({ bytes }) => bytes.length);
+        return Math.ceil(Math.max(...sizes) / 1_024);
+      };
+      expect([await findLargestKiB(), await findLargestKiB()]).toEqual([16, 256]);
+      await t.sleep(2_000);
+      for (const _ of range(50)) {
+        await t.send(["x".repeat(10_000)]);
+        await t.sleep(100);
       }
-      await Promise.all(sends);
-      expect(t.listBatches().map(({ count }) => count)).toEqual([8]);
+      expect(await findLargestKiB()).toBe(16);
     }),
   );
 
@@ -330,7 +336,7 @@ describe("a producer's partitioning", () => {
   );
 
   it(
-    "spreads records without keys before a batch of the default size is full",
+    "spreads records without keys after 16 KiB by default",
     withProducer({ cluster: placeOn(1, 2, 3) }, async (t) => {
       const chosen = await findPartitions(t, range(200).map(() => ({ value: "x".repeat(1_017) })));
       expect(new Set(chosen).size).toBe(3);

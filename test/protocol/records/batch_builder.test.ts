@@ -74,10 +74,16 @@ describe("BatchBuilder", () => {
 });
 
 describe("BufferPool", () => {
+  it("rounds a size up, but not beyond what the batch can use", () => {
+    const pool = new BufferPool();
+    const sizes = [0, 20_000, Infinity].map((maxSize) => pool.take(17_000, maxSize).length);
+    expect(sizes).toEqual([17_000, 20_000, 65_536]);
+  });
+
   it("keeps at most 8 MiB, and no buffer of a very large batch", () => {
     const pool = new BufferPool();
     const countReused = (size: number) => {
-      const take = () => Array.from({ length: 200 }, () => pool.take(size));
+      const take = () => Array.from({ length: 200 }, () => pool.take(size, Infinity));
       const released = new Set(take());
       for (const buffer of released) pool.release(buffer);
       return take().filter((buffer) => released.has(buffer)).length;
