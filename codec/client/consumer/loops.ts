@@ -8,7 +8,7 @@ const DONE = { done: true, value: undefined } as const;
 
 /**
  * An iterator whose current item is finished by `next`, and put back by `return`. It is not a
- * generator, because that takes several promises for each record.
+ * generator, because a generator's `return` could not end a `next` that is waiting.
  */
 export class Loop<Item> implements AsyncIterableIterator<Item, undefined> {
   readonly #delivery: Delivery;

@@ -177,11 +177,7 @@ export class Driver<Input, Event extends MachineEvent> {
   }
 
   #report({ connection, attempt }: Action, report: Report): void {
-    // Each report is a new object. Adding to it is several times faster than spreading it.
-    const input: Report & { attempt?: number; connection?: string } = report;
-    input.attempt = attempt;
-    if (connection) input.connection = connection;
-    this.handle(input as Input);
+    this.handle({ ...report, attempt, ...(connection && { connection }) } as Input);
     this.#afterInput();
   }
 
