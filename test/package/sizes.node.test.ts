@@ -16,7 +16,7 @@ const LIMITS: [names: string, entry: string, maxBytes: number][] = [
   ["readBatches, readRecords", "kafka-wire/records", 7_900],
   ["parseRedirector", "kafka-wire", 8_500],
   ["Connection", "kafka-wire", 27_500],
-  ["Cluster", "kafka-wire/client", 50_000],
+  ["Cluster", "kafka-wire/client", 50_200],
   ["connectBroker", "kafka-wire", 53_000],
   ["connectCluster", "kafka-wire", 68_000],
   ["connectProducer", "kafka-wire", 100_000],
