@@ -94,9 +94,9 @@ it("every known difference still occurs", () => {
   expect(unseen).toEqual([]);
 });
 
-it("the testing guide lists every known difference", async () => {
-  const text = await readFile("docs/guide/testing.md", "utf8");
-  const section = text.split("## What the fakes support")[1]!.replaceAll(/\s+/g, " ");
+it("the reference lists every known difference", async () => {
+  const text = await readFile("docs/reference/fake_cluster.md", "utf8");
+  const section = text.split("## Differences from Kafka")[1]!.replaceAll(/\s+/g, " ");
   expect(KNOWN_DIFFERENCES.filter(({ guide }) => !section.includes(guide))).toEqual([]);
 });
 

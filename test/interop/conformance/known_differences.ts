@@ -8,7 +8,7 @@ export interface KnownDifference {
   readonly scenario?: string;
   /** Limits the entry to this value from the fake. `undefined` is a missing entry of a list. */
   readonly fake?: unknown;
-  /** The words that describe the difference under "What the fakes support" in the testing guide. */
+  /** The words that describe the difference in docs/reference/fake_cluster.md. */
   readonly guide: string;
 }
 
