@@ -93,7 +93,9 @@ function normalize({ exchanges, prefix, target }: Side): unknown[] {
   function visit(field: string, value: unknown): unknown {
     if (field.endsWith(".topicId") && value !== ZERO_UUID) return alias("topic", value);
     if (field.endsWith(".producerId") && value !== -1n) return alias("producer", value);
-    if (field.endsWith(".port") && value === target.port) return "<port>";
+    if (field.endsWith(".port") && target.ports.includes(value as number)) {
+      return `<port of broker ${target.ports.indexOf(value as number) + 1}>`;
+    }
     if (typeof value === "string") return value.replace(MEMBER_UUID, (id) => alias("member", id));
     if (value instanceof Uint8Array) {
       if (field === "Fetch.responses.partitions.records") return visit(field, decodeBatches(value));

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { CoordinatorType } from "../../../codec/protocol/enums.ts";
+import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
 import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { ConnectionClosedError, RawClient } from "../raw_client.ts";
@@ -12,8 +14,13 @@ export type Scenarios = Readonly<Record<string, (side: Side) => Promise<void>>>;
 /** Where Kafka or the fake listens. */
 export interface Target {
   readonly isFake: boolean;
-  readonly port: number;
-  readonly saslPort: number;
+  /** The ports of brokers 1, 2 and so on. */
+  readonly ports: readonly number[];
+  /** Only a single broker has a SASL listener. */
+  readonly saslPort?: number;
+  /** Performs a controlled shutdown. The scenario must start the broker again. */
+  stop(nodeId: number): Promise<void>;
+  start(nodeId: number): Promise<void>;
 }
 
 /** A recorded request and its response. */
@@ -47,12 +54,29 @@ export class Side {
   /** The start of every topic name, group ID and transactional ID of the scenario. */
   readonly prefix: string;
   /** In the order in which the requests were sent. */
-  readonly exchanges: Exchange[] = [];
-  readonly #clients: RawClient[] = [];
+  exchanges: Exchange[] = [];
+  #clients: RawClient[] = [];
+  /** The broker that receives the requests. */
+  readonly nodeId: number;
 
-  constructor(target: Target, prefix: string) {
+  constructor(target: Target, prefix: string, nodeId = 1) {
     this.target = target;
     this.prefix = prefix;
+    this.nodeId = nodeId;
+  }
+
+  /** Returns a side that sends to another broker, and records into the same list. */
+  broker(nodeId: number): Side {
+    const side = new Side(this.target, this.prefix, nodeId);
+    side.exchanges = this.exchanges;
+    side.#clients = this.#clients;
+    return side;
+  }
+
+  /** Returns a side that sends to the coordinator of a key, which can differ on Kafka and the fake. */
+  async coordinator(key: string, keyType: number = CoordinatorType.GROUP): Promise<Side> {
+    const { coordinators } = await this.probe(FindCoordinator, { keyType, coordinatorKeys: [key] });
+    return this.broker(coordinators[0]!.nodeId);
   }
 
   /** Returns a name that no other scenario uses. */
@@ -112,7 +136,7 @@ export class Side {
   }
 
   /** Opens a connection that lasts until the end of the scenario. */
-  async connect(port = this.target.port): Promise<RawClient> {
+  async connect(port = this.target.ports[this.nodeId - 1]!): Promise<RawClient> {
     const client = await RawClient.connect(port);
     this.#clients.push(client);
     return client;

@@ -1,0 +1,78 @@
+// Starts Kafka and a fake cluster with the same brokers and configs.
+
+import { CoordinatorType } from "../../../codec/protocol/enums.ts";
+import { type RunningCluster, startCluster } from "../../../codec/testing/mod.ts";
+import { Broker, Cluster, CLUSTER_ID } from "../broker.ts";
+import { eventually } from "../eventually.ts";
+import { RawClient } from "../raw_client.ts";
+import { Side, type Target } from "./side.ts";
+
+export interface Targets {
+  readonly kafka: Target;
+  readonly fake: Target;
+  readonly close: () => Promise<void>;
+}
+
+const KAFKA_EXTRA = [
+  "group.initial.rebalance.delay.ms=0",
+  "group.consumer.assignment.interval.ms=0",
+  "group.consumer.assignor.offload.enable=false",
+  "transaction.abort.timed.out.transaction.cleanup.interval.ms=100",
+  "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
+].join("\n");
+
+const FAKE_OPTIONS = {
+  clusterId: CLUSTER_ID,
+  brokers: [{ rack: "r1" }],
+  defaultConfigs: { "auto.create.topics.enable": "false" },
+};
+
+export async function startOneBroker(): Promise<Targets> {
+  const broker = await Broker.start({ KAFKA_EXTRA });
+  const cluster = await startCluster(FAKE_OPTIONS);
+  const sasl = { users: { alice: "alice-secret" } };
+  const saslCluster = await startCluster({ ...FAKE_OPTIONS, sasl });
+  return {
+    kafka: { ...await toKafkaTarget(broker, [broker.port]), saslPort: broker.ports.saslPlaintext },
+    fake: { ...toFakeTarget(cluster), saslPort: saslCluster.broker(1).port },
+    close: async () =>
+      void await Promise.all([broker.stop(), cluster.close(), saslCluster.close()]),
+  };
+}
+
+export async function startThreeBrokers(): Promise<Targets> {
+  const nodes = await Cluster.start({ KAFKA_EXTRA });
+  const brokers = [{ rack: "r1" }, { rack: "r2" }, { rack: "r3" }];
+  const cluster = await startCluster({ ...FAKE_OPTIONS, brokers });
+  return {
+    kafka: await toKafkaTarget(nodes, nodes.ports),
+    fake: toFakeTarget(cluster),
+    close: async () => void await Promise.all([nodes.stop(), cluster.close()]),
+  };
+}
+
+async function toKafkaTarget(nodes: Broker | Cluster, ports: readonly number[]): Promise<Target> {
+  const target: Target = {
+    isFake: false,
+    ports,
+    stop: (nodeId) => nodes.shutDown(nodeId),
+    start: (nodeId) => nodes.restart(nodeId),
+  };
+  // Kafka creates the topic of a coordinator when a client first looks for that coordinator.
+  for (const keyType of [CoordinatorType.GROUP, CoordinatorType.TRANSACTION]) {
+    await new Side(target, "").coordinator("any", keyType);
+  }
+  return target;
+}
+
+function toFakeTarget(cluster: RunningCluster): Target {
+  return {
+    isFake: true,
+    ports: cluster.brokers.map(({ port }) => port),
+    stop: (nodeId) => Promise.resolve(cluster.stop(nodeId)),
+    async start(nodeId) {
+      cluster.start(nodeId);
+      await eventually(async () => (await RawClient.connect(cluster.broker(nodeId).port)).close());
+    },
+  };
+}
