@@ -2,7 +2,7 @@ import { ErrorCode } from "../protocol/catalog/constants.ts";
 import { ConfigResourceType } from "../protocol/enums.ts";
 import { formatUuid } from "../protocol/wire/uuid.ts";
 import { ChangeNotifier } from "./change_notifier.ts";
-import { ConfigStore, type FakeConfigs } from "./config_store.ts";
+import { ConfigStore, type FakeConfigs } from "./configs/config_store.ts";
 import { FaultQueue } from "./faults.ts";
 import { GroupCoordinator } from "./groups/group_coordinator.ts";
 import { OffsetStore } from "./groups/offset_store.ts";
@@ -127,6 +127,12 @@ export interface ClusterState {
   controllerId: number;
   /** Returns the topic with this name. */
   topic(name: string): FakeTopic | undefined;
+  /**
+   * Returns the topic whose name differs from this one at most in `.` and `_`. Kafka cannot have both.
+   *
+   * @internal
+   */
+  findCollidingTopic(name: string): FakeTopic | undefined;
   /** Returns the topic with this ID. */
   topicById(topicId: string): FakeTopic | undefined;
   /**
@@ -138,6 +144,7 @@ export interface ClusterState {
    * Creates a topic.
    *
    * @throws {RangeError} If the topic exists, or the controller cannot place its replicas.
+   * @throws {OptionsError} If a config is unknown or invalid.
    */
   createTopic(init: FakeTopicInit): FakeTopic;
   /**
@@ -177,6 +184,7 @@ export class StaticClusterState implements ClusterState {
   readonly faults: FaultQueue = new FaultQueue();
   readonly transactions: TransactionCoordinator = new TransactionCoordinator(this.offsets);
   retentionBytes: number = DEFAULT_RETENTION_BYTES;
+  /** Keyed by the result of `normalizeTopicName()`. */
   readonly #topics = new Map<string, FakeTopic>();
   readonly #topicsById = new Map<string, FakeTopic>();
   #controllerId: number | undefined;
@@ -207,7 +215,12 @@ export class StaticClusterState implements ClusterState {
   }
 
   topic(name: string): FakeTopic | undefined {
-    return this.#topics.get(name);
+    const topic = this.findCollidingTopic(name);
+    return topic?.name === name ? topic : undefined;
+  }
+
+  findCollidingTopic(name: string): FakeTopic | undefined {
+    return this.#topics.get(normalizeTopicName(name));
   }
 
   topicById(topicId: string): FakeTopic | undefined {
@@ -223,6 +236,7 @@ export class StaticClusterState implements ClusterState {
   createTopic(init: FakeTopicInit): FakeTopic {
     const { name, topicId = this.nextTopicId(), isInternal = false, configs = {} } = init;
     this.checkTopicIsNew(name);
+    this.configs.set(ConfigResourceType.TOPIC, name, configs);
     let partitions: FakePartition[] | undefined;
     const getPartitions = () =>
       partitions ??= this.#assignReplicas(init).map((ids, i) => this.createPartition(ids, i));
@@ -234,9 +248,8 @@ export class StaticClusterState implements ClusterState {
         return getPartitions();
       },
     };
-    this.#topics.set(name, topic);
+    this.#topics.set(normalizeTopicName(name), topic);
     this.#topicsById.set(topicId, topic);
-    this.configs.set(ConfigResourceType.TOPIC, name, configs);
     return topic;
   }
 
@@ -256,7 +269,7 @@ export class StaticClusterState implements ClusterState {
     this.offsets.delete((_, { topic }) => topic === name);
     this.changes.notify();
     this.#topicsById.delete(this.topic(name)?.topicId ?? "");
-    return this.#topics.delete(name);
+    return this.topic(name) !== undefined && this.#topics.delete(normalizeTopicName(name));
   }
 
   validatePlacement({ assignments, replicationFactor = 1 }: FakeTopicInit): ApiError | undefined {
@@ -287,7 +300,10 @@ export class StaticClusterState implements ClusterState {
   }
 
   protected checkTopicIsNew(name: string): void {
-    if (this.topic(name)) throw new RangeError(`Cannot create topic "${name}": it already exists.`);
+    const other = this.findCollidingTopic(name);
+    if (!other) return;
+    const reason = other.name === name ? "it already exists" : `it collides with "${other.name}"`;
+    throw new RangeError(`Cannot create topic "${name}": ${reason}.`);
   }
 
   /** Trims the largest partitions, so that a busy topic does not displace a quiet one. */
@@ -309,6 +325,10 @@ export class StaticClusterState implements ClusterState {
       (_, index) => Array.from({ length }, (_, i) => ids[(start + index + i) % ids.length]!),
     );
   }
+}
+
+function normalizeTopicName(name: string): string {
+  return name.replaceAll(".", "_");
 }
 
 export function createNode(init: FakeNodeInit): FakeNode {

@@ -20,7 +20,7 @@ import {
   type FakeTopicInit,
   StaticClusterState,
 } from "./cluster_state.ts";
-import type { FakeConfigs } from "./config_store.ts";
+import type { FakeConfigs } from "./configs/config_store.ts";
 import type { ReceivedRequest } from "./exchange.ts";
 import { BrokerSession, type FakeSession, type SessionHost } from "./fake_session.ts";
 import { type Fault, FaultQueue } from "./faults.ts";
@@ -42,7 +42,7 @@ export interface FakeBrokerOptions extends FakeNodeOptions {
   readonly topics?: readonly FakeTopicInit[];
   /** Other brokers to list in the metadata. They do not accept connections. */
   readonly nodes?: readonly Parameters<ClusterState["addNode"]>[0][];
-  /** Dynamic configs that apply to all brokers. */
+  /** The static configs of all brokers, such as `num.partitions`. */
   readonly defaultConfigs?: FakeConfigs;
   /**
    * The limit on the memory for the records of all topics, in bytes. When it is exceeded, the
@@ -131,8 +131,8 @@ export class FakeBroker {
     this.#transactionVersion = options.transactionVersion;
     this.cluster = options.cluster ?? new StaticClusterState(options.clusterId);
     if (!options.cluster) populateCluster(this.cluster, options);
-    this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
     this.cluster.configs.set(ConfigResourceType.BROKER, `${nodeId}`, options.configs ?? {});
+    this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
     for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
     this.#host = {
       broker: this,
@@ -295,7 +295,7 @@ export class FakeBroker {
 export function populateCluster(cluster: ClusterState, options: FakeBrokerOptions): void {
   const { nodes = [], topics = [], defaultConfigs = {} } = options;
   cluster.retentionBytes = options.retentionBytes ?? cluster.retentionBytes;
+  cluster.configs.set(ConfigResourceType.BROKER, "", defaultConfigs);
   for (const node of nodes) cluster.addNode(node);
   for (const topic of topics) cluster.createTopic(topic);
-  cluster.configs.set(ConfigResourceType.BROKER, "", defaultConfigs);
 }

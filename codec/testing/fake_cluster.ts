@@ -17,7 +17,7 @@ import {
   type FakeTopicInit,
   StaticClusterState,
 } from "./cluster_state.ts";
-import type { ConfigStore } from "./config_store.ts";
+import type { ConfigStore } from "./configs/config_store.ts";
 import { encodePartitionChange } from "./controller/records.ts";
 import {
   BROKER_CHECKS,
@@ -456,6 +456,11 @@ export class FakeCluster implements ClusterState {
   /** Returns the topic with this name. */
   topic(name: string): FakeTopic | undefined {
     return this.#state.topic(name);
+  }
+
+  /** @internal */
+  findCollidingTopic(name: string): FakeTopic | undefined {
+    return this.#state.findCollidingTopic(name);
   }
 
   /** Returns the topic with this ID. */

@@ -84,6 +84,7 @@ const NODE_OPTION_NAMES = Object.keys(NODE_CHECKS) as (keyof FakeNodeOptions)[];
 const BROKER_ONLY_APIS = {
   AddOffsetsToTxn: null,
   AddPartitionsToTxn: null,
+  AlterConfigs: null,
   ConsumerGroupDescribe: null,
   ConsumerGroupHeartbeat: null,
   CreatePartitions: null,

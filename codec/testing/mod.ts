@@ -27,7 +27,7 @@
 export { ClientConfigStore } from "./client_config_store.ts";
 export { enableClientConfigs } from "./client_configs.ts";
 export type { ClusterState, FakeNode, FakeTopic, FakeTopicInit } from "./cluster_state.ts";
-export type { ConfigStore, FakeConfigs } from "./config_store.ts";
+export type { ConfigStore, FakeConfigs, FakeConfigValues } from "./configs/config_store.ts";
 export { FakeBroker, type FakeBrokerOptions } from "./fake_broker.ts";
 export { FakeBrokerError } from "./fake_broker_error.ts";
 export { FakeCluster, type FakeClusterOptions } from "./fake_cluster.ts";

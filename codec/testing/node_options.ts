@@ -8,13 +8,12 @@ import {
   aString,
   type Check,
   type Checks,
-  either,
   nullable,
   oneOf,
   required,
   validateOptions,
 } from "../protocol/options/validate.ts";
-import type { FakeConfigs } from "./config_store.ts";
+import type { FakeConfigs } from "./configs/config_store.ts";
 
 /** The options of one fake broker. */
 export interface FakeNodeOptions {
@@ -30,7 +29,7 @@ export interface FakeNodeOptions {
   readonly rack?: string | null;
   /** The broker's pod (KIP-1095). Default `null`, which omits the tagged field. */
   readonly pod?: string | null;
-  /** Static configs for DescribeConfigs to report. They do not affect the broker's behaviour. */
+  /** The broker's static configs, as in `server.properties`. They override `defaultConfigs`. */
   readonly configs?: FakeConfigs;
   /** Requires clients to authenticate with SASL. */
   readonly sasl?: {
@@ -84,11 +83,8 @@ export const anApiName: Check = {
   test: (value) => apis.some(({ name }) => name === value),
 };
 
-/** Accepts {@linkcode FakeConfigs}. The error mentions only strings, since objects are rare. */
-export const aConfigRecord: Check = aRecordOf({
-  ...either(aString, anObject()),
-  expected: "a string",
-});
+/** Accepts {@linkcode FakeConfigs}. `ConfigStore.set()` checks the names and values. */
+export const aConfigRecord: Check = aRecordOf(aString);
 
 export const NODE_CHECKS: Checks<FakeNodeOptions> = {
   nodeId: anInteger(0),

@@ -4,6 +4,7 @@
 import { describe, expect, it } from "vitest";
 import { AddOffsetsToTxn } from "../../codec/protocol/messages/add-offsets-to-txn.ts";
 import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions-to-txn.ts";
+import { AlterConfigs } from "../../codec/protocol/messages/alter-configs.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { CreatePartitions } from "../../codec/protocol/messages/create-partitions.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
@@ -261,7 +262,7 @@ const rows: readonly Row[] = [
     versions: [1, 4],
     throttlesFrom: 0,
     request: () => ({
-      resources: [{ resourceType: 2, resourceName: "orders", configurationKeys: null }],
+      resources: [{ resourceType: 2, resourceName: "orders", configurationKeys: ["retention.ms"] }],
       includeSynonyms: true,
     }),
     expected: (version) => ({
@@ -278,7 +279,7 @@ const rows: readonly Row[] = [
           configSource: 1,
           isSensitive: false,
           synonyms: [{ name: "retention.ms", value: "7", source: 1 }],
-          configType: version < 3 ? 0 : 2,
+          configType: version < 3 ? 0 : 5,
           documentation: version < 3 ? "" : null,
         }],
       }],
@@ -292,6 +293,17 @@ const rows: readonly Row[] = [
       errorCode: 34,
       errorMessage: "SaslAuthenticate request received after successful authentication",
       sessionLifetimeMs: 0n,
+    }),
+  }),
+  row(AlterConfigs, {
+    versions: [0, 2],
+    throttlesFrom: 0,
+    request: () => ({
+      resources: [{ resourceType: 2, resourceName: "orders", configs: [] }],
+      validateOnly: false,
+    }),
+    expected: () => ({
+      responses: [{ errorCode: 0, errorMessage: null, resourceType: 2, resourceName: "orders" }],
     }),
   }),
   row(IncrementalAlterConfigs, {

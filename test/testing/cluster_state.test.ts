@@ -2,9 +2,7 @@ import { describe, expect, it } from "vitest";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
-import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
 import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
-import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, FakeCluster, type FakeTopicInit } from "../../codec/testing/mod.ts";
 import { call } from "./requests.ts";
@@ -175,7 +173,9 @@ describe("FakeBroker CreateTopics and DeleteTopics", () => {
       numPartitions: 2,
       replicationFactor: 3,
       topicId: cluster.topic("new")!.topicId,
-      configs: [{ name: "retention.ms", value: "5", configSource: 1 }],
+      configs: expect.arrayContaining([
+        expect.objectContaining({ name: "retention.ms", value: "5", configSource: 1 }),
+      ]),
     });
     expect(cluster.topic("new")!.partitions.map(({ replicas }) => replicas)).toEqual([[1, 2, 3], [
       2,
@@ -271,7 +271,7 @@ describe("FakeBroker CreateTopics and DeleteTopics", () => {
     ]);
     create(broker, {});
     expect(broker.cluster.topic("new")!.topicId).not.toBe(topicId);
-    expect(broker.cluster.configs.describe(2, "new").size).toBe(0);
+    expect(broker.cluster.configs.topic("new").getString("retention.ms")).toBe("604800000");
   });
 });
 
@@ -285,117 +285,5 @@ describe("Fake topic names", () => {
     const requested = [{ name: "__proto__" }, { name: "constructor" }];
     const { topics } = call(broker, Metadata, { topics: requested });
     expect(topics.map(({ errorCode }) => errorCode)).toEqual([0, 3]);
-  });
-});
-
-describe("FakeBroker configs", () => {
-  const broker = () =>
-    new FakeBroker({
-      configs: {
-        "log.retention.ms": "1",
-        "ssl.keystore.password": { value: "secret", isSensitive: true, readOnly: true, type: 9 },
-        "num.io.threads": { value: "8", source: 5, type: 3 },
-      },
-      defaultConfigs: { "log.retention.ms": "2", "min.insync.replicas": "2" },
-    });
-  const describeConfigs = (broker: FakeBroker, resourceName: string, resourceType = 4) =>
-    call(broker, DescribeConfigs, {
-      resources: [{ resourceType, resourceName, configurationKeys: null }],
-      includeSynonyms: true,
-    }).results[0]!.configs.map(({ name, value, configSource, synonyms }) => [
-      name,
-      value,
-      configSource,
-      synonyms.map(({ value, source }) => `${source}:${value}`).join(" "),
-    ]);
-  const alter = (
-    broker: FakeBroker,
-    resourceName: string,
-    configs: object[],
-    overrides: object = {},
-  ) =>
-    call(broker, IncrementalAlterConfigs, {
-      resources: [{ resourceType: 4, resourceName, configs: configs as never, ...overrides }],
-      validateOnly: false,
-      ...overrides,
-    }).responses[0]!;
-  it("resolve in the order per-broker, cluster-wide, static, default", () => {
-    const one = broker();
-    expect(describeConfigs(one, "1")).toEqual([
-      ["log.retention.ms", "2", 3, "3:2 4:1"],
-      ["min.insync.replicas", "2", 3, "3:2"],
-      ["ssl.keystore.password", null, 4, "4:null"],
-      ["num.io.threads", "8", 5, "5:8"],
-    ]);
-    alter(one, "1", [{ name: "log.retention.ms", configOperation: 0, value: "3" }]);
-    expect(describeConfigs(one, "1")[0]).toEqual(["log.retention.ms", "3", 2, "2:3 3:2 4:1"]);
-    alter(one, "1", [{ name: "log.retention.ms", configOperation: 1, value: null }]);
-    alter(one, "", [{ name: "log.retention.ms", configOperation: 1, value: null }]);
-    expect(describeConfigs(one, "1").at(-2)).toEqual(["ssl.keystore.password", null, 4, "4:null"]);
-    expect(describeConfigs(one, "1")[1]).toEqual(["log.retention.ms", "1", 4, "4:1"]);
-  });
-  it("are described as cluster-wide defaults for the empty broker name", () => {
-    expect(describeConfigs(broker(), "")).toEqual([
-      ["log.retention.ms", "2", 3, "3:2"],
-      ["min.insync.replicas", "2", 3, "3:2"],
-    ]);
-  });
-  it("report sensitivity, read-only status and type, and hide sensitive values", () => {
-    const { results } = call(broker(), DescribeConfigs, {
-      resources: [{
-        resourceType: 4,
-        resourceName: "1",
-        configurationKeys: ["ssl.keystore.password"],
-      }],
-    });
-    expect(results[0]!.configs).toMatchObject([
-      {
-        value: null,
-        readOnly: true,
-        isSensitive: true,
-        configType: 9,
-        synonyms: [],
-        documentation: null,
-      },
-    ]);
-  });
-  it("support the APPEND and SUBTRACT operations", () => {
-    const one = new FakeBroker({ configs: { "log.cleanup.policy": "delete" } });
-    const policy = () => describeConfigs(one, "1")[0]![1];
-    alter(one, "1", [{ name: "log.cleanup.policy", configOperation: 2, value: "compact,delete" }]);
-    expect(policy()).toBe("delete,compact");
-    alter(one, "1", [{ name: "log.cleanup.policy", configOperation: 3, value: "delete" }]);
-    expect(policy()).toBe("compact");
-  });
-  it("have their own sources for groups, client metrics and loggers", () => {
-    const one = new FakeBroker();
-    for (const [resourceType, name] of [[32, "g"], [16, "m"], [8, "1"]] as const) {
-      const resources = [{
-        resourceType,
-        resourceName: name,
-        configs: [{ name: "a", configOperation: 0, value: "b" }],
-      }];
-      call(one, IncrementalAlterConfigs, { resources, validateOnly: false });
-    }
-    expect([
-      describeConfigs(one, "g", 32),
-      describeConfigs(one, "m", 16),
-      describeConfigs(one, "1", 8),
-    ])
-      .toEqual([8, 7, 6].map((source) => [["a", "b", source, `${source}:b`]]));
-  });
-  it("are not changed by validateOnly or by a rejected request", () => {
-    const one = new FakeBroker();
-    const configs = [{ name: "a", configOperation: 0, value: "b" }];
-    expect(alter(one, "1", configs, { validateOnly: true }).errorCode).toBe(0);
-    expect(alter(one, "2", configs)).toMatchObject({
-      errorCode: 42,
-      errorMessage: "Unexpected broker id, expected 1 or empty string, but received 2",
-    });
-    expect(alter(one, "1", [{ name: "a", configOperation: 4, value: "b" }])).toMatchObject({
-      errorCode: 42,
-      errorMessage: "Unknown operation type 4",
-    });
-    expect(describeConfigs(one, "1")).toEqual([]);
   });
 });

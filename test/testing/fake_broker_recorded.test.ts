@@ -114,7 +114,7 @@ async function replay(name: string, apis: readonly string[]): Promise<Tally> {
     for (const { name, topicId } of getCreatedTopics(exchange)) {
       cluster.deleteTopic(name); // Recreate it with the ID and replicas that the real cluster chose.
       cluster.createTopic({
-        ...topics.get(name)!,
+        ...topics.get(name) ?? { name },
         ...topicId && topicId !== ZERO_UUID && { topicId },
       });
     }
@@ -160,14 +160,9 @@ const isNotComparable = ({ apiName, request, response }: Exchange) => {
       return sessionEpoch > -1 || !response;
     case "Metadata": // The real broker lists all topics in an unspecified order.
       return topics === null || topics?.length === 0;
-    case "IncrementalAlterConfigs": // The fake does not validate config names.
-      return (response as MessageFields).responses!.some(({ errorCode }) =>
-        errorCode === INVALID_CONFIG
-      );
   }
   return false;
 };
-const INVALID_CONFIG = 40;
 
 /** KRaft brokers report a random live broker as the controller, so copy it from the response. */
 const getControllerId = ({ response }: Exchange) =>
@@ -220,7 +215,7 @@ const rows: readonly (readonly [name: string, apis: readonly string[], equal: ob
   ["codecs.pcap", records, { "Metadata 13": 12, "Produce 13": 22 }],
   ["alter.pcap", ["Produce", "DeleteTopics", "IncrementalAlterConfigs"], {
     "DeleteTopics 6": 2,
-    "IncrementalAlterConfigs 1": 7,
+    "IncrementalAlterConfigs 1": 8,
     "Produce 13": 6,
   }],
   ["describe.pcap", ["Metadata", "DescribeCluster"], { "Metadata 13": 1, "DescribeCluster 2": 3 }],

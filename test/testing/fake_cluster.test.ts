@@ -93,7 +93,11 @@ describe("new FakeCluster()", () => {
     ]);
     const [first] = call(kafka.broker(7), Metadata, { topics: [] }, 12).brokers;
     expect([first!.rack, first!.pod]).toEqual(["a", "main"]);
-    const resources = [{ resourceType: 4, resourceName: "8", configurationKeys: null }];
+    const resources = [{
+      resourceType: 4,
+      resourceName: "8",
+      configurationKeys: ["message.max.bytes"],
+    }];
     const { results } = call(kafka.broker(8), DescribeConfigs, { resources });
     expect(results[0]!.configs.map(({ name, value }) => `${name}=${value}`)).toEqual([
       "message.max.bytes=77",

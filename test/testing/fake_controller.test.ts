@@ -354,7 +354,7 @@ describe("FakeController topics", () => {
     const configs = [{ name: "retention.ms", value: "1000" }];
     expect(create(brokers[0]!, { name: "a", configs })).toMatchObject({ errorCode: 0 });
     expect(create(controller, { name: "b" })).toMatchObject({ errorCode: 0, numPartitions: 2 });
-    const resources = [{ resourceType: 2, resourceName: "a", configurationKeys: null }];
+    const resources = [{ resourceType: 2, resourceName: "a", configurationKeys: ["retention.ms"] }];
     for (const peer of [controller, brokers[1]!]) {
       expect(call(peer, DescribeConfigs, { resources }).results[0]!.configs)
         .toMatchObject([{ name: "retention.ms", value: "1000", configSource: 1 }]);
@@ -362,7 +362,7 @@ describe("FakeController topics", () => {
     const copy = new FakeController({ log: controller.log.read(0n) });
     expect(copy.cluster.topics.map(({ name, topicId }) => [name, topicId]))
       .toEqual(controller.cluster.topics.map(({ name, topicId }) => [name, topicId]));
-    expect(copy.cluster.configs.describe(2, "a").get("retention.ms")?.[0]?.value).toBe("1000");
+    expect(copy.cluster.configs.topic("a").getString("retention.ms")).toBe("1000");
   });
   it("are not written to the log with validateOnly", () => {
     const [controller, brokers] = createCluster(2);

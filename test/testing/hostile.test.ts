@@ -120,13 +120,17 @@ describe("A request with invalid or very long names", () => {
       const resources = [{
         resourceType: 4,
         resourceName,
-        configs: [{ name: "n", configOperation: 2, value }],
+        configs: [{ name: "metric.reporters", configOperation: 2, value }],
       }];
       return call(broker, IncrementalAlterConfigs, { resources, validateOnly: false }).responses[0]!
         .errorCode;
     };
     const [x, y] = ["x".repeat(32_767), "y"];
-    expect([append(x, y), append("1", x), append("1", y)]).toEqual([42, 0, 40]);
+    expect([append(x, y), append("1", x.slice(50)), append("1", y.repeat(50))]).toEqual([
+      42,
+      0,
+      40,
+    ]);
   });
 });
 
@@ -139,7 +143,7 @@ describe("A small request that asks for a lot", () => {
   });
   it("cannot repeat a resource without limit in DescribeConfigs", () => {
     const resource = { resourceType: 4, resourceName: "1", configurationKeys: null };
-    const request = { resources: Array(100).fill(resource) };
+    const request = { resources: Array(1000).fill(resource) };
     expect(send(new FakeBroker(), DescribeConfigs, request)).toMatchObject([{ type: "close" }]);
   });
   it("gets INVALID_REQUEST for a repeated partition from ListOffsets", () => {

@@ -128,6 +128,7 @@ describe("FakeBroker ApiVersions", () => {
         [26, 0, 5],
         [28, 0, 6],
         [32, 1, 4],
+        [33, 0, 2],
         [36, 0, 2],
         [37, 0, 3],
         [42, 0, 3],
@@ -246,11 +247,11 @@ describe("FakeBroker with several requests in one chunk", () => {
 describe("FakeBroker DescribeConfigs", () => {
   const describeConfigs = (resources: [type: number, name: string][], version = 4) =>
     call(
-      new FakeBroker({ configs: { "broker.rack": "r1" } }),
+      new FakeBroker({ rack: "r1" }),
       DescribeConfigs,
       {
         resources: resources.map(([resourceType, resourceName]) => ({
-          ...ALL_KEYS,
+          configurationKeys: ["broker.rack"],
           resourceType,
           resourceName,
         })),
@@ -310,9 +311,8 @@ describe("FakeBroker DescribeConfigs", () => {
     const { results } = call(new FakeBroker(), DescribeConfigs, { resources: [resource] });
     expect(results[0]).toMatchObject({ errorCode: 0, configs: [] });
   });
-  it("filters by key and includes synonyms and documentation on request", () => {
-    const rack = { value: "r1", documentation: "Rack of the broker" };
-    const broker = new FakeBroker({ configs: { "broker.rack": rack, "log.dir": "/tmp" } });
+  it("filters by key and includes synonyms on request, but no documentation", () => {
+    const broker = new FakeBroker({ rack: "r1" });
     const { results } = call(broker, DescribeConfigs, {
       resources: [{ resourceType: 4, resourceName: "1", configurationKeys: ["broker.rack"] }],
       includeSynonyms: true,
@@ -321,13 +321,13 @@ describe("FakeBroker DescribeConfigs", () => {
     expect(results[0]!.configs).toEqual([{
       name: "broker.rack",
       value: "r1",
-      readOnly: false,
+      readOnly: true,
       isDefault: false,
       configSource: 4,
       isSensitive: false,
       synonyms: [{ name: "broker.rack", value: "r1", source: 4 }],
       configType: 2,
-      documentation: "Rack of the broker",
+      documentation: null,
     }]);
   });
 });

@@ -38,6 +38,7 @@ import {
   type FakeTopicInit,
   StaticClusterState,
 } from "../cluster_state.ts";
+import { validateConfigs } from "../configs/config_store.ts";
 import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
 import { encodePartitionRecords, encodeTopicRecords, NO_LEADER_CHANGE } from "./records.ts";
 import type { Registration } from "./registration.ts";
@@ -143,6 +144,7 @@ export class LoggedClusterState extends StaticClusterState {
   override createTopic(init: FakeTopicInit): FakeTopic {
     const { name, configs = {}, isInternal } = init;
     this.checkTopicIsNew(name);
+    validateConfigs(ConfigResourceType.TOPIC, configs);
     if (isInternal !== undefined && isInternal !== INTERNAL_TOPICS.includes(name)) {
       throw new RangeError(
         `Cannot create topic "${name}" with isInternal=${isInternal}: ` +
@@ -159,7 +161,6 @@ export class LoggedClusterState extends StaticClusterState {
     if (error) throw new RangeError(`Cannot create topic "${name}": ${error.errorMessage}`);
     const { topicId = this.nextTopicId() } = init;
     this.write(encodeTopicRecords({ ...init, topicId }, assignments, this.registrations));
-    this.configs.set(ConfigResourceType.TOPIC, name, configs); // ConfigRecord has only the values.
     return this.topic(name)!;
   }
 

@@ -82,12 +82,12 @@ export function encodeTopicRecords(
   assignments: readonly (readonly number[])[],
   registrations: Registrations,
 ): Uint8Array[] {
-  const configRecords = Object.entries(configs).map(([key, config]) =>
+  const configRecords = Object.entries(configs).map(([key, value]) =>
     encodeMetadataRecord(ConfigRecordCodec, {
       resourceType: ConfigResourceType.TOPIC,
       resourceName: name,
       name: key,
-      value: typeof config === "string" ? config : config.value,
+      value,
     }, 0)
   );
   const topicRecord = encodeMetadataRecord(TopicRecordCodec, { name, topicId }, 0);

@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ConfigResourceType } from "../../protocol/enums.ts";
+import { ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
 import { groupBy } from "../../protocol/group_by.ts";
 import {
   type CreateTopicsRequestCreatableTopic,
@@ -7,7 +7,10 @@ import {
 } from "../../protocol/messages/create-topics.ts";
 import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts";
+import { describeConfigs } from "../configs/describe.ts";
+import { truncate } from "../groups/group.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { validateDynamicConfigs } from "./alter_configs.ts";
 import {
   DUPLICATE_TOPIC,
   MAX_PARTITIONS_PER_REQUEST,
@@ -15,19 +18,29 @@ import {
   validateTopicName,
 } from "./shared.ts";
 
-/** Requests the broker's default partition count or replication factor, which are both 1. */
+/** Requests the broker's `num.partitions` or `default.replication.factor`. */
 const USE_DEFAULT = -1;
+const FIRST_CONFIGS_VERSION = 5;
+const METADATA_TOPIC = "__cluster_metadata";
 
 type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number };
 
 export const createTopicsHandler: ApiHandler = defineHandler(
   CreateTopicsServer,
-  (request, { cluster }) => {
+  (request, context) => {
+    const { apiVersion, cluster, node } = context;
+    const defaults = getTopicDefaults(context);
     const requested = [...groupBy(request.topics, ({ name }) => name).values()].map((entries) => ({
-      topic: toNewTopic(entries[0]!),
-      requestError: entries.length > 1 ? DUPLICATE_TOPIC : validateReplicas(entries[0]!),
+      topic: toNewTopic(entries[0]!, defaults),
+      requestError: entries.length > 1
+        ? DUPLICATE_TOPIC
+        : validateNewConfigs(context, entries[0]!) ?? validateReplicas(entries[0]!),
     }));
-    const total = requested.reduce((sum, { topic }) => sum + Math.max(topic.partitions, 0), 0);
+    const total = requested.reduce((sum, { topic }) => sum + Math.max(topic.partitions, 1), 0);
+    // No topic has the empty name, so these are the defaults.
+    const defaultConfigs = apiVersion < FIRST_CONFIGS_VERSION
+      ? []
+      : describeConfigs(cluster.configs, ConfigResourceType.TOPIC, "", node);
     const topics = requested.map(({ topic, requestError }) => {
       const { name, partitions, replicationFactor } = topic;
       const error = total > MAX_PARTITIONS_PER_REQUEST
@@ -35,11 +48,11 @@ export const createTopicsHandler: ApiHandler = defineHandler(
         : requestError ?? validateTopic(cluster, topic);
       if (error) return { name, topicId: ZERO_UUID, configs: [], ...error };
       const topicId = request.validateOnly ? ZERO_UUID : cluster.createTopic(topic).topicId;
-      const configs = [...cluster.configs.describe(ConfigResourceType.TOPIC, name).values()]
-        .map(([entry]) => {
-          const { name, value, readOnly, source, isSensitive } = entry!;
-          return { name, value, readOnly, configSource: source, isSensitive };
-        });
+      const configs = defaultConfigs.map((config) => {
+        const value = topic.configs?.[config.name];
+        if (value === undefined) return config;
+        return { ...config, value, configSource: ConfigSource.TOPIC_CONFIG };
+      });
       const success = { errorCode: ErrorCode.NONE, errorMessage: null };
       return { name, topicId, ...success, numPartitions: partitions, replicationFactor, configs };
     });
@@ -51,25 +64,31 @@ export const createTopicsHandler: ApiHandler = defineHandler(
  * Creates a topic if `auto.create.topics.enable` is set. Returns the error code for Metadata, which
  * is UNKNOWN_TOPIC_OR_PARTITION even on success, because Kafka creates the topic in the background.
  */
-export function autoCreateTopic({ cluster, node }: RequestContext, name: string): number {
-  const configs = cluster.configs.describe(ConfigResourceType.BROKER, `${node.nodeId}`);
-  const getConfig = (name: string) => configs.get(name)?.[0]?.value;
-  if (getConfig("auto.create.topics.enable") !== "true") {
+export function autoCreateTopic(context: RequestContext, name: string): number {
+  const { cluster, node } = context;
+  if (!cluster.configs.broker(node.nodeId).getBoolean("auto.create.topics.enable")) {
     return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
   }
-  const topic = {
-    name,
-    partitions: Number(getConfig("num.partitions")) || 1,
-    replicationFactor: Number(getConfig("default.replication.factor")) || 1,
-  };
+  const topic = { name, ...getTopicDefaults(context) };
   const error = validateTopic(cluster, topic);
   if (!error) cluster.createTopic(topic);
   return error?.errorCode ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
-function toNewTopic(requested: CreateTopicsRequestCreatableTopic): NewTopic {
+function getTopicDefaults({ cluster, node }: RequestContext): Omit<NewTopic, "name"> {
+  const configs = cluster.configs.broker(node.nodeId);
+  return {
+    partitions: configs.getNumber("num.partitions"),
+    replicationFactor: configs.getNumber("default.replication.factor"),
+  };
+}
+
+function toNewTopic(
+  requested: CreateTopicsRequestCreatableTopic,
+  defaults: Omit<NewTopic, "name">,
+): NewTopic {
   const { name, numPartitions, replicationFactor } = requested;
-  const configs = Object.fromEntries(requested.configs.map(({ name, value }) => [name, { value }]));
+  const configs = Object.fromEntries(requested.configs.map(({ name, value }) => [name, value!]));
   const assignments = [...requested.assignments]
     .sort((a, b) => a.partitionIndex - b.partitionIndex)
     .map(({ brokerIds }) => brokerIds);
@@ -80,9 +99,23 @@ function toNewTopic(requested: CreateTopicsRequestCreatableTopic): NewTopic {
   return {
     name,
     configs,
-    partitions: numPartitions === USE_DEFAULT ? 1 : numPartitions,
-    replicationFactor: replicationFactor === USE_DEFAULT ? 1 : replicationFactor,
+    ...defaults,
+    ...numPartitions !== USE_DEFAULT && { partitions: numPartitions },
+    ...replicationFactor !== USE_DEFAULT && { replicationFactor },
   };
+}
+
+function validateNewConfigs(
+  context: RequestContext,
+  { name, configs }: CreateTopicsRequestCreatableTopic,
+): ApiError | undefined {
+  const nulls = configs.filter(({ value }) => value === null).map(({ name }) => name);
+  if (nulls.length > 0) {
+    const errorMessage = truncate(`Null value not supported for topic configs: ${nulls.join()}`);
+    return { errorCode: ErrorCode.INVALID_CONFIG, errorMessage };
+  }
+  const values = new Map(configs.map(({ name, value }) => [name, value!]));
+  return validateDynamicConfigs(context, ConfigResourceType.TOPIC, name, values);
 }
 
 /** Checks that a request has either a valid replication factor or a complete assignment. */
@@ -112,6 +145,15 @@ function validateTopic(cluster: ClusterState, topic: NewTopic): ApiError | undef
   if (cluster.topic(topic.name)) {
     const errorMessage = `Topic '${topic.name}' already exists.`;
     return { errorCode: ErrorCode.TOPIC_ALREADY_EXISTS, errorMessage };
+  }
+  if (topic.name === METADATA_TOPIC) {
+    const errorMessage = `Creation of internal topic ${METADATA_TOPIC} is prohibited.`;
+    return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
+  }
+  const other = cluster.findCollidingTopic(topic.name);
+  if (other) {
+    const errorMessage = `Topic '${topic.name}' collides with existing topic: ${other.name}`;
+    return { errorCode: ErrorCode.INVALID_TOPIC_EXCEPTION, errorMessage };
   }
   if (topic.partitions < 1) {
     const errorMessage = "Number of partitions was set to an invalid non-positive value.";

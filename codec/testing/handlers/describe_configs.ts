@@ -1,66 +1,86 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ConfigSource } from "../../protocol/enums.ts";
-import { groupBy } from "../../protocol/group_by.ts";
+import { ConfigResourceType, ConfigSource } from "../../protocol/enums.ts";
 import {
-  type DescribeConfigsRequest,
-  type DescribeConfigsResponseResourceResultInit,
+  type DescribeConfigsRequestResource,
   DescribeConfigsServer,
 } from "../../protocol/messages/describe-configs.ts";
-import { type ConfigEntry, isResourceType } from "../config_store.ts";
-import { type ApiHandler, defineHandler } from "../handler.ts";
-import { INVALID_REQUEST_ERROR, validateConfigResource } from "./shared.ts";
+import type { ApiError } from "../cluster_state.ts";
+import { isResourceType } from "../configs/definitions.ts";
+import { describeConfigs } from "../configs/describe.ts";
+import { truncate } from "../groups/group.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { INVALID_REQUEST_ERROR, validateTopicName } from "./shared.ts";
+
+const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
 
 /** Kafka describes a resource each time it is listed, so a small request could exhaust memory. */
-const MAX_REPEATS = 10;
+const MAX_CONFIGS = 50_000;
+const MAX_VALUE_CHARACTERS = 16 << 20;
+
+const EMPTY_NAME_MESSAGES = new Map<number, string>([
+  [BROKER_LOGGER, "Broker id must not be empty"],
+  [CLIENT_METRICS, "Client metrics subscription name must not be empty"],
+  [GROUP, "Group name must not be empty"],
+]);
 
 /** As in Kafka, one resource of an unknown type makes every resource in the request fail. */
 export const describeConfigsHandler: ApiHandler = defineHandler(
   DescribeConfigsServer,
-  (request, context) => {
-    const isValid = request.resources.every(({ resourceType }) => isResourceType(resourceType));
-    if (countMaxRepeats(request) > MAX_REPEATS) {
-      context.close(`DescribeConfigs lists a resource more than ${MAX_REPEATS} times`);
-      return null;
+  ({ resources, includeSynonyms }, context) => {
+    const { apiVersion, cluster, node } = context;
+    const isValid = resources.every(({ resourceType }) => isResourceType(resourceType));
+    const results = [];
+    let count = 0;
+    let characters = 0;
+    for (const resource of resources) {
+      const { resourceType, resourceName } = resource;
+      const error = isValid ? validateResource(context, resource) : INVALID_REQUEST_ERROR;
+      const all = error ? [] : describeConfigs(cluster.configs, resourceType, resourceName, node);
+      count += all.length;
+      for (const { name, value } of all) characters += name.length + (value?.length ?? 0);
+      if (count > MAX_CONFIGS || characters > MAX_VALUE_CHARACTERS) {
+        context.close(
+          `The resources of DescribeConfigs have over ${MAX_CONFIGS} configs or 16 MiB`,
+        );
+        return null;
+      }
+      const keys = new Set(resource.configurationKeys);
+      const configs = all
+        .filter(({ name }) => keys.size === 0 || keys.has(name))
+        .map(({ configSource, synonyms, ...config }) => ({
+          ...config,
+          ...apiVersion === 0
+            ? { isDefault: configSource === ConfigSource.DEFAULT_CONFIG }
+            : { configSource },
+          synonyms: includeSynonyms ? synonyms : [],
+          documentation: null,
+        }));
+      const status = error ?? { errorCode: ErrorCode.NONE, errorMessage: "" };
+      results.push({ ...status, resourceType, resourceName, configs });
     }
-    const results = request.resources.map((resource) => {
-      const { resourceType, resourceName, configurationKeys } = resource;
-      const error = isValid ? validateConfigResource(context, resource) : INVALID_REQUEST_ERROR;
-      if (error) return { ...error, resourceType, resourceName, configs: [] };
-      const configs = [...context.cluster.configs.describe(resourceType, resourceName)]
-        .filter(([name]) => !configurationKeys?.length || configurationKeys.includes(name))
-        .map(([, entries]) => describeConfig(entries, request, context.apiVersion));
-      return { errorCode: ErrorCode.NONE, errorMessage: "", resourceType, resourceName, configs };
-    });
     return { throttleTimeMs: 0, results };
   },
 );
 
-function countMaxRepeats({ resources }: DescribeConfigsRequest): number {
-  const byResource = groupBy(resources, (it) => `${it.resourceType} ${it.resourceName}`);
-  return [...byResource.values()].reduce((max, { length }) => Math.max(max, length), 0);
-}
-
-function describeConfig(
-  entries: readonly ConfigEntry[],
-  { includeSynonyms, includeDocumentation }: DescribeConfigsRequest,
-  apiVersion: number,
-): DescribeConfigsResponseResourceResultInit {
-  const { name, source, readOnly, isSensitive, type, documentation } = entries[0]!;
-  const synonyms = entries.map((entry) => ({
-    name,
-    value: entry.isSensitive ? null : entry.value,
-    source: entry.source,
-  }));
-  return {
-    name,
-    value: synonyms[0]!.value,
-    readOnly,
-    ...apiVersion === 0
-      ? { isDefault: source === ConfigSource.DEFAULT_CONFIG }
-      : { configSource: source },
-    isSensitive,
-    synonyms: includeSynonyms ? synonyms : [],
-    configType: type,
-    documentation: includeDocumentation ? documentation : null,
-  };
+function validateResource(
+  { cluster, node }: RequestContext,
+  { resourceType, resourceName }: DescribeConfigsRequestResource,
+): ApiError | undefined {
+  if (resourceType === TOPIC) {
+    if (cluster.topic(resourceName)) return undefined;
+    return validateTopicName(resourceName) ??
+      { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage: "" };
+  }
+  const errorCode = ErrorCode.INVALID_REQUEST;
+  if (resourceName === "") {
+    const errorMessage = EMPTY_NAME_MESSAGES.get(resourceType);
+    return errorMessage === undefined ? undefined : { errorCode, errorMessage };
+  }
+  const isBroker = resourceType === BROKER || resourceType === BROKER_LOGGER;
+  if (!isBroker || resourceName === `${node.nodeId}`) return undefined;
+  const expected = `${node.nodeId}${resourceType === BROKER ? " or empty string," : ""}`;
+  const errorMessage = /^[+-]?\d+$/.test(resourceName)
+    ? `Unexpected broker id, expected ${expected} but received ${resourceName}`
+    : `Broker id must be an integer, but it is: ${resourceName}`;
+  return { errorCode, errorMessage: truncate(errorMessage) };
 }

@@ -1,6 +1,7 @@
 import type { ApiHandler } from "../handler.ts";
 import { addOffsetsToTxnHandler } from "./add_offsets_to_txn.ts";
 import { addPartitionsToTxnHandler } from "./add_partitions_to_txn.ts";
+import { alterConfigsHandler, incrementalAlterConfigsHandler } from "./alter_configs.ts";
 import { apiVersionsHandler } from "./api_versions.ts";
 import { consumerGroupDescribeHandler } from "./consumer_group_describe.ts";
 import { consumerGroupHeartbeatHandler } from "./consumer_group_heartbeat.ts";
@@ -16,7 +17,6 @@ import { endTxnHandler } from "./end_txn.ts";
 import { fetchHandler } from "./fetch.ts";
 import { findCoordinatorHandler } from "./find_coordinator.ts";
 import { heartbeatHandler } from "./heartbeat.ts";
-import { incrementalAlterConfigsHandler } from "./incremental_alter_configs.ts";
 import { initProducerIdHandler } from "./init_producer_id.ts";
 import { joinGroupHandler } from "./join_group.ts";
 import { leaveGroupHandler } from "./leave_group.ts";
@@ -41,6 +41,7 @@ import { txnOffsetCommitHandler } from "./txn_offset_commit.ts";
 export const BROKER_HANDLERS: readonly ApiHandler[] = [
   addOffsetsToTxnHandler,
   addPartitionsToTxnHandler,
+  alterConfigsHandler,
   apiVersionsHandler,
   consumerGroupDescribeHandler,
   consumerGroupHeartbeatHandler,

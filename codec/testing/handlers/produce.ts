@@ -1,5 +1,4 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ConfigResourceType } from "../../protocol/enums.ts";
 import {
   type ProduceRequest,
   type ProduceRequestPartitionProduceData,
@@ -16,8 +15,6 @@ import { validateTransactionalWrite } from "./transactions.ts";
 const FIRST_ZSTD_VERSION = 7;
 const FIRST_CURRENT_LEADER_VERSION = 10;
 const TRANSACTION_VERSIONS = { abortable: 11, v2: 12 };
-/** The default of `message.max.bytes`. */
-const MESSAGE_MAX_BYTES = 1_048_588;
 
 export const produceHandler: ApiHandler = defineHandler(
   ProduceServer,
@@ -58,7 +55,11 @@ function append(
     return { ...fail(errorCode), ...hint };
   }
   const topicName = "name" in key ? name : context.cluster.topicById(topicId)!.name;
-  if (records && records.length > getMaxMessageBytes(context, topicName)) {
+  if (
+    records &&
+    records.length >
+      context.cluster.configs.topic(topicName, context.node.nodeId).getNumber("max.message.bytes")
+  ) {
     return fail(ErrorCode.MESSAGE_TOO_LARGE);
   }
   const { log, leaderEpoch } = partition;
@@ -92,14 +93,6 @@ function append(
     return fail(ErrorCode.UNKNOWN_PRODUCER_ID, log.startOffset);
   }
   return { index, ...log.tryAppend(batch, leaderEpoch), logStartOffset: log.startOffset };
-}
-
-function getMaxMessageBytes({ cluster: { configs }, node }: RequestContext, topic: string): number {
-  const value =
-    configs.describe(ConfigResourceType.TOPIC, topic).get("max.message.bytes")?.[0]?.value ??
-      configs.describe(ConfigResourceType.BROKER, `${node.nodeId}`).get("message.max.bytes")?.[0]
-        ?.value;
-  return Number(value ?? MESSAGE_MAX_BYTES);
 }
 
 /** Returns whether the broker lacks Produce v8 (Kafka 2.4) or InitProducerId v3 (2.5, KIP-360). */

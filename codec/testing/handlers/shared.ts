@@ -1,7 +1,6 @@
 // Lookups and constants that several handlers use.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { ConfigResourceType } from "../../protocol/enums.ts";
 import type { ApiError, FakeNode, FakePartition } from "../cluster_state.ts";
 import { truncate } from "../groups/group.ts";
 import type { RequestContext } from "../handler.ts";
@@ -112,21 +111,4 @@ export function validateTopicName(name: string): ApiError | undefined {
   return fail(
     `'${name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'`,
   );
-}
-
-/** Returns the error for a config resource that is an unknown topic or another broker. */
-export function validateConfigResource(
-  { cluster, node }: RequestContext,
-  { resourceType, resourceName }: { resourceType: number; resourceName: string },
-): ApiError | undefined {
-  if (resourceType === ConfigResourceType.TOPIC && !cluster.topic(resourceName)) {
-    return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage: "" };
-  }
-  const isBrokerId = resourceType === ConfigResourceType.BROKER_LOGGER ||
-    resourceType === ConfigResourceType.BROKER && resourceName !== "";
-  if (!isBrokerId || resourceName === `${node.nodeId}`) return undefined;
-  const errorMessage = /^[+-]?\d+$/.test(resourceName)
-    ? `Unexpected broker id, expected ${node.nodeId} or empty string, but received ${resourceName}`
-    : `Broker id must be an integer, but it is: ${resourceName}`;
-  return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: truncate(errorMessage) };
 }

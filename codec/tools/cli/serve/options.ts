@@ -68,15 +68,6 @@ function parseBrokers(args: Arguments): FakeNodeOptions[] {
 function parseConfig(args: Arguments, text: string): [name: string, value: string] {
   const [, name, value = ""] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
   if (name === undefined) throw args.invalidValue("config", text, "NAME=VALUE");
-  // The brokers would use the default in place of an invalid value.
-  if (name === "auto.create.topics.enable" && !/^(?:true|false)$/.test(value)) {
-    throw args.invalidValue("config", text, "true or false");
-  }
-  if (
-    ["num.partitions", "default.replication.factor"].includes(name) && !/^[1-9]\d*$/.test(value)
-  ) {
-    throw args.invalidValue("config", text, "a positive integer");
-  }
   return [name, value];
 }
 

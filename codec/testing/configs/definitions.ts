@@ -1,0 +1,179 @@
+// Parses the config tables, and checks values as Kafka's `ConfigDef` does.
+
+import { ConfigResourceType, type ConfigType } from "../../protocol/enums.ts";
+import {
+  AUTHORIZER_CONFIGS,
+  CLIENT_METRICS_CONFIGS,
+  DYNAMIC_BROKER_CONFIGS,
+  GROUP_CONFIGS,
+  READ_ONLY_BROKER_CONFIGS,
+  THROTTLE_CONFIGS,
+  TOPIC_CONFIGS,
+} from "./tables.ts";
+
+export interface ConfigDefinition {
+  readonly name: string;
+  readonly type: keyof typeof ConfigType;
+  /** A range such as `1..` or `0..9`, choices such as `a|b`, or the empty string. */
+  readonly validValues: string;
+  readonly defaultValue: string | null;
+  /** The broker config that supplies the default of a topic or group config. */
+  readonly brokerName: string | undefined;
+  /** A request cannot alter a `readOnly` or `plugin` config. */
+  readonly kind: "dynamic" | "readOnly" | "throttle" | "plugin";
+}
+
+const DEFINITIONS = new Map<number, ReadonlyMap<string, ConfigDefinition>>([
+  [ConfigResourceType.TOPIC, new Map(parseTable(TOPIC_CONFIGS))],
+  [ConfigResourceType.GROUP, new Map(parseTable(GROUP_CONFIGS))],
+  [ConfigResourceType.CLIENT_METRICS, new Map(parseTable(CLIENT_METRICS_CONFIGS))],
+  [ConfigResourceType.BROKER_LOGGER, new Map()],
+  [
+    ConfigResourceType.BROKER,
+    new Map([
+      ...parseTable(DYNAMIC_BROKER_CONFIGS),
+      ...parseTable(READ_ONLY_BROKER_CONFIGS, "readOnly"),
+      ...parseTable(THROTTLE_CONFIGS, "throttle"),
+      ...parseTable(AUTHORIZER_CONFIGS, "plugin"),
+    ]),
+  ],
+]);
+
+/**
+ * The broker configs that change what clients see, but that the fake does not implement. They can
+ * only have their default values. Some have an option of the fake in their place.
+ */
+const UNSUPPORTED = new Map<string, string | undefined>([
+  ["advertised.listeners", "advertised"],
+  ["alter.config.policy.class.name", undefined],
+  ["broker.id", "nodeId"],
+  ["broker.rack", "rack"],
+  ["cordoned.log.dirs", undefined],
+  ["create.topic.policy.class.name", undefined],
+  ["delegation.token.secret.key", undefined],
+  ["listener.security.protocol.map", "sasl"],
+  ["listeners", "port"],
+  ["node.id", "nodeId"],
+  ["principal.builder.class", undefined],
+  ["process.roles", undefined],
+  ["remote.log.storage.system.enable", undefined],
+  ["sasl.enabled.mechanisms", "sasl"],
+  ["sasl.jaas.config", "sasl"],
+  ["sasl.server.callback.handler.class", "sasl"],
+  ["ssl.client.auth", undefined],
+  ["transaction.two.phase.commit.enable", undefined],
+]);
+
+const INTEGER_BITS: Partial<Record<ConfigDefinition["type"], number>> = {
+  SHORT: 16,
+  INT: 32,
+  LONG: 64,
+};
+
+/** Returns whether Kafka 4.4 supports this resource type. */
+export function isResourceType(resourceType: number): boolean {
+  return DEFINITIONS.has(resourceType);
+}
+
+/** Returns the configs that a type of resource has, keyed by name. */
+export function getDefinitions(resourceType: number): ReadonlyMap<string, ConfigDefinition> {
+  return DEFINITIONS.get(resourceType) ?? new Map();
+}
+
+/** Returns the definition of a broker config, whose name can have the prefix of a listener. */
+export function findBrokerDefinition(name: string): ConfigDefinition | undefined {
+  const baseName = name.replace(/^listener\.name\.[^.]+\.(?:[^.]+\.(?=sasl\.))?/, "");
+  return getDefinitions(ConfigResourceType.BROKER).get(baseName);
+}
+
+/** Returns why Kafka rejects a value, in the words of its `ConfigException`. */
+export function findValueProblem(definition: ConfigDefinition, value: string): string | undefined {
+  const { name, type, validValues } = definition;
+  const text = value.trim();
+  const fail = (reason: string, shown = formatValue(definition, text)) =>
+    `Invalid value ${shown} for configuration ${name}: ${reason}`;
+  if (type === "BOOLEAN" && !/^(?:true|false)$/i.test(text)) {
+    return fail("Expected value to be either true or false", value);
+  }
+  if (name.endsWith(".throttled.replicas")) {
+    if (text === "*" || splitList(text).every((item) => /^(?:\d+:\d+)?$/.test(item))) return;
+    return fail(
+      `${name} must be the literal '*' or a list of replicas in the following format: ` +
+        "[partitionId]:[brokerId],[partitionId]:[brokerId],...",
+      `[${splitList(text).join(", ")}]`,
+    );
+  }
+  if (type === "LIST" && splitList(text).includes("")) {
+    return `Configuration '${name}' values must not be empty.`;
+  }
+  if (type === "DOUBLE" || INTEGER_BITS[type]) {
+    if (!isNumber(type, text)) return fail(`Not a number of type ${type}`, value);
+    if (name === "compression.gzip.level" && !/^(?:-1|[1-9])$/.test(`${Number(text)}`)) {
+      return fail("Value must be between 1 and 9 or equal to -1");
+    }
+    const [min, max] = validValues.split("..");
+    if (min && Number(text) < Number(min)) return fail(`Value must be at least ${min}`);
+    if (max && Number(text) > Number(max)) return fail(`Value must be no more than ${max}`);
+  } else if (validValues) {
+    const choices = validValues.split("|");
+    const invalid = (type === "LIST" ? splitList(text) : [text])
+      .find((item) => !choices.includes(item));
+    if (invalid !== undefined) return fail(`String must be one of: ${choices.join(", ")}`, invalid);
+  }
+  return undefined;
+}
+
+/** Returns why Kafka rejects a combination of topic configs, each of which is valid. */
+export function findTopicConflict(configs: ReadonlyMap<string, string>): string | undefined {
+  const min = configs.get("min.compaction.lag.ms");
+  const max = configs.get("max.compaction.lag.ms");
+  if (Number(min) > Number(max)) {
+    return `conflict topic config setting min.compaction.lag.ms (${min}) > ` +
+      `max.compaction.lag.ms (${max})`;
+  }
+  if (!/true/i.test(configs.get("remote.storage.enable") ?? "")) return undefined;
+  return "Tiered Storage functionality is disabled in the broker. Topic cannot be configured " +
+    "with remote log storage.";
+}
+
+/** Returns why the fake rejects a valid value of a broker config. */
+export function findUnsupported(definition: ConfigDefinition, value: string): string | undefined {
+  const { name, defaultValue } = definition;
+  if (!UNSUPPORTED.has(name) || formatValue(definition, value) === defaultValue) return undefined;
+  const option = UNSUPPORTED.get(name);
+  return `The fake cluster does not implement ${name}.` +
+    (option ? ` Use its \`${option}\` option.` : "");
+}
+
+/** Returns a value as Kafka prints it after parsing it. */
+export function formatValue({ type }: ConfigDefinition, value: string): string {
+  const text = value.trim();
+  if (type === "BOOLEAN") return text.toLowerCase();
+  if (type === "LIST") return [...new Set(splitList(text))].join();
+  if (!isNumber(type, text)) return text;
+  if (type !== "DOUBLE") return `${BigInt(text)}`;
+  return `${Number(text)}`.replace(/^-?\d+$/, "$&.0").replace("e+", "E");
+}
+
+export function splitList(value: string): string[] {
+  return value.trim() === "" ? [] : value.split(",").map((item) => item.trim());
+}
+
+function isNumber(type: ConfigDefinition["type"], text: string): boolean {
+  if (type === "DOUBLE") return /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text);
+  const bits = INTEGER_BITS[type];
+  return bits !== undefined && /^[+-]?\d{1,40}$/.test(text) &&
+    BigInt.asIntN(bits, BigInt(text)) === BigInt(text);
+}
+
+function parseTable(
+  table: string,
+  kind: ConfigDefinition["kind"] = "dynamic",
+): [string, ConfigDefinition][] {
+  return table.trim().split("\n").map((line) => {
+    const [, name = "", typeName = "", validValues = "", defaultValue = null, brokerName] =
+      /^(\S+) (\w+)(?:\((\S+)\))?(?: =(\S*))?(?: <(\S+))?$/.exec(line)!;
+    const type = typeName.toUpperCase() as ConfigDefinition["type"];
+    return [name, { name, type, validValues, defaultValue, brokerName, kind }];
+  });
+}

@@ -1,0 +1,252 @@
+// AlterConfigs replaces all dynamic configs of a resource, and IncrementalAlterConfigs edits them.
+// Both compute the new configs, validate them as a whole, and then store them.
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ConfigOperation, ConfigResourceType } from "../../protocol/enums.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import { AlterConfigsServer } from "../../protocol/messages/alter-configs.ts";
+import { IncrementalAlterConfigsServer } from "../../protocol/messages/incremental-alter-configs.ts";
+import type { ApiError } from "../cluster_state.ts";
+import { MIN_ISR } from "../configs/config_store.ts";
+import {
+  findBrokerDefinition,
+  findTopicConflict,
+  findUnsupported,
+  findValueProblem,
+  getDefinitions,
+  isResourceType,
+  splitList,
+} from "../configs/definitions.ts";
+import { truncate } from "../groups/group.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { validateTopicName } from "./shared.ts";
+
+const { BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC } = ConfigResourceType;
+const { APPEND, DELETE, SET, SUBTRACT } = ConfigOperation;
+const { INVALID_CONFIG, INVALID_REQUEST, POLICY_VIOLATION } = ErrorCode;
+
+/** The number of metadata records that Kafka's controller writes for one request. */
+const MAX_CHANGES = 10_000;
+/** APPEND could otherwise build a value that DescribeConfigs cannot encode. */
+const MAX_VALUE_BYTES = 32_767;
+/** These bound the fake's time and memory. Kafka accepts any number of unknown broker configs. */
+const MAX_CONFIGS_PER_RESOURCE = 1000;
+const MAX_STORED_CHARACTERS = 8 << 20;
+const LOG_LEVELS = ["DEBUG", "ERROR", "FATAL", "INFO", "TRACE", "WARN"];
+
+const EMPTY_NAME_MESSAGES = new Map<number, string>([
+  [TOPIC, "Default topic resources are not allowed."],
+  [GROUP, "Default group resources are not allowed."],
+  [CLIENT_METRICS, "Subscription name can't be empty"],
+]);
+
+interface Resource {
+  readonly resourceType: number;
+  readonly resourceName: string;
+  readonly configs: readonly { name: string; value: string | null; configOperation?: number }[];
+}
+
+export const alterConfigsHandler: ApiHandler = defineHandler(
+  AlterConfigsServer,
+  (request, context) => alterResources(request, context, false),
+);
+
+export const incrementalAlterConfigsHandler: ApiHandler = defineHandler(
+  IncrementalAlterConfigsServer,
+  (request, context) => alterResources(request, context, true),
+);
+
+function alterResources(
+  { resources, validateOnly }: { resources: readonly Resource[]; validateOnly: boolean },
+  context: RequestContext,
+  isIncremental: boolean,
+) {
+  const store = context.cluster.configs;
+  const getKey = (resource: Resource) => `${resource.resourceType}/${resource.resourceName}`;
+  const byKey = groupBy(resources, getKey);
+  const changes = resources.reduce((sum, { configs }) => sum + Math.max(configs.length, 1), 0);
+
+  function alter(resource: Resource): ApiError | undefined {
+    const { resourceType, resourceName } = resource;
+    if (changes > MAX_CHANGES) {
+      return fail(POLICY_VIOLATION, "Unable to perform excessively large batch operation.");
+    }
+    if (byKey.get(getKey(resource))!.length > 1) {
+      return fail(INVALID_REQUEST, "Each resource must appear at most once.");
+    }
+    const configs = new Map(isIncremental ? store.getDynamic(resourceType, resourceName) : []);
+    const error = validateResource(context, resource, isIncremental) ??
+      applyOperations(resource, configs) ??
+      validateDynamicConfigs(context, resourceType, resourceName, configs);
+    if (error) return error;
+    if (resourceType === TOPIC && !context.cluster.topic(resourceName)) {
+      const errorMessage = `The topic '${resourceName}' does not exist.`;
+      return fail(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage);
+    }
+    if (validateOnly) return undefined;
+    store.delete(resourceType, resourceName);
+    for (const [name, value] of configs) store.alter(resourceType, resourceName, name, value);
+    return undefined;
+  }
+
+  const responses = resources.map((resource) => ({
+    ...alter(resource) ?? { errorCode: ErrorCode.NONE, errorMessage: null },
+    resourceType: resource.resourceType,
+    resourceName: resource.resourceName,
+  }));
+  return { throttleTimeMs: 0, responses };
+}
+
+function validateResource(
+  { node }: RequestContext,
+  { resourceType, resourceName, configs }: Resource,
+  isIncremental: boolean,
+): ApiError | undefined {
+  if (new Set(configs.map(({ name }) => name)).size < configs.length) {
+    return fail(INVALID_REQUEST, "Error due to duplicate config keys");
+  }
+  const nulls = configs.filter((it) => it.value === null && it.configOperation !== DELETE);
+  if (nulls.length > 0) {
+    const names = nulls.map(({ name }) => name).join(", ");
+    return fail(INVALID_REQUEST, `Null value not supported for : ${names}`);
+  }
+  if (!isResourceType(resourceType) || resourceType === BROKER_LOGGER && !isIncremental) {
+    return fail(INVALID_REQUEST, `Unknown resource type ${resourceType}`);
+  }
+  const emptyNameMessage = resourceName === "" && EMPTY_NAME_MESSAGES.get(resourceType);
+  if (emptyNameMessage) return fail(INVALID_REQUEST, emptyNameMessage);
+  if (resourceType === TOPIC) return validateTopicName(resourceName);
+  const isNode = resourceType === BROKER_LOGGER || resourceType === BROKER && resourceName !== "";
+  if (!isNode || resourceName === `${node.nodeId}`) return undefined;
+  return fail(
+    INVALID_REQUEST,
+    /^[+-]?\d+$/.test(resourceName)
+      ? `Unexpected broker id, expected ${node.nodeId}, but received ${resourceName}`
+      : `Node id must be an integer, but it is: ${resourceName}`,
+  );
+}
+
+/** Applies the operations to `configs`. APPEND and SUBTRACT start from Kafka's own default. */
+function applyOperations(
+  { resourceType, configs: operations }: Resource,
+  configs: Map<string, string>,
+): ApiError | undefined {
+  for (const { name, value, configOperation = SET } of operations) {
+    if (configOperation === SET) {
+      configs.set(name, value!);
+    } else if (configOperation === DELETE) {
+      configs.delete(name);
+    } else if (configOperation === APPEND || configOperation === SUBTRACT) {
+      const definition = getDefinitions(resourceType).get(name);
+      const verb = configOperation === APPEND ? "APPEND" : "SUBTRACT";
+      if (definition?.type !== "LIST") {
+        return fail(
+          INVALID_CONFIG,
+          resourceType === BROKER
+            ? `Config value ${verb.toLowerCase()} is not allowed for config key: ${name}`
+            : `Can't ${verb} to key ${name} because its type is not LIST.`,
+        );
+      }
+      const items = new Set(splitList(configs.get(name) ?? definition.defaultValue ?? ""));
+      for (const item of splitList(value!)) {
+        if (configOperation === APPEND) items.add(item);
+        else items.delete(item);
+      }
+      configs.set(name, [...items].join());
+    } else {
+      return fail(INVALID_REQUEST, `Unknown operation type ${configOperation}`);
+    }
+  }
+  return undefined;
+}
+
+/** Returns the error for a request that would leave a resource with these dynamic configs. */
+export function validateDynamicConfigs(
+  context: RequestContext,
+  resourceType: number,
+  resourceName: string,
+  configs: ReadonlyMap<string, string>,
+): ApiError | undefined {
+  const store = context.cluster.configs;
+  let length = store.length;
+  for (const [name, value] of store.getDynamic(resourceType, resourceName)) {
+    length -= resourceName.length + name.length + value.length;
+  }
+  for (const [name, value] of configs) {
+    if (new TextEncoder().encode(value).length > MAX_VALUE_BYTES) {
+      return fail(INVALID_CONFIG, "The config value is too long.");
+    }
+    const error = resourceType === BROKER
+      ? validateBrokerConfig(resourceName, name, value)
+      : validateConfig(context, resourceType, name, value);
+    if (error) return error;
+    length += resourceName.length + name.length + value.length;
+  }
+  if (resourceType === BROKER && resourceName === "" && !configs.has(MIN_ISR)) {
+    return fail(INVALID_CONFIG, `Cluster-level ${MIN_ISR} cannot be removed while ELR is enabled.`);
+  }
+  const conflict = resourceType === TOPIC && findTopicConflict(configs);
+  if (conflict) return fail(INVALID_CONFIG, conflict);
+  const isFull = length > Math.max(store.length, MAX_STORED_CHARACTERS);
+  if (!isFull && configs.size <= MAX_CONFIGS_PER_RESOURCE) return undefined;
+  return fail(POLICY_VIOLATION, "The fake cluster cannot store any more configs.");
+}
+
+/** Kafka accepts an unknown broker config, because it could belong to a plugin. */
+function validateBrokerConfig(broker: string, name: string, value: string): ApiError | undefined {
+  const definition = findBrokerDefinition(name);
+  if (!definition || definition.kind === "plugin") return undefined;
+  if (definition.kind === "readOnly") {
+    return fail(INVALID_REQUEST, `Cannot update these configs dynamically: [${name}]`);
+  }
+  if (name.startsWith("ssl.")) {
+    return fail(
+      INVALID_REQUEST,
+      "These security configs can be dynamically updated only per-listener using the listener " +
+        `prefix: [${name}]`,
+    );
+  }
+  if (name === MIN_ISR && broker !== "") {
+    return fail(INVALID_CONFIG, `Broker-level ${MIN_ISR} cannot be altered while ELR is enabled.`);
+  }
+  const problem = findValueProblem(definition, value) ?? findUnsupported(definition, value);
+  return problem === undefined ? undefined : fail(INVALID_REQUEST, problem);
+}
+
+function validateConfig(
+  { cluster, node }: RequestContext,
+  resourceType: number,
+  name: string,
+  value: string,
+): ApiError | undefined {
+  if (resourceType === BROKER_LOGGER) {
+    return LOG_LEVELS.includes(value) ? undefined : fail(
+      INVALID_CONFIG,
+      `Cannot set the log level of ${name} to ${value} as it is not a supported log level. ` +
+        `Valid log levels are ${LOG_LEVELS.join(", ")}`,
+    );
+  }
+  const definition = getDefinitions(resourceType).get(name);
+  if (!definition) {
+    return resourceType === CLIENT_METRICS
+      ? fail(INVALID_REQUEST, `Unknown client metrics configuration: ${name}`)
+      : fail(
+        INVALID_CONFIG,
+        `Unknown ${resourceType === TOPIC ? "topic" : "group"} config name: ${name}`,
+      );
+  }
+  const problem = findValueProblem(definition, value);
+  if (problem) return fail(INVALID_CONFIG, problem);
+  if (resourceType !== GROUP) return undefined;
+  // The broker limits a config such as consumer.session.timeout.ms from both sides.
+  const [min, max] = ["min", "max"]
+    .map((side) => `group.${name.replace(".", `.${side}.`)}`)
+    .filter((limit) => getDefinitions(BROKER).has(limit))
+    .map((limit) => cluster.configs.broker(node.nodeId).getNumber(limit));
+  if (max === undefined || Number(value) >= min! && Number(value) <= max) return undefined;
+  return fail(INVALID_CONFIG, `${name} must be in the range ${min} to ${max} inclusive.`);
+}
+
+function fail(errorCode: number, message: string): ApiError {
+  return { errorCode, errorMessage: truncate(message) };
+}
