@@ -6,14 +6,17 @@ export interface AcceptedSocket {
   readonly remotePort?: number | undefined;
   readonly localAddress?: string | undefined;
   readonly localPort?: number | undefined;
+  readonly destroyed: boolean;
   readonly readableLength: number;
+  readonly writableLength: number;
   readonly writableNeedDrain: boolean;
   read(size: number): Uint8Array | null;
   write(bytes: Uint8Array): void;
   end(onFlushed: () => void): void;
   destroy(): void;
   resetAndDestroy(): void;
-  on(event: "readable" | "drain" | "error", listener: () => void): this;
+  on(event: "readable" | "drain", listener: () => void): this;
+  on(event: "error", listener: (error: Error & { readonly code?: string }) => void): this;
   on(event: "close", listener: (hadError: boolean) => void): this;
 }
 
@@ -26,11 +29,37 @@ export interface TcpServer {
   address(): { readonly port: number };
   close(): void;
   on(event: "connection", listener: (socket: AcceptedSocket) => void): this;
-  once(event: "error", listener: (error: unknown) => void): this;
+  on(event: "error", listener: (error: unknown) => void): this;
 }
 
 /** Returns a server that is not yet listening, or `undefined` if the runtime lacks `node:net`. */
 export function createTcpServer(): TcpServer | undefined {
   const net = findBuiltin<{ createServer(options: { noDelay: boolean }): TcpServer }>("node:net");
   return net?.createServer({ noDelay: true });
+}
+
+interface TlsModule {
+  createSecureContext(options: { cert: string; key: string }): object;
+  TLSSocket: new (
+    socket: AcceptedSocket,
+    options: { isServer: true; secureContext: object },
+  ) => AcceptedSocket;
+}
+
+/**
+ * Returns a function that starts the server's side of TLS on a socket. Throws the runtime's error
+ * if the PEM text is invalid, or the key does not belong to the certificate.
+ */
+export function createTlsAcceptor(
+  identity: { readonly cert: string; readonly key: string },
+): (socket: AcceptedSocket) => AcceptedSocket {
+  const tls = findBuiltin<TlsModule>("node:tls");
+  if (!tls) throw new Error("this runtime has no node:tls");
+  const secureContext = tls.createSecureContext(identity);
+  return (socket) => {
+    const secured = new tls.TLSSocket(socket, { isServer: true, secureContext });
+    // Only a TCP socket can be reset.
+    secured.resetAndDestroy = () => socket.resetAndDestroy();
+    return secured;
+  };
 }

@@ -47,12 +47,12 @@ export interface FakeClusterOptions
       "clock" | "canaryInterval" | "canaryPod" | "carryState" | "seed" | "placer"
     > {
   /**
-   * The number of brokers, or the options of each. By default, IDs start at 1 and broker 1 listens
-   * on `broker-1:9092`.
+   * The number of brokers, or the options of each. Default 1. By default, IDs start at 1 and
+   * broker 1 listens on `broker-1:9092`.
    */
   readonly brokers?: number | readonly FakeNodeOptions[];
   /**
-   * The number of controllers, or the options of each. Default 1 if `brokers` is set, otherwise 0.
+   * The number of controllers, or the options of each. Default 1.
    * By default, IDs start at 100 and controller 100 listens on `controller-100:9093`.
    */
   readonly controllers?: number | readonly FakeNodeOptions[];
@@ -129,7 +129,7 @@ export class FakeCluster implements ClusterState {
    */
   constructor(options: FakeClusterOptions = {}) {
     validateOptions(options, CLUSTER_CHECKS);
-    const { brokers, controllers = brokers === undefined ? 0 : 1, topics = [] } = options;
+    const { brokers = 1, controllers = 1, topics = [] } = options;
     this.#nodeDefaults = pickOptions(options, NODE_DEFAULTS);
     const shared = { ...this.#nodeDefaults, ...pickOptions(options, QUORUM_OPTIONS) };
     for (const [i, node] of toNodeList(controllers).entries()) {
@@ -140,7 +140,7 @@ export class FakeCluster implements ClusterState {
       );
     }
     this.#state = this.#controllers[0]?.cluster ?? new StaticClusterState(options.clusterId);
-    for (const node of toNodeList(brokers ?? 0)) this.#addBroker(node);
+    for (const node of toNodeList(brokers)) this.#addBroker(node);
     const replicationFactor = Math.min(MAX_DEFAULT_REPLICATION_FACTOR, this.#brokers.length) || 1;
     populateCluster(this, {
       ...options,

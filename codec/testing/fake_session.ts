@@ -65,8 +65,12 @@ export interface FakeSession {
    * but not from within this callback, because the change may still be in progress.
    */
   drive(perform: (action: FakeAction) => void, wake?: () => void): void;
-  /** Notifies the broker that the connection has ended, which drops a waiting request. */
-  end(): void;
+  /**
+   * Notifies the broker that the connection has ended, which drops a waiting request.
+   *
+   * @param closeReason Why the transport closed the connection on the broker's behalf.
+   */
+  end(closeReason?: string): void;
 }
 
 type SupportedApi = RequestContext["supportedApis"][number];
@@ -159,7 +163,8 @@ export class BrokerSession implements FakeSession {
     });
   }
 
-  end(): void {
+  end(closeReason?: string): void {
+    if (closeReason !== undefined) this.#host.logClose(closeReason);
     this.#stop();
     this.#host.connections.delete(this);
   }

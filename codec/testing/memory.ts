@@ -8,7 +8,7 @@ import { serve, SERVE_CHECKS } from "./serve.ts";
  * Returns a dial function that connects clients to fake brokers in memory.
  *
  * Dialing a broker's `host` and `port` reaches that broker. Any other address fails with
- * `ECONNREFUSED`. TLS settings are accepted and ignored.
+ * `ECONNREFUSED`. A client with `tls` fails with `DIALER_UNSUPPORTED`.
  *
  * @param brokers One broker, or an array that is searched again on every dial.
  * @param options The options of {@linkcode serve}. If the client uses a `VirtualClock`, pass the
@@ -27,9 +27,12 @@ export function memoryDial(
       test: (value) => typeof Object(value).accept === "function",
     }),
   });
-  // The clients reject a dialer that does not read `tls`.
-  return async ({ host, port, tls: _ }, signal) => {
+  return async ({ host, port, tls }, signal) => {
     signal.throwIfAborted();
+    if (tls) {
+      const message = "memoryDial() has no TLS. Set `tls: false`, or use startCluster({ tls }).";
+      throw new ClientError(message, { reason: "DIALER_UNSUPPORTED" });
+    }
     const session = candidates.find((it) => it.host === host && it.port === port)?.accept();
     if (!session || session.opening === "refuse") {
       const addresses = candidates.map((broker) => `${broker.host}:${broker.port}`).join(", ");

@@ -16,8 +16,8 @@ export const SERVE_CHECKS: Checks<NonNullable<Parameters<typeof serve>[2]>> = {
  * To limit memory as Kafka does, pass one request at a time, stop reading while `isBusy()`, and
  * continue when the optional `ready` is called.
  * @param options `clock` is the broker's time and defaults to the system clock. Use one clock for
- * a whole cluster. `onError` receives the error of a failed handler. By default that error becomes
- * an unhandled rejection, which fails the test run.
+ * a whole cluster. `onError` receives the error of a failed handler. By default that error is
+ * printed with `console.error`.
  * @returns Functions to call when the client sends bytes and when the connection has closed.
  * @throws {OptionsError} If an option is unknown or invalid.
  * @example
@@ -55,7 +55,7 @@ export function serve(
   isBusy(): boolean;
 } {
   validateOptions(options, SERVE_CHECKS);
-  const { clock = systemClock, onError = (error) => void Promise.reject(error) } = options;
+  const { clock = systemClock, onError = (error) => console.error(error) } = options;
   const timer = new DeadlineTimer(clock, resume);
   const queue = new ActionQueue(clock, perform, reportIfReady);
 

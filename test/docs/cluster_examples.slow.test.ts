@@ -43,7 +43,7 @@ async function withBrokers(
   topic: FakeTopicInit,
   test: (first: FakeBroker, second: FakeBroker) => Promise<void>,
 ): Promise<void> {
-  const cluster = new FakeCluster();
+  const cluster = new FakeCluster({ brokers: 0, controllers: 0 });
   const servers = [createServer(), createServer()] as const;
   try {
     const first = await startBroker(servers[0], cluster, 1, "main");

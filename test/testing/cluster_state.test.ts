@@ -8,7 +8,7 @@ import { FakeBroker, FakeCluster, type FakeTopicInit } from "../../codec/testing
 import { call } from "./requests.ts";
 
 function createThreeBrokers(topics: readonly FakeTopicInit[] = []): [FakeCluster, FakeBroker[]] {
-  const cluster = new FakeCluster({ topics });
+  const cluster = new FakeCluster({ brokers: 0, controllers: 0, topics });
   const brokers = [3, 1, 2].map((nodeId) =>
     new FakeBroker({ cluster, nodeId, host: `b${nodeId}`, port: 9090 + nodeId })
   );

@@ -97,7 +97,7 @@ async function replay(name: string, apis: readonly string[]): Promise<Tally> {
   const exchanges = await readExchanges(name);
   const replayed = [...WRITE_APIS, ...apis];
   const topics = findTopics(exchanges);
-  const cluster = new FakeCluster({ clusterId: CLUSTER_ID });
+  const cluster = new FakeCluster({ brokers: 0, controllers: 0, clusterId: CLUSTER_ID });
   const brokers = nodes.map((node) => new FakeBroker({ cluster, host: "127.0.0.1", ...node }));
   for (const topic of topics.values()) {
     if (!getCreatedNames(exchanges).has(topic.name)) cluster.createTopic(topic);

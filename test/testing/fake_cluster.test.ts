@@ -36,6 +36,10 @@ function addresses(nodes: readonly FakeBroker[]): string[] {
 }
 
 describe("new FakeCluster()", () => {
+  it("has one broker by default, as startCluster() does", () => {
+    const kafka = new FakeCluster({ topics: [ORDERS] });
+    expect([kafka.bootstrapServers, kafka.findLeader("orders", 0)]).toEqual(["broker-1:9092", 1]);
+  });
   it("creates brokers, a controller and topics with three replicas", () => {
     const kafka = new FakeCluster({ brokers: 4, topics: [ORDERS] });
     expect(addresses(kafka.brokers)).toEqual([

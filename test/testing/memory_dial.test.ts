@@ -9,7 +9,7 @@ const never = new AbortController().signal;
 
 describe("memoryDial()", () => {
   it("connects to each broker at its own address", async () => {
-    const cluster = new FakeCluster();
+    const cluster = new FakeCluster({ brokers: 0, controllers: 0 });
     const brokers = [1, 2].map((nodeId) =>
       new FakeBroker({ cluster, nodeId, port: 9091 + nodeId })
     );
@@ -50,11 +50,12 @@ describe("memoryDial()", () => {
     await expect(opening).rejects.toBe(reason);
     expect(broker.openConnections).toBe(0);
   });
-  it("accepts a client that is configured for TLS", async () => {
-    const dial = memoryDial(new FakeBroker());
-    const client = await connectBroker({ dialer: dial, ...local, tls: true });
-    expect((await client.call(Metadata, { topics: [] })).brokers.length).toBe(1);
-    await client.close();
+  it("rejects a client that is configured for TLS", async () => {
+    const dialer = memoryDial(new FakeBroker());
+    await expect(connectBroker({ dialer, ...local, tls: true })).rejects.toMatchObject({
+      reason: "DIALER_UNSUPPORTED",
+      message: expect.stringContaining("startCluster({ tls })"),
+    });
   });
   it("sends delayed responses in order, each after the previous one", async () => {
     const clock = new VirtualClock();

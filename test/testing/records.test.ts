@@ -348,7 +348,11 @@ describe("FakeBroker Fetch", () => {
 });
 
 describe("A FakeBroker that is not the partition leader", () => {
-  const cluster = new FakeCluster({ topics: [{ name: "orders", partitions: 2 }] });
+  const cluster = new FakeCluster({
+    brokers: 0,
+    controllers: 0,
+    topics: [{ name: "orders", partitions: 2 }],
+  });
   const [first] = [1, 2].map((nodeId) =>
     new FakeBroker({ cluster, nodeId, host: `b${nodeId}`, port: 9090 + nodeId, rack: `r${nodeId}` })
   ) as [FakeBroker];

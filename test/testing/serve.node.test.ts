@@ -2,7 +2,7 @@
 
 import { once } from "node:events";
 import * as net from "node:net";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { type BrokerClient, connectBroker } from "../../codec/client/promises/mod.ts";
 import { socketDialer } from "../../codec/client/mod.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
@@ -82,10 +82,10 @@ describe("serve() on a Node socket", () => {
 });
 
 describe("A handler error without an onError option", () => {
-  it("becomes an unhandled rejection", async () => {
-    const others = process.listeners("unhandledRejection");
-    process.removeAllListeners("unhandledRejection");
-    const unhandled = once(process, "unhandledRejection");
+  it("is printed, and breaks the connection", async () => {
+    const { error: print } = console;
+    onTestFinished(() => void (console.error = print));
+    const printed = new Promise((resolve) => console.error = resolve);
     const broker = new FakeBroker().on(MetadataServer, () => undefined as never);
     const client = await connectBroker({
       dialer: memoryDial(broker),
@@ -93,9 +93,7 @@ describe("A handler error without an onError option", () => {
       port: 9092,
     });
     const call = client.call(Metadata, { topics: [] }).catch((error) => error);
-    const [error] = await unhandled;
-    for (const listener of others) process.on("unhandledRejection", listener);
-    expect(String(error)).toBe(
+    expect(String(await printed)).toBe(
       "FakeBrokerError: The handler for Metadata v13 returned undefined. Return a response object, or null to send no response.",
     );
     expect((await call).code).toBe("FakeBrokerError");

@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import * as net from "node:net";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -7,7 +8,7 @@ import { encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
-import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { startCluster, type StartClusterOptions } from "../../codec/testing/mod.ts";
 import { eventually } from "../interop/eventually.ts";
 
@@ -181,6 +182,45 @@ describe("A running cluster", () => {
     });
   }
 
+  for (const stall of ["read their responses", "finish their requests"]) {
+    it(`closes connections beyond 256 MiB if clients do not ${stall}`, async () => {
+      const kafka = await start({ topics });
+      const broker = kafka.broker(1);
+      const size = 50 << 20;
+      const unfinished = new Uint8Array(size);
+      new DataView(unfinished.buffer).setInt32(0, size);
+      broker.injectFault({ kind: "garbage", api: "Fetch", bytes: unfinished, times: 7 });
+      for (let i = 0; i < 7; i++) {
+        const socket = net.connect(broker.port, broker.host).pause().on("error", () => {});
+        onTestFinished(() => void socket.destroy());
+        socket.write(stall.startsWith("read") ? encodeFetch(0n, 0) : unfinished);
+      }
+      await eventually(() => expect(broker.closeReasons.length).toBeGreaterThanOrEqual(2));
+      expect(broker.closeReasons[0]).toMatch(/exceed 256 MiB/);
+      expect(broker.openConnections).toBeLessThanOrEqual(5);
+      expect((await (await connect(broker)).call(Metadata, { topics })).topics).toHaveLength(1);
+    });
+  }
+
+  it("prints the error of a handler, keeps serving, and rejects close() with it", async () => {
+    const { error: print } = console;
+    onTestFinished(() => void (console.error = print));
+    const printed: unknown[] = [];
+    console.error = (error) => printed.push(error);
+    const kafka = await startCluster();
+    const broker = kafka.broker(1).on(MetadataServer, () => {
+      throw new Error(`Failure ${printed.length}`);
+    });
+    for (let i = 0; i < 2; i++) {
+      await expect((await connect(broker)).call(Metadata, { topics })).rejects.toThrow(
+        "PEER_RESET",
+      );
+    }
+    await expect(kafka.close()).rejects.toThrow("Failure 0");
+    expect(printed).toHaveLength(2);
+    expect(await probe(broker)).toBe("ECONNREFUSED");
+  });
+
   it("notices that a client has disconnected while its request is waiting", async () => {
     const broker = (await start({ topics })).broker(1);
     const socket = net.connect(broker.port, broker.host);
@@ -206,5 +246,43 @@ describe("A running cluster", () => {
     for (const node of [...kafka.brokers, kafka.controller]) {
       expect(await probe(node)).toBe("ECONNREFUSED");
     }
+  });
+});
+
+describe("A cluster with TLS", () => {
+  const readPem = (name: string) => readFileSync(`test/fixtures/tls/${name}.pem`, "utf8");
+  const [ca, cert, key] = [readPem("ca"), readPem("cert"), readPem("key")];
+
+  it("serves clients that trust its certificate, and can reset their connections", async () => {
+    const kafka = await start({ topics, tls: { cert, key } });
+    const { host, port } = kafka.broker(1);
+    const client = await connectBroker({ host, port, tls: { ca } });
+    onTestFinished(() => client.close());
+    kafka.injectFault({ kind: "reset", api: "Metadata" });
+    await expect(client.call(Metadata, { topics })).rejects.toThrow("PEER_RESET");
+    expect((await client.call(Metadata, { topics })).topics).toMatchObject(topics);
+    await expect(connectBroker({ host, port, tls: true })).rejects.toThrow("TLS_IDENTITY");
+    await eventually(() => expect(kafka.broker(1).openConnections).toBe(1));
+    await kafka.close();
+    expect(kafka.broker(1).openConnections).toBe(0);
+  });
+
+  it("closes the connection of a client without TLS, and records why", async () => {
+    const broker = (await start({ tls: { cert, key } })).broker(1);
+    await expect(connect(broker)).rejects.toThrow("PEER_CLOSED");
+    expect(broker.closeReasons).toEqual([expect.stringMatching(/^TLS failed: ERR_SSL_/)]);
+  });
+
+  it("does not complete a handshake while it is frozen", async () => {
+    const kafka = await start({ tls: { cert, key } });
+    kafka.freeze(1);
+    const { host, port } = kafka.broker(1);
+    await expect(connectBroker({ host, port, tls: { ca }, connectTimeoutMs: 300 })).rejects
+      .toMatchObject({ phase: "tls" });
+  });
+
+  it("rejects a file name, and a key of another certificate", async () => {
+    await expect(start({ tls: { cert: "cert.pem", key } })).rejects.toThrow("PEM format");
+    await expect(start({ tls: { cert: ca, key } })).rejects.toThrow("Cannot use the TLS");
   });
 });

@@ -1,13 +1,17 @@
 import type { AsyncDisposal } from "../../client/promises/client.ts";
-import type { AcceptedSocket } from "../../platform/tcp_server.ts";
+import { type AcceptedSocket, createTlsAcceptor } from "../../platform/tcp_server.ts";
 import {
   aFunction,
   anInteger,
+  anObject,
   aString,
+  type Check,
   type Checks,
+  required,
   validateOptions,
 } from "../../protocol/options/validate.ts";
 import type { FakeBroker } from "../fake_broker.ts";
+import { FakeBrokerError } from "../fake_broker_error.ts";
 import {
   CLUSTER_CHECKS,
   FakeCluster,
@@ -16,10 +20,10 @@ import {
 } from "../fake_cluster.ts";
 import type { FakeSession } from "../fake_session.ts";
 import { type FakeNodeOptions, NODE_CHECKS } from "../node_options.ts";
-import { serveSocket, type TrafficObserver } from "./serve_socket.ts";
+import { ConnectionMemory, serveSocket, type TrafficObserver } from "./serve_socket.ts";
 import { type Address, TcpListeners } from "./tcp_listeners.ts";
 
-/** The options of {@linkcode startCluster}. `brokers` defaults to 1. */
+/** The options of {@linkcode startCluster}. */
 export interface StartClusterOptions extends FakeClusterOptions {
   /** The address that the nodes listen on. Default `127.0.0.1`. */
   readonly host?: string;
@@ -28,8 +32,13 @@ export interface StartClusterOptions extends FakeClusterOptions {
   /** The host that the nodes report to clients (`advertised.listeners`). Default: `host`. */
   readonly advertisedHost?: string;
   /**
+   * Makes every node accept only TLS, with this certificate chain and private key in PEM format.
+   * The certificate must be valid for `advertisedHost`. Client certificates are not requested.
+   */
+  readonly tls?: { readonly cert: string; readonly key: string };
+  /**
    * Receives the error of a failed handler, or of a restarted broker whose port has been taken. By
-   * default the error becomes an unhandled rejection, which fails the test run.
+   * default the error is printed with `console.error`, and `close()` rejects with the first one.
    */
   readonly onError?: (error: unknown) => void;
 }
@@ -40,15 +49,28 @@ export interface StartClusterOptions extends FakeClusterOptions {
  * so its `port` is 0 at first.
  */
 export interface RunningCluster extends FakeCluster, AsyncDisposal {
-  /** Ends all connections and releases the ports. The cluster's records can still be read. */
+  /**
+   * Ends all connections and releases the ports. The cluster's records can still be read.
+   *
+   * @throws {FakeBrokerError} Afterwards, if a handler has failed and there is no `onError` option.
+   */
   close(): Promise<void>;
 }
+
+const aPem: Check = {
+  expected: "a string in PEM format",
+  test: (value) => typeof value === "string" && value.includes("-----BEGIN "),
+};
 
 const START_CHECKS: Checks<StartClusterOptions> = {
   ...CLUSTER_CHECKS,
   host: aString,
   port: anInteger(0, 65_535),
   advertisedHost: aString,
+  tls: {
+    ...anObject({ cert: required(aPem), key: { ...required(aPem), secret: true } }),
+    secret: true,
+  },
   onError: aFunction,
 };
 
@@ -58,8 +80,8 @@ const START_CHECKS: Checks<StartClusterOptions> = {
  *
  * @throws {OptionsError} If an option is unknown or invalid.
  * @throws {RangeError} If two brokers have the same ID or a topic cannot be created.
- * @throws {FakeBrokerError} If a port is in use, the host is not an address of this machine, or the
- *   runtime cannot listen on TCP ports, as in a browser.
+ * @throws {FakeBrokerError} If a port is in use, the host is not an address of this machine, the
+ *   certificate or key is invalid, or the runtime cannot listen on TCP ports, as in a browser.
  * @example
  * ```ts ignore
  * import { Kafka } from "kafkajs";
@@ -83,7 +105,9 @@ export async function startObservedCluster(
   ) => TrafficObserver | undefined,
 ): Promise<RunningCluster> {
   validateOptions(options, START_CHECKS);
-  const { host = "127.0.0.1", port = 0, advertisedHost, onError = rethrow, ...rest } = options;
+  const { host = "127.0.0.1", port = 0, advertisedHost, tls, onError, ...rest } = options;
+  const startTls = tls && loadCertificate(tls);
+  const memory = new ConnectionMemory();
   const listeners = new TcpListeners();
   const listen = async (nodes: FakeClusterOptions["brokers"] = 1, firstPort = 0) => {
     const listening: FakeNodeOptions[] = [];
@@ -109,7 +133,10 @@ export async function startObservedCluster(
       const server = cluster.servers.find((it) => it.host === host && it.port === port);
       if (!server) return socket.destroy();
       const session = server.accept(socket.remoteAddress);
-      serveSocket(session, socket, onError, observe(socket, session, server.node.nodeId));
+      // A frozen node does not complete the TLS handshake either.
+      if (startTls && session.opening === "open") socket = startTls(socket);
+      const observer = observe(socket, session, server.node.nodeId);
+      serveSocket(session, socket, memory, (error) => cluster.report(error), observer);
     };
     // Where the runtime lacks the symbol, compiled `await using` looks for the registered one.
     const { asyncDispose = Symbol.for("Symbol.asyncDispose") } = Symbol as {
@@ -127,7 +154,7 @@ interface Network {
   readonly listeners: TcpListeners;
   readonly host: string;
   readonly advertisedHost: string | undefined;
-  readonly onError: (error: unknown) => void;
+  readonly onError: ((error: unknown) => void) | undefined;
 }
 
 /** Opens and closes ports as its nodes start, stop and move. */
@@ -136,6 +163,7 @@ class TcpCluster extends FakeCluster {
   readonly #stoppedIds = new Set<number>();
   readonly #openings = new Map<FakeBroker, Promise<void>>();
   #isClosed = false;
+  #firstError: unknown;
 
   constructor(options: FakeClusterOptions, network: Network) {
     super(options);
@@ -174,16 +202,23 @@ class TcpCluster extends FakeCluster {
     this.#isClosed = true;
     await Promise.allSettled(this.#openings.values());
     await this.#network.listeners.close();
+    if (this.#firstError !== undefined) throw this.#firstError;
+  }
+
+  report(error: unknown): void {
+    if (this.#network.onError) return this.#network.onError(error);
+    console.error(error);
+    this.#firstError ??= error;
   }
 
   #updateListeners(): void {
     if (this.#isClosed) return;
-    const { listeners, onError } = this.#network;
+    const { listeners } = this.#network;
     const running = this.servers.filter(({ node }) => !this.#stoppedIds.has(node.nodeId));
     listeners.keepOnly(running);
     for (const server of running) {
       if (listeners.isOpen(server) || this.#openings.has(server)) continue;
-      this.#openings.set(server, this.#listen(server).catch(onError));
+      this.#openings.set(server, this.#listen(server).catch((error) => this.report(error)));
     }
   }
 
@@ -206,6 +241,13 @@ function advertise({ host, port }: Address, advertisedHost = host) {
   return { host, port, advertised: { host: advertisedHost, port } };
 }
 
-function rethrow(error: unknown): void {
-  void Promise.reject(error);
+function loadCertificate(
+  tls: NonNullable<StartClusterOptions["tls"]>,
+): (socket: AcceptedSocket) => AcceptedSocket {
+  try {
+    return createTlsAcceptor(tls);
+  } catch (cause) {
+    const problem = Object(cause).message;
+    throw new FakeBrokerError(`Cannot use the TLS certificate and key: ${problem}.`, { cause });
+  }
 }

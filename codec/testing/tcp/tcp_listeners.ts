@@ -37,7 +37,7 @@ export class TcpListeners {
     try {
       // Without `exclusive`, the workers of a node:cluster would all get the same port.
       await new Promise<void>((resolve, reject) => {
-        server.once("error", reject).listen({ host, port, exclusive: true }, resolve);
+        server.on("error", reject).listen({ host, port, exclusive: true }, resolve);
       });
     } catch (cause) {
       const { code, message } = Object(cause);

@@ -19,7 +19,7 @@ describe("Cluster with metadata from another cluster", () => {
   function start(options: Partial<ClusterOptions> = {}): ClusterHarness {
     const h = startCluster(options, [oldBroker(1), oldBroker(2)]).connect(1);
     h.patchCoordinator(() => ({ nodeId: 2 }));
-    const other = new FakeCluster({ clusterId: OTHER_ID });
+    const other = new FakeCluster({ brokers: 0, controllers: 0, clusterId: OTHER_ID });
     h.addBroker(oldBroker(2), other);
     return h.connect(2);
   }
@@ -61,7 +61,10 @@ describe("Cluster with metadata from another cluster", () => {
 
   it("ignores it from the bootstrap address after an outage", () => {
     const h = startCluster({ reconnectBackoffMs: 5_000 }).setMode("down", 1, 2);
-    h.listener(BOOTSTRAP).broker = h.addBroker(7, new FakeCluster({ clusterId: OTHER_ID }));
+    h.listener(BOOTSTRAP).broker = h.addBroker(
+      7,
+      new FakeCluster({ brokers: 0, controllers: 0, clusterId: OTHER_ID }),
+    );
     h.requestRefresh().runUntilNext("rebootstrapped").run(500);
     expect([h.view.clusterId, h.nodeIds]).toEqual([CLUSTER_ID, []]);
   });

@@ -96,7 +96,9 @@ for (const connect of BOTH_CLIENTS) {
     it("blames a dialer that has ignored the tls option", async () => {
       const site = new Deployment();
       site.kafka.injectFault({ kind: "garbage", bytes: Uint8Array.of(21, 3, 3, 0, 2, 2, 80) });
-      expect((await getError(site[connect]({ tls: true }))).message).toContain(
+      const dial = memoryDial(site.kafka.brokers);
+      const dialer: Dial = ({ tls: _, ...target }, signal) => dial(target, signal);
+      expect((await getError(site[connect]({ dialer, tls: true }))).message).toContain(
         "the dialer has not started TLS",
       );
     });

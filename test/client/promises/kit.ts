@@ -166,7 +166,11 @@ export const SERVERS = "b1:9091, b2:9092, b3:9093";
 
 /** A fake cluster, by default of three brokers, with a client. */
 export class ClusterWorld {
-  readonly cluster: FakeCluster = new FakeCluster({ topics: [{ name: "orders", partitions: 3 }] });
+  readonly cluster: FakeCluster = new FakeCluster({
+    brokers: 0,
+    controllers: 0,
+    topics: [{ name: "orders", partitions: 3 }],
+  });
   readonly brokers: FakeBroker[] = [];
   readonly network: Network = new Network(this.brokers);
   readonly clock: VirtualClock = this.network.clock;

@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -9,11 +10,16 @@ import { eventually } from "../../interop/eventually.ts";
 import { runCli, systemError } from "./run_cli.ts";
 
 const host = "127.0.0.1";
+const PEM_FILES = Object.fromEntries(
+  ["ca.pem", "cert.pem", "key.pem"].map((
+    name,
+  ) => [name, readFileSync(`test/fixtures/tls/${name}`)]),
+);
 
 /** Runs `kafka-wire serve` in this process, on free ports. */
 async function serve(...args: readonly string[]) {
   const printed = { out: "", err: "" };
-  const result = runCli(["serve", "--port", "0", ...args], {}, {
+  const result = runCli(["serve", "--port", "0", ...args], PEM_FILES, {
     writeOutput: (bytes) => Promise.resolve(void (printed.out += new TextDecoder().decode(bytes))),
     writeError: (text) => void (printed.err += text),
   });
@@ -47,6 +53,17 @@ describe("kafka-wire serve", () => {
     expect(await stop("SIGINT")).toBe(0);
     await client.close();
     await expect(connectBroker({ host, port: ports[0]! })).rejects.toThrow("CONNECT_REFUSED");
+  });
+
+  it("listens with TLS, and logs the decrypted requests", async () => {
+    const tlsArgs = ["--tls-cert", "cert.pem", "--tls-key", "key.pem"];
+    const { printed, ports, stop } = await serve("--log", ...tlsArgs);
+    const tls = { ca: `${PEM_FILES["ca.pem"]}` };
+    await (await connectBroker({ host, port: ports[0]!, tls })).close();
+    await expect(connectBroker({ host, port: ports[0]! })).rejects.toThrow("PEER_CLOSED");
+    await eventually(() => expect(printed.err).toMatch(/from 127\.0\.0\.1:\d+: TLS failed/));
+    expect(await stop()).toBe(0);
+    expect(printed.out).toContain("c1 → ApiVersions");
   });
 
   it("logs requests and responses, and masks passwords", async () => {
@@ -107,6 +124,7 @@ describe("kafka-wire serve", () => {
       ["--advertised-host kafka:9092", "expected a host without a port"],
       ["--user hunter2", "Invalid --user: expected NAME:PASSWORD. Run"],
       ["--host 0.0.0.0", "Set --advertised-host"],
+      ["--tls-cert cert.pem", "--tls-cert and --tls-key must be used together."],
       ["--no-redact", "--no-redact requires --log."],
       ["orders", "Unexpected argument orders."],
     ] as const

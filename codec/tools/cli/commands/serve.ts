@@ -50,6 +50,16 @@ When the cluster is ready, its bootstrap servers are printed as the first line o
       description: "Require SASL (PLAIN or SCRAM), and accept this user. Repeatable.",
     },
     {
+      name: "tls-cert",
+      value: "FILE",
+      description: "Accept only TLS, with this certificate chain in PEM format.",
+    },
+    {
+      name: "tls-key",
+      value: "FILE",
+      description: "The certificate's private key, in PEM format.",
+    },
+    {
       name: "pod",
       value: "NAME=ID,...",
       isRepeatable: true,

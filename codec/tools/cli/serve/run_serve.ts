@@ -3,11 +3,15 @@ import { ClientConfigStore, enableClientConfigs, FakeBrokerError } from "../../.
 import { startObservedCluster } from "../../../testing/tcp/start_cluster.ts";
 import type { Arguments } from "../arguments.ts";
 import { CliError, ExitStatus } from "../errors.ts";
+import { describeFile, systemError } from "../input.ts";
 import type { CliIo } from "../io.ts";
 import { getTextOptions, type Output } from "../output.ts";
+import { readText } from "../read_text.ts";
 import { runUntilSignal } from "../signals.ts";
 import { parseClusterOptions } from "./options.ts";
 import { TrafficLog } from "./traffic_log.ts";
+
+const MAX_PEM_MIB = 1;
 
 /** Runs `kafka-wire serve` until the process is interrupted. */
 export async function runServe(args: Arguments, io: CliIo, output: Output): Promise<number> {
@@ -15,6 +19,11 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
   if (args.has("no-redact") && !args.has("log")) {
     throw args.usageError("--no-redact requires --log.");
   }
+  if (args.has("tls-cert") !== args.has("tls-key")) {
+    throw args.usageError("--tls-cert and --tls-key must be used together.");
+  }
+  const tls = args.has("tls-cert") &&
+    { cert: await readPem(args, io, "tls-cert"), key: await readPem(args, io, "tls-key") };
   let fail = (_error: unknown) => {};
   const log = !args.has("log") ? undefined : new TrafficLog(
     (lines) => void output.print(lines).catch(fail),
@@ -23,7 +32,8 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
   const onError = (error: unknown) =>
     output.printError(`Internal error (this is a bug in kafka-wire): ${Object(error).message}`);
 
-  const cluster = await startObservedCluster({ ...options, onError }, (socket, session, nodeId) => {
+  const settings = { ...options, ...tls && { tls }, onError };
+  const cluster = await startObservedCluster(settings, (socket, session, nodeId) => {
     const client = `${socket.remoteAddress}:${socket.remotePort}`;
     socket.on("close", () => {
       if (session.closeReason === undefined) return;
@@ -58,4 +68,13 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
     );
   }).finally(() => cluster.close());
   return ExitStatus.SUCCESS;
+}
+
+async function readPem(args: Arguments, io: CliIo, option: string): Promise<string> {
+  const name = args.get(option)!;
+  const text = await readText(io, name, MAX_PEM_MIB).catch((error) => {
+    throw systemError(describeFile(name), error);
+  });
+  if (!text.includes("-----BEGIN ")) throw args.invalidValue(option, name, "a file in PEM format");
+  return text;
 }
