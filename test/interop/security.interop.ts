@@ -1,14 +1,16 @@
 // Tests every way of logging in against a real broker, from Node and Deno.
 
+import { execFileSync } from "node:child_process";
 import { createPrivateKey } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster, readClientProperties } from "../../mod.ts";
+import { buildCommand } from "../../codec/tools/build/cli.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { readPem } from "../client/dialers/loopback.ts";
-import { runDeno } from "../client/dialers/run.ts";
-import { Broker } from "./broker.ts";
+import { DENO, run, runDeno } from "../client/dialers/run.ts";
+import { Broker, CLUSTER_ID } from "./broker.ts";
 import { eventually } from "./eventually.ts";
 import { PASSPHRASE, type Report, runLogins, type Setup } from "./security/logins.ts";
 
@@ -59,10 +61,10 @@ const RUNTIMES: Record<string, () => Promise<Report>> = {
     JSON.parse(await runDeno("test/interop/security/logins_deno.ts", JSON.stringify(setup))),
 };
 
-for (const [runtime, run] of Object.entries(RUNTIMES)) {
+for (const [runtime, runAll] of Object.entries(RUNTIMES)) {
   describe(`broker and cluster clients on ${runtime}`, () => {
     let report: Promise<Report> | undefined;
-    const getReport = () => report ??= run();
+    const getReport = () => report ??= runAll();
 
     for (const name of LOGINS) {
       it(`log in with ${name}`, async () => {
@@ -130,6 +132,46 @@ describe("a client.properties file that Kafka's tools accept", () => {
       ) {
         expect(output).toContain((await client.call(Metadata, { topics: [] })).clusterId);
         await client.close();
+      }
+    });
+  }
+});
+
+describe("the CLI with PKCS12 stores that Kafka's tools accept", () => {
+  const locate = (name: string) => join(broker.directory, name);
+  const keytool = (line: string, ...args: readonly string[]) =>
+    execFileSync("keytool", [...line.split(" "), ...args], { stdio: "pipe" });
+  const bundle = locate("cli/kafka-wire.mjs");
+
+  const FORMATS = { current: [], legacy: ["-J-Dkeystore.pkcs12.legacy"] };
+  for (const [format, flags] of Object.entries(FORMATS)) {
+    it(`logs in from Node and Deno with a store in keytool's ${format} format`, async () => {
+      const store = ["-keystore", locate(`${format}.p12`), "-storepass", "store-secret", ...flags];
+      keytool(
+        "-importkeystore -srcstorepass changeit -srckeystore test/fixtures/tls/client.p12",
+        ...store,
+      );
+      keytool("-importcert -noprompt -alias broker -file", locate("tls/ca.pem"), ...store);
+      const lines = ["keystore", "truststore"].flatMap((kind) => [
+        `ssl.${kind}.location=${locate(`${format}.p12`)}`,
+        `ssl.${kind}.password=store-secret`,
+      ]);
+      const path = locate(`${format}.properties`);
+      writeFileSync(path, ["security.protocol=SSL", ...lines].join("\n"));
+      const address = `127.0.0.1:${broker.ports.mutualTls}`;
+      const args = ["--bootstrap-server", address, "--command-config", path];
+      expect(await broker.tool("cluster", "cluster-id", ...args)).toContain(CLUSTER_ID);
+      await buildCommand(bundle);
+      const deno = [DENO, "run", "--no-prompt", "--allow-read", "--allow-net"];
+      for (
+        const [program, ...start] of [
+          [process.execPath, bundle],
+          [...deno, bundle],
+          [...deno, "codec/tools/cli/main.ts"],
+        ]
+      ) {
+        const call = [...start, "call", ...args, "Metadata", '{"topics":[]}'];
+        expect(await run(program!, call)).toContain(CLUSTER_ID);
       }
     });
   }

@@ -10,7 +10,7 @@ import type { SaslOptions } from "../sasl/options.ts";
 import { parsePropertiesFile } from "./file.ts";
 import { addFileNote } from "./file_note.ts";
 import { parseProducerAndConsumerProperties } from "./producer_consumer.ts";
-import { parseSecurityProperties } from "./security.ts";
+import { parseSecurityProperties, type SecurityContext } from "./security.ts";
 
 const MAX_FILE_BYTES = 4 << 20;
 
@@ -51,7 +51,7 @@ export function readClientProperties(
   options: { readonly sasl?: SaslOptions } = {},
 ): ClientProperties {
   validateOptions(options, { sasl: anyValue });
-  return toClientOptions(readPropertiesFile(path), options.sasl);
+  return toClientOptions(readPropertiesFile(path), options);
 }
 
 /** @throws {OptionsError} If the file cannot be read or parsed. */
@@ -66,10 +66,13 @@ export function readPropertiesFile(path: string | URL): Properties {
 }
 
 /** Does what {@linkcode readClientProperties} does after it has read the file. */
-export function toClientOptions(properties: Properties, sasl?: SaslOptions): ClientProperties {
+export function toClientOptions(
+  properties: Properties,
+  context: SecurityContext = {},
+): ClientProperties {
   validateProperties(properties);
   const issues: OptionIssue[] = [];
-  const security = parseSecurityProperties(properties, issues, { readFile, sasl });
+  const security = parseSecurityProperties(properties, issues, { readFile, ...context });
   const cluster = parseClusterSettings(properties, issues);
   const { options, problems } = parseProducerAndConsumerProperties(properties);
   return addFileNote({ ...cluster, ...options, ...security }, problems);

@@ -17,16 +17,28 @@ export interface SecurityOptions {
   readonly sasl?: SaslOptions;
 }
 
+/** A key store or trust store that is neither PEM nor JKS. */
+export interface BinaryStore {
+  readonly kind: "keystore" | "truststore";
+  /** The file as ISO 8859-1 text. */
+  readonly contents: string;
+  readonly password: string | undefined;
+  readonly keyPassword: string | undefined;
+}
+
 /** What the caller of {@linkcode parseSecurityProperties} can supply. */
 export interface SecurityContext {
   /** Returns a file as ISO 8859-1 text. Without it, no TLS options can be applied. */
   readonly readFile?: (path: string) => string;
+  /** Returns a PKCS12 store as PEM, or throws an error that explains why it cannot. */
+  readonly convertStore?: (store: BinaryStore) => string;
   /** Replaces the `sasl.*` properties. */
   readonly sasl?: SaslOptions | undefined;
 }
 
 const PROTOCOLS = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
 const TLS_VERSIONS = ["TLSv1.2", "TLSv1.3"] as const;
+const JKS_MAGIC = "\xFE\xED\xFE\xED";
 const LOGIN_MODULE =
   /\borg\.apache\.kafka\.common\.security\.(plain\.Plain|scram\.Scram)LoginModule$/;
 
@@ -40,7 +52,7 @@ export function parseSecurityProperties(
   issues: OptionIssue[],
   context: SecurityContext = {},
 ): SecurityOptions {
-  const reader = new SecurityProperties(properties, issues, context.readFile);
+  const reader = new SecurityProperties(properties, issues, context);
   const text = reader.takeRaw("security.protocol");
   const protocol = text?.toUpperCase();
   if (protocol === undefined) {
@@ -172,17 +184,15 @@ function parseVersions(reader: SecurityProperties): TlsOptions {
 class SecurityProperties {
   readonly #properties: Properties;
   readonly #issues: OptionIssue[];
-  readonly #readFile: SecurityContext["readFile"];
+  readonly #context: SecurityContext;
   readonly #used = new Set<string>();
+  /** The PEM text for each location property, because a key store is used twice. */
+  readonly #files = new Map<string, string | undefined>();
 
-  constructor(
-    properties: Properties,
-    issues: OptionIssue[],
-    readFile: SecurityContext["readFile"],
-  ) {
+  constructor(properties: Properties, issues: OptionIssue[], context: SecurityContext) {
     this.#properties = properties;
     this.#issues = issues;
-    this.#readFile = readFile;
+    this.#context = context;
   }
 
   /** Returns the text of a property, even if it is empty. */
@@ -205,19 +215,31 @@ class SecurityProperties {
     const [name, other] = names.filter((name) => this.take(name) !== undefined);
     if (name === undefined) return undefined;
     if (other !== undefined) return this.reject(other, `it cannot be combined with ${name}`);
-    let text = this.take(name)!;
-    if (name.endsWith(".location")) {
-      const path = text;
-      if (!this.#readFile) return this.reject(name, NEEDS_PLATFORM);
-      try {
-        text = this.#readFile(path);
-      } catch (error) {
-        return this.reject(name, (error as Error).message);
-      }
-      if (text.includes("\0")) return this.reject(name, explainConversion(name, path, text));
-    }
+    const isFile = name.endsWith(".location");
+    if (isFile && !this.#files.has(name)) this.#files.set(name, this.#readPem(name));
+    const text = isFile ? this.#files.get(name) : this.take(name);
+    if (text === undefined) return undefined;
     return extractPem(text, label) ||
       this.reject(name, `it contains no ${label.toLowerCase()} in PEM format`);
+  }
+
+  #readPem(name: string): string | undefined {
+    const { readFile, convertStore } = this.#context;
+    if (!readFile) return this.reject(name, NEEDS_PLATFORM);
+    const path = this.take(name)!;
+    const kind = name.split(".")[1];
+    try {
+      const contents = readFile(path);
+      if (!contents.includes("\0")) return contents;
+      const isStore = kind === "keystore" || kind === "truststore";
+      if (!convertStore || !isStore || contents.startsWith(JKS_MAGIC)) {
+        return this.reject(name, explainConversion(name, path, contents));
+      }
+      const password = this.take(`ssl.${kind}.password`);
+      return convertStore({ kind, contents, password, keyPassword: this.take("ssl.key.password") });
+    } catch (error) {
+      return this.reject(name, (error as Error).message);
+    }
   }
 
   /** Lists the matching properties that are set, have an effect and have not been read. */
@@ -260,7 +282,7 @@ function extractPem(text: string, label: string): string {
 
 /** Returns the commands that convert a JKS or PKCS12 store to PEM. */
 function explainConversion(name: string, path: string, contents: string): string {
-  const isJks = contents.startsWith("\xFE\xED\xFE\xED");
+  const isJks = contents.startsWith(JKS_MAGIC);
   const file = `'${path.replaceAll("'", "'\\''")}'`;
   const problem = `${file} is not a PEM file, and ${isJks ? "JKS" : "PKCS12"} is not supported.`;
   if (name !== "ssl.keystore.location") {

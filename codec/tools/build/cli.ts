@@ -3,7 +3,7 @@ import { basename, dirname, extname } from "node:path";
 import { packSchemas } from "../schemas.ts";
 import { bundle } from "./bundle.ts";
 
-/** The `ws` package is CommonJS, and an ES module has no `require` of its own. */
+/** `ws` and `node-forge` are CommonJS, and an ES module has no `require` of its own. */
 const DEFINE_REQUIRE =
   'import{createRequire}from"node:module";const require=createRequire(import.meta.url);';
 

@@ -56,6 +56,7 @@ describe("CLI bundle on Node", () => {
     expect(text.startsWith("#!/usr/bin/env node\n")).toBe(true);
     expect(text).toContain(license);
     expect(text).toContain(readFileSync("node_modules/ws/LICENSE", "utf8").trim());
+    expect(text).toContain(readFileSync("node_modules/node-forge/LICENSE", "utf8").trim());
     const imported = [...text.matchAll(/\bimport[\w${}, ]*from"([^"]+)"/g)].map(([, name]) => name);
     expect(imported.length).toBeGreaterThan(0);
     expect(imported.filter((name) => !/^(node:|\.\/cli\/)/.test(name!))).toEqual([]);

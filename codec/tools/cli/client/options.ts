@@ -11,6 +11,7 @@ import {
 import type { CanaryOptions } from "../../../proposals/pods/canary.ts";
 import { type Arguments, describeUnknown } from "../arguments.ts";
 import { rethrowAsCliError } from "./errors.ts";
+import { convertStore } from "./stores/convert.ts";
 
 export const MAX_INT32 = 2_147_483_647;
 const DEFAULT_TIMEOUT_MS = 30_000;
@@ -37,7 +38,7 @@ export function readClientOptions(
   let properties: ClientProperties = {};
   try {
     const file = path === undefined ? {} : readPropertiesFile(path);
-    properties = toClientOptions({ ...file, ...overrides });
+    properties = toClientOptions({ ...file, ...overrides }, { convertStore });
   } catch (error) {
     rethrowAsCliError(error);
   }
