@@ -5,6 +5,8 @@ import { findBuiltin } from "./builtins.ts";
 /** The parts of a `net.Socket` that a client uses. */
 export interface Socket {
   readonly destroyed: boolean;
+  readonly localAddress?: string | undefined;
+  readonly localPort?: number | undefined;
   on(event: string, listener: (value: never) => void): this;
   emit(event: "data", chunk: Uint8Array): unknown;
   pause(): this;

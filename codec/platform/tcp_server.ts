@@ -1,23 +1,17 @@
 import { findBuiltin } from "./builtins.ts";
+import type { Socket } from "./sockets.ts";
 
 /** The parts of a `net.Socket` that a server uses. */
-export interface AcceptedSocket {
+export interface AcceptedSocket extends Socket {
+  allowHalfOpen: boolean;
   readonly remoteAddress?: string | undefined;
   readonly remotePort?: number | undefined;
-  readonly localAddress?: string | undefined;
-  readonly localPort?: number | undefined;
-  readonly destroyed: boolean;
   readonly readableLength: number;
   readonly writableLength: number;
   readonly writableNeedDrain: boolean;
   read(size: number): Uint8Array | null;
-  write(bytes: Uint8Array): void;
-  end(onFlushed: () => void): void;
-  destroy(): void;
+  write(bytes: Uint8Array, done?: (error?: unknown) => void): unknown;
   resetAndDestroy(): void;
-  on(event: "readable" | "drain", listener: () => void): this;
-  on(event: "error", listener: (error: Error & { readonly code?: string }) => void): this;
-  on(event: "close", listener: (hadError: boolean) => void): this;
 }
 
 /** The parts of a `net.Server` that the library uses. */

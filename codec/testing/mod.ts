@@ -6,6 +6,7 @@
  * stop a broker and see leadership move. Connect a client with {@linkcode memoryDial}, and use a
  * {@linkcode VirtualClock} to test timeouts without waiting for them.
  * {@linkcode startCluster} puts a cluster on TCP ports, where any Kafka client can connect to it.
+ * {@linkcode startProxy} injects faults between any client and a real cluster.
  *
  * @example
  * ```ts
@@ -39,6 +40,9 @@ export type { RequestContext } from "./handler.ts";
 export { memoryDial } from "./memory.ts";
 export type { FakeNodeOptions } from "./node_options.ts";
 export type { PartitionLog } from "./partition_log.ts";
+export type { ProxyAction, ProxyExchange } from "./proxy/exchange.ts";
+export type { StartProxyOptions } from "./proxy/options.ts";
+export { type RunningProxy, startProxy } from "./proxy/start_proxy.ts";
 export { serve } from "./serve.ts";
 export {
   type RunningCluster,

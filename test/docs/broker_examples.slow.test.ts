@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { startCluster } from "kafka-wire/testing";
 import { describe, expect, it } from "vitest";
-import { findFreeEndpoint } from "./sockets.ts";
+import { findFreeEndpoint } from "../support/sockets.ts";
 import { runExample } from "./run_example.ts";
 
 async function withFakeBroker(test: (address: string) => Promise<void>): Promise<void> {

@@ -12,7 +12,7 @@ export interface TcpPeer {
 }
 
 /** The TCP header flags that synthetic packets use. */
-export const TcpFlag = { SYN: 2, PSH: 8, ACK: 16 } as const;
+export const TcpFlag = { FIN: 1, SYN: 2, RST: 4, PSH: 8, ACK: 16 } as const;
 
 const TCP_HEADER_BYTES = 20;
 const PROTOCOL_TCP = 6;

@@ -25,7 +25,6 @@ const BYTE_ORDER_MAGIC = 0x1a2b3c4d;
 const LINK_TYPE_ETHERNET = 1;
 const NANOSECOND_RESOLUTION = 9;
 const NO_BYTES = new Uint8Array(0);
-const COMMENT = "Exported from a decoded connection. The packet headers are synthetic.";
 
 const ENDPOINT = anObject({
   address: required({
@@ -68,41 +67,109 @@ export function exportConnection(
     server: ENDPOINT,
     segmentBytes: anInteger(1, 65_000),
   });
-  const { segmentBytes = 1_460 } = options;
-  const client = createPeer(options.client ?? { address: "10.0.0.1", port: 40_000 }, 1_000);
-  const server = createPeer(options.server ?? { address: "10.0.0.2", port: 9_092 }, 2_000);
+  const {
+    client = { address: "10.0.0.1", port: 40_000 },
+    server = { address: "10.0.0.2", port: 9_092 },
+    segmentBytes = 1_460,
+  } = options;
+  const blocks = [encodeFileHeader("Exported from a decoded connection.")];
+  const connection = new ConnectionWriter(client, server, segmentBytes, (it) => blocks.push(it));
   const allChunks = [...chunks];
-  const packets: Uint8Array[] = [];
   let time = allChunks[0]?.time ?? { seconds: 0, nanoseconds: 0 };
-
-  function send(sender: TcpPeer, flags: number, payload: Uint8Array): void {
-    const receiver = sender === client ? server : client;
-    const packet = buildPacket(sender, receiver, flags, payload, packets.length);
-    packets.push(encodePacketBlock(packet, time));
-    sender.sequence = (sender.sequence + payload.length + (flags & TcpFlag.SYN ? 1 : 0)) >>> 0;
-  }
-
-  send(client, TcpFlag.SYN, NO_BYTES);
-  send(server, TcpFlag.SYN | TcpFlag.ACK, NO_BYTES);
-  send(client, TcpFlag.ACK, NO_BYTES);
+  connection.connect(time);
+  connection.accept(time);
   for (const chunk of allChunks) {
-    const { direction, bytes, missing = 0 } = chunk;
-    const sender = direction === "request" ? client : server;
     time = chunk.time ?? time;
-    for (let offset = 0; offset < bytes.length; offset += segmentBytes) {
-      send(sender, TcpFlag.PSH | TcpFlag.ACK, bytes.subarray(offset, offset + segmentBytes));
-    }
-    sender.sequence = (sender.sequence + missing) >>> 0;
+    connection.send(chunk.direction, time, chunk.bytes, chunk.missing);
   }
-  return concatBytes([encodeFileHeader(), ...packets]);
+  return concatBytes(blocks);
+}
+
+/** Writes one TCP connection as pcapng blocks with synthetic packet headers. */
+export class ConnectionWriter {
+  readonly #client: TcpPeer;
+  readonly #server: TcpPeer;
+  readonly #segmentBytes: number;
+  readonly #write: (block: Uint8Array) => void;
+  #packetCount = 0;
+
+  constructor(
+    client: TcpEndpoint,
+    server: TcpEndpoint,
+    segmentBytes: number,
+    write: (block: Uint8Array) => void,
+  ) {
+    this.#client = createPeer(client, 1_000);
+    this.#server = createPeer(server, 2_000);
+    this.#segmentBytes = segmentBytes;
+    this.#write = write;
+  }
+
+  /** Writes the client's SYN. A second call retransmits it. */
+  connect(time: CaptureTime): void {
+    if (this.#packetCount > 0) this.#client.sequence--;
+    this.#writePacket("request", time, TcpFlag.SYN);
+  }
+
+  /** Writes the rest of the handshake. */
+  accept(time: CaptureTime): void {
+    this.#writePacket("response", time, TcpFlag.SYN | TcpFlag.ACK);
+    this.acknowledge(time);
+  }
+
+  /** Writes an ACK from the client. */
+  acknowledge(time: CaptureTime): void {
+    this.#writePacket("request", time, TcpFlag.ACK);
+  }
+
+  /** @param missing The number of following bytes that were not captured. */
+  send(direction: Direction, time: CaptureTime, bytes: Uint8Array, missing = 0): void {
+    for (let offset = 0; offset < bytes.length; offset += this.#segmentBytes) {
+      const payload = bytes.subarray(offset, offset + this.#segmentBytes);
+      this.#writePacket(direction, time, TcpFlag.PSH | TcpFlag.ACK, payload);
+    }
+    advance(direction === "request" ? this.#client : this.#server, missing);
+  }
+
+  /** Writes a FIN from each side, first in `direction`. */
+  close(direction: Direction, time: CaptureTime): void {
+    const opposite = direction === "request" ? "response" : "request";
+    this.#writePacket(direction, time, TcpFlag.FIN | TcpFlag.ACK);
+    this.#writePacket(opposite, time, TcpFlag.FIN | TcpFlag.ACK);
+    this.#writePacket(direction, time, TcpFlag.ACK);
+  }
+
+  /** Writes the RST with which the server refuses or resets the connection. */
+  reset(time: CaptureTime): void {
+    this.#writePacket("response", time, TcpFlag.RST | TcpFlag.ACK);
+  }
+
+  #writePacket(
+    direction: Direction,
+    time: CaptureTime,
+    flags: number,
+    payload: Uint8Array = NO_BYTES,
+  ): void {
+    const [sender, receiver] = direction === "request"
+      ? [this.#client, this.#server]
+      : [this.#server, this.#client];
+    const packet = buildPacket(sender, receiver, flags, payload, this.#packetCount++);
+    this.#write(encodePacketBlock(packet, time));
+    advance(sender, payload.length + (flags & (TcpFlag.SYN | TcpFlag.FIN) ? 1 : 0));
+  }
 }
 
 function createPeer({ address, port }: TcpEndpoint, sequence: number): TcpPeer {
   return { address: parseIpAddress(address)!, port, sequence };
 }
 
+function advance(peer: TcpPeer, length: number): void {
+  peer.sequence = (peer.sequence + length) >>> 0;
+}
+
 /** Returns the section header block and the description of the only interface. */
-function encodeFileHeader(): Uint8Array {
+export function encodeFileHeader(origin: string): Uint8Array {
+  const comment = `${origin} The packet headers are synthetic.`;
   const section = new Uint8Array(16).fill(0xff, 8); // A section length of -1 means unspecified.
   const view = new DataView(section.buffer);
   view.setUint32(0, BYTE_ORDER_MAGIC);
@@ -110,7 +177,7 @@ function encodeFileHeader(): Uint8Array {
   return concatBytes([
     encodeBlock(BlockType.SECTION_HEADER, [
       section,
-      encodeOption(OptionCode.COMMENT, new TextEncoder().encode(COMMENT)),
+      encodeOption(OptionCode.COMMENT, new TextEncoder().encode(comment)),
       encodeOption(OptionCode.APPLICATION, new TextEncoder().encode("kafka-wire")),
       encodeOption(OptionCode.END, NO_BYTES),
     ]),

@@ -31,6 +31,7 @@ import {
   SIZE_BYTES,
   tryDecode,
 } from "./header.ts";
+import { METADATA_TOPIC } from "./topic_names.ts";
 
 type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
 type Masking = FrameEventBase["masked"];
@@ -216,6 +217,22 @@ export function redactEvent(
 /** Returns the original of an event's `rawBytes`, for a caller that decodes the frame again. */
 export function getUnmaskedFrame(rawBytes: Uint8Array): Uint8Array {
   return unmaskedFrames.get(rawBytes) ?? rawBytes;
+}
+
+/** Returns the `rawBytes` of an event with its credentials masked, but with its records. */
+export function redactCredentials(
+  event: MessageEvent | UndecodableEvent,
+  registry: Registry,
+): Uint8Array {
+  const rawBytes = event.rawBytes!;
+  if (event.kind === "undecodable" || event.masked) return rawBytes;
+  if (event.records?.some(({ topic }) => topic === METADATA_TOPIC)) return rawBytes;
+  const frame = getUnmaskedFrame(rawBytes);
+  const codec = registry.api(event.apiKey)![event.direction];
+  if (!findSecrets(codec)?.hasCredentials) return frame;
+  // `rawBytes` hides every value of DescribeConfigs, although a broker omits the sensitive ones.
+  const message = tryDecode(() => codec.decode(frame.subarray(event.bodyStart), event.version));
+  return message && redactFields(codec, message) === message ? frame : rawBytes;
 }
 
 /** Returns a message with its secret fields replaced by placeholders. */

@@ -11,13 +11,15 @@ import { limitName, MAX_NAME_LENGTH } from "./resources.ts";
 const TOPIC_ID_FIELDS = /* @__PURE__ */ groupByMessage(topicIdFields);
 /** The names that the schemas use for a topic's name. */
 const NAME_FIELDS = ["name", "topicName", "topic"];
+/** The topic of the KRaft metadata log. */
+export const METADATA_TOPIC = "__cluster_metadata";
 /** Kafka's `Uuid.METADATA_TOPIC_ID`. */
 const METADATA_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
 const TOPIC_RECORD_TYPE = 2;
 const MAX_TOPICS = 100_000;
 
 export class TopicNames {
-  readonly #byId = new Map([[METADATA_TOPIC_ID, "__cluster_metadata"]]);
+  readonly #byId = new Map([[METADATA_TOPIC_ID, METADATA_TOPIC]]);
   readonly #registry: Registry;
 
   constructor(registry: Registry) {

@@ -278,6 +278,11 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
     return this.addresses.wouldDialElsewhere(node);
   }
 
+  /** @internal Sets the correlation ID of the next request. */
+  skipToCorrelationId(id: number): void {
+    this.requests.nextCorrelationId = id;
+  }
+
   // Dispatch
 
   /** Applies a command, or rejects it if the current state does not allow it. */

@@ -57,9 +57,9 @@ export class InFlightRequests {
   throttledUntilMs: number = -Infinity;
   /** When the latest frame was written. */
   lastWriteMs = 0;
+  nextCorrelationId = 0;
   private queue: InFlightRequest[] = [];
   private reader: FrameReader | undefined = undefined;
-  private nextCorrelationId = 0;
   private nextWriteSeq = 0;
   private flushedWriteSeq = -1;
   /** The correlation ID of this socket's latest request that expects no response. */

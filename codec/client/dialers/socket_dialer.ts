@@ -161,9 +161,20 @@ function tlsError(option: keyof TlsOptions, message: string): OptionsError {
 const sockets = /* @__PURE__ */ new WeakMap<ReadableStream | WritableStream, Socket>();
 
 /** Returns the socket of a duplex, unless another dialer has made it or has replaced a stream. */
-function findSocket({ readable, writable }: Duplex): Socket | undefined {
+export function findSocket({ readable, writable }: Duplex): Socket | undefined {
   const socket = sockets.get(readable);
   return socket === sockets.get(writable) ? socket : undefined;
+}
+
+/** Wraps a socket in streams. */
+export function toDuplex(socket: Socket): Duplex {
+  return pushDuplex(({ receive, end, fail }) => {
+    socket.on("error", fail).on("end", end).on("close", end);
+    return socket.pause().on("data", ({ buffer, byteOffset, length }: Uint8Array) => {
+      // Decoded byte fields are views of this chunk. They should be plain arrays on every runtime.
+      if (!receive(new Uint8Array(buffer, byteOffset, length))) socket.pause();
+    });
+  });
 }
 
 async function waitUntilOpen(
@@ -171,13 +182,7 @@ async function waitUntilOpen(
   event: "connect" | "secureConnect",
   signal: AbortSignal,
 ): Promise<Duplex> {
-  const duplex = pushDuplex(({ receive, end, fail }) => {
-    socket.on("error", fail).on("end", end).on("close", end);
-    return socket.pause().on("data", ({ buffer, byteOffset, length }: Uint8Array) => {
-      // Decoded byte fields are views of this chunk. They should be plain arrays on every runtime.
-      if (!receive(new Uint8Array(buffer, byteOffset, length))) socket.pause();
-    });
-  });
+  const duplex = toDuplex(socket);
   const opened = new Promise((resolve, reject) => socket.on(event, resolve).on("error", reject));
   await abortable(signal, opened, () => socket.destroy());
   sockets.set(duplex.readable, socket).set(duplex.writable, socket);

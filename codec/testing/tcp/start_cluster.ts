@@ -20,6 +20,7 @@ import {
 } from "../fake_cluster.ts";
 import type { FakeSession } from "../fake_session.ts";
 import { type FakeNodeOptions, NODE_CHECKS } from "../node_options.ts";
+import { makeDisposable } from "./disposable.ts";
 import { ConnectionMemory, serveSocket, type TrafficObserver } from "./serve_socket.ts";
 import { type Address, TcpListeners } from "./tcp_listeners.ts";
 
@@ -138,12 +139,7 @@ export async function startObservedCluster(
       const observer = observe(socket, session, server.node.nodeId);
       serveSocket(session, socket, memory, (error) => cluster.report(error), observer);
     };
-    // Where the runtime lacks the symbol, compiled `await using` looks for the registered one.
-    const { asyncDispose = Symbol.for("Symbol.asyncDispose") } = Symbol as {
-      asyncDispose?: symbol;
-    };
-    const disposal: object = { [asyncDispose]: () => cluster.close() };
-    return Object.assign(cluster, disposal as AsyncDisposal);
+    return makeDisposable(cluster);
   } catch (error) {
     await listeners.close();
     throw error;

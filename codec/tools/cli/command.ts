@@ -1,3 +1,5 @@
+import { formatString } from "../../analysis/text/strings.ts";
+import { splitHostPort } from "../../client/redirect/host.ts";
 import type { Arguments, Option } from "./arguments.ts";
 import type { CliIo } from "./io.ts";
 import type { Output } from "./output.ts";
@@ -96,4 +98,76 @@ export function parseTimeFormat(args: Arguments): "relative" | "utc" | "local" {
   const time = args.get("time") ?? "relative";
   if (time === "relative" || time === "utc" || time === "local") return time;
   throw args.invalidValue("time", time, "relative, utc or local");
+}
+
+/** The options that select which events are printed, and how. */
+export const EVENT_OPTIONS: readonly Option[] = [
+  {
+    name: "filter",
+    value: "EXPR",
+    description: 'Include only the events that match the expression. See Filters in "kafka-wire ' +
+      'decode --help".',
+  },
+  {
+    name: "details",
+    value: "LEVEL",
+    description: "What to print below each line: none, errors (the default), or all to add " +
+      "message fields and records.",
+  },
+  TIME_OPTION,
+  {
+    name: "show-records",
+    description: "Show record keys, values and headers. Credentials stay masked.",
+  },
+  {
+    name: "no-redact",
+    description: "Show everything that is masked as «n bytes», including passwords and tokens.",
+  },
+];
+
+/** Returns the value of `--details`. */
+export function parseDetails(args: Arguments): "none" | "errors" | "all" {
+  const details = args.get("details") ?? "errors";
+  if (details === "none" || details === "errors" || details === "all") return details;
+  throw args.invalidValue("details", details, "none, errors or all");
+}
+
+/** The options of the commands that can print their own traffic. `TrafficLog` applies them. */
+export const LOG_OPTIONS: readonly Option[] = [
+  { name: "log", description: 'Print each request and response as "kafka-wire decode" does.' },
+  ...EVENT_OPTIONS,
+];
+
+/** The options of the commands that Kafka clients connect to. */
+export const HOST_OPTIONS: readonly Option[] = [
+  { name: "host", value: "ADDRESS", description: "The address to listen on. Default: 127.0.0.1." },
+  {
+    name: "advertised-host",
+    value: "HOST",
+    description: "The host that responses report to clients. Default: the value of --host.",
+  },
+];
+
+/** Returns the values of {@linkcode HOST_OPTIONS}. */
+export function parseHosts(args: Arguments): { host: string; advertisedHost: string } {
+  const host = args.get("host") ?? "127.0.0.1";
+  const advertisedHost = args.get("advertised-host") ?? host;
+  if (["", "0.0.0.0", "::"].includes(advertisedHost)) {
+    throw args.usageError(
+      `Clients cannot connect to ${formatString(advertisedHost)}. Set --advertised-host to a ` +
+        "name or address of this machine.",
+    );
+  }
+  for (const { name } of HOST_OPTIONS) {
+    const text = args.get(name) ?? "";
+    if (splitHostPort(text)[1] !== undefined) {
+      throw args.invalidValue(name, text, "a host without a port");
+    }
+  }
+  return { host, advertisedHost };
+}
+
+/** Returns whether only this machine can reach a server on this host. */
+export function isLoopback(host: string): boolean {
+  return /^(?:127\.[\d.]+|::1|localhost)$/.test(host);
 }

@@ -8,6 +8,7 @@ import { diagnoseCommand } from "./commands/diagnose.ts";
 import { generateCommand } from "./commands/generate.ts";
 import { podsCommand } from "./commands/pods.ts";
 import { produceCommand } from "./commands/produce.ts";
+import { proxyCommand } from "./commands/proxy.ts";
 import { registrationsCommand } from "./commands/registrations.ts";
 import { serveCommand } from "./commands/serve.ts";
 import { tunnelCommand } from "./commands/tunnel.ts";
@@ -21,6 +22,7 @@ import { Output } from "./output.ts";
 export const COMMANDS: readonly Command[] = [
   decodeCommand,
   diagnoseCommand,
+  proxyCommand,
   versionsCommand,
   registrationsCommand,
   podsCommand,

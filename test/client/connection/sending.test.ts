@@ -15,7 +15,7 @@ const UNSUPPORTED = { apiKey: 99 };
 
 function withCorrelationId(next: number): Harness {
   const conn = readyConnection({ maxInFlightRequestsPerConnection: 100 });
-  conn.machine["requests"]["nextCorrelationId"] = next;
+  conn.machine.skipToCorrelationId(next);
   return conn;
 }
 

@@ -73,3 +73,9 @@ export function rethrowAsCliError(error: unknown): never {
   if (error instanceof OptionsError) error.message = describeError(error);
   throw error;
 }
+
+/** Returns the line to print for a forwarded connection that has failed. */
+export function describeFailure(error: unknown): string {
+  if (error instanceof ClientError) return describeError(error);
+  return `Internal error (this is a bug in kafka-wire): ${Object(error).message}`;
+}

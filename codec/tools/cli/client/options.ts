@@ -1,4 +1,4 @@
-// Converts the arguments that `call`, `produce` and `consume` share to the options of a client.
+// Converts the arguments of the commands that connect to a cluster to the options of a client.
 
 import { formatString } from "../../../analysis/text/strings.ts";
 import { CLUSTER_SETTINGS } from "../../../client/cluster/settings.ts";
@@ -9,6 +9,7 @@ import {
   toClientOptions,
 } from "../../../client/properties/read.ts";
 import type { CanaryOptions } from "../../../proposals/pods/canary.ts";
+import { LINK_CHECKS, type LinkSettings } from "../../../testing/proxy/options.ts";
 import { type Arguments, describeUnknown } from "../arguments.ts";
 import { rethrowAsCliError } from "./errors.ts";
 import { convertStore } from "./stores/convert.ts";
@@ -31,9 +32,28 @@ export function readClientOptions(
   args: Arguments,
   ownProperties: readonly string[] = [],
 ): ClientProperties {
+  const options = readOptions(args, [...listProperties(CLUSTER_SETTINGS), ...ownProperties]);
+  if ((options.bootstrapServers ?? options.bootstrapControllers) !== undefined) return options;
+  throw args.usageError("Missing --bootstrap-server.");
+}
+
+/** What a command that forwards requests prints if other machines can reach it. */
+export const EXPOSURE_WARNING = "Warning: anyone who can reach this address can use the brokers " +
+  "with this command's credentials and network access. The traffic to it is not encrypted.";
+
+/** Like {@linkcode readClientOptions}, for the commands that forward the requests of other clients. */
+export function readLinkOptions(
+  args: Arguments,
+): { bootstrapServers: ClientProperties["bootstrapServers"]; settings: LinkSettings } {
+  const pick = <Values extends object>(values: Values) =>
+    Object.fromEntries(Object.entries(values).filter(([name]) => name in LINK_CHECKS));
+  const options = readOptions(args, listProperties(pick(CLUSTER_SETTINGS)));
+  return { bootstrapServers: options.bootstrapServers, settings: pick(options) };
+}
+
+function readOptions(args: Arguments, known: readonly string[]): ClientProperties {
   args.rejectCombination("bootstrap-server", "bootstrap-controller");
-  const known = [...listProperties(CLUSTER_SETTINGS), ...OTHER_PROPERTIES, ...ownProperties];
-  const overrides = parseCommandProperties(args, known);
+  const overrides = parseCommandProperties(args, [...known, ...OTHER_PROPERTIES]);
   const path = args.get("command-config");
   let properties: ClientProperties = {};
   try {
@@ -46,7 +66,6 @@ export function readClientOptions(
   const isGiven = args.has("bootstrap-server") || args.has("bootstrap-controller");
   const servers = isGiven ? args.get("bootstrap-server") : bootstrapServers;
   const controllers = isGiven ? args.get("bootstrap-controller") : bootstrapControllers;
-  if ((servers ?? controllers) === undefined) throw args.usageError("Missing --bootstrap-server.");
   const [connectTimeoutMs] = args.getIntegers("connect-timeout", 1, MAX_INT32);
   const [timeoutMs] = args.getIntegers("timeout", 1, MAX_INT32);
   return {

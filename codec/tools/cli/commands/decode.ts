@@ -12,7 +12,7 @@ import type { CaptureReading } from "../../../capture/decode_capture.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import type { Arguments } from "../arguments.ts";
 import { CAPTURE_OPTIONS, CaptureInput } from "../capture_input.ts";
-import { type Command, parseTimeFormat, TIME_OPTION } from "../command.ts";
+import { type Command, EVENT_OPTIONS, parseDetails, parseTimeFormat } from "../command.ts";
 import { ExitStatus } from "../errors.ts";
 import { formatDefinitions, wrapText } from "../help.ts";
 import type { CliIo } from "../io.ts";
@@ -44,18 +44,7 @@ Examples:
   kafka-wire decode --keylog keys.log tls.pcap
   kafka-wire decode --ndjson kafka.pcap | jq 'select(.apiName == "Produce")'`,
   options: [
-    {
-      name: "filter",
-      value: "EXPR",
-      description: "Print or count only the events that match the expression. See Filters below.",
-    },
-    {
-      name: "details",
-      value: "LEVEL",
-      description: "What to print below each line: none, errors (the default), or all to add " +
-        "message fields and records.",
-    },
-    TIME_OPTION,
+    ...EVENT_OPTIONS,
     {
       name: "summary",
       description:
@@ -68,14 +57,6 @@ Examples:
       description: "Print one JSON object per request and its response, like kafka.request.logger.",
     },
     { name: "headers", description: "Decode only the headers, not the message bodies." },
-    {
-      name: "show-records",
-      description: "Show record keys, values and headers. Credentials stay masked.",
-    },
-    {
-      name: "no-redact",
-      description: "Show everything that is masked as «n bytes», including passwords and tokens.",
-    },
     {
       name: "topic",
       value: "NAME",
@@ -122,10 +103,7 @@ interface OutputFormat {
 async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<number> {
   args.rejectCombination("request-log", "ndjson", "summary");
   args.rejectCombination("details", ...NON_TEXT_FORMATS);
-  const details = args.get("details") ?? "errors";
-  if (details !== "none" && details !== "errors" && details !== "all") {
-    throw args.invalidValue("details", details, "none, errors or all");
-  }
+  const details = parseDetails(args);
   args.rejectCombination("time", ...NON_TEXT_FORMATS);
   const time = parseTimeFormat(args);
   const filter = args.get("filter") ?? "";
@@ -174,7 +152,7 @@ function isUnreadable(event: CaptureEvent): boolean {
 }
 
 /** Batches stay compressed unless their records are printed, or a filter may search them. */
-function chooseRecordDepth(args: Arguments): "records" | "internal" | "batches" {
+export function chooseRecordDepth(args: Arguments): "records" | "internal" | "batches" {
   if (args.get("details") === "all" || args.has("ndjson") && !args.has("summary")) return "records";
   return args.has("filter") ? "internal" : "batches";
 }
@@ -207,7 +185,9 @@ function createOutputFormat(
 }
 
 /** The formatters need every connection event, even one that is not printed. */
-function formatMatches(format: (event: CaptureEvent) => readonly string[]): OutputFormat["format"] {
+export function formatMatches(
+  format: (event: CaptureEvent) => readonly string[],
+): OutputFormat["format"] {
   return (event, matches) => {
     const lines = matches || event.kind === "connection" ? format(event) : [];
     return matches ? lines : [];

@@ -2,7 +2,9 @@ import { Diagnosis, formatDiagnosis } from "../../../analysis/mod.ts";
 import { CAPTURE_OPTIONS, CaptureInput } from "../capture_input.ts";
 import { type Command, parseTimeFormat, TIME_OPTION } from "../command.ts";
 import { ExitStatus } from "../errors.ts";
+import type { CliIo } from "../io.ts";
 import { formatJsonLine } from "../json_line.ts";
+import type { Output } from "../output.ts";
 
 const MAX_WIDTH = 100;
 
@@ -39,13 +41,17 @@ Examples:
     const diagnosis = new Diagnosis(input.reading, { time });
     // The findings cover the decoder's warnings, so these are not printed.
     await input.print(() => []);
-    const findings = diagnosis.read();
-    const { examined } = diagnosis;
-    await output.print(
-      args.has("json")
-        ? [formatJsonLine({ findings, examined })]
-        : formatDiagnosis(findings, examined, Math.min(io.columns ?? MAX_WIDTH, MAX_WIDTH)),
-    );
+    if (args.has("json")) {
+      await output.print([
+        formatJsonLine({ findings: diagnosis.read(), examined: diagnosis.examined }),
+      ]);
+    } else await printDiagnosis(diagnosis, io, output);
     return ExitStatus.SUCCESS;
   },
 };
+
+/** Prints the findings, and what was examined. */
+export function printDiagnosis(diagnosis: Diagnosis, io: CliIo, output: Output): Promise<void> {
+  const width = Math.min(io.columns ?? MAX_WIDTH, MAX_WIDTH);
+  return output.print(formatDiagnosis(diagnosis.read(), diagnosis.examined, width));
+}

@@ -1,4 +1,4 @@
-import type { Command } from "../command.ts";
+import { type Command, HOST_OPTIONS, LOG_OPTIONS } from "../command.ts";
 
 /** `kafka-wire serve` runs a fake cluster. */
 export const serveCommand: Command = {
@@ -33,16 +33,7 @@ When the cluster is ready, its bootstrap servers are printed as the first line o
       description: "Set a config of all brokers, such as num.partitions=3 or " +
         "auto.create.topics.enable=false. Repeatable.",
     },
-    {
-      name: "host",
-      value: "ADDRESS",
-      description: "The address to listen on. Default: 127.0.0.1.",
-    },
-    {
-      name: "advertised-host",
-      value: "HOST",
-      description: "The host that the brokers report to clients. Default: the value of --host.",
-    },
+    ...HOST_OPTIONS,
     {
       name: "user",
       value: "NAME:PASSWORD",
@@ -71,8 +62,7 @@ When the cluster is ready, its bootstrap servers are printed as the first line o
       description: 'Place every Nth partition in the pod "canary-broker" (KIP-1095).',
     },
     { name: "client-configs", description: "Support dynamic client configuration (KIP-649)." },
-    { name: "log", description: 'Print each request and response as "kafka-wire decode" does.' },
-    { name: "no-redact", description: "With --log, show what is masked, including passwords." },
+    ...LOG_OPTIONS,
   ],
   epilogue: `Examples:
   kafka-wire serve --brokers 3 --topic orders:6

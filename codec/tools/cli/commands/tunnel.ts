@@ -1,4 +1,4 @@
-import type { Command } from "../command.ts";
+import { type Command, CONNECTION_OPTIONS } from "../command.ts";
 
 /** `kafka-wire tunnel` relays WebSockets to brokers, for clients in a browser. */
 export const tunnelCommand: Command = {
@@ -10,8 +10,10 @@ export const tunnelCommand: Command = {
 Relays ws://127.0.0.1:8080/HOST:PORT to the broker at HOST:PORT, for webSocketDialer. It runs until
 it is interrupted.
 
-The tunnel has no authentication or encryption of its own. It checks origins so that other web pages
-cannot use it, but any program that can reach its port can forge an origin.`,
+With --command-config, the tunnel uses TLS to the brokers, and logs in if there are SASL settings.
+
+The WebSockets have no authentication or encryption. The tunnel checks origins so that other web
+pages cannot use it, but any program that can reach its port can forge an origin.`,
   options: [
     {
       name: "allow-origin",
@@ -32,6 +34,7 @@ cannot use it, but any program that can reach its port can forge an origin.`,
       value: "[HOST:]PORT",
       description: "The address to listen on. Port 0 selects a free port. Default: 127.0.0.1:8080.",
     },
+    ...CONNECTION_OPTIONS.filter(({ name }) => name !== "bootstrap-server"),
   ],
 
   // Loaded on demand, so that the other commands start without the HTTP server.

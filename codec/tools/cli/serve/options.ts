@@ -1,7 +1,8 @@
 import { formatString } from "../../../analysis/text/strings.ts";
-import { MAX_PORT, splitHostPort } from "../../../client/redirect/host.ts";
+import { MAX_PORT } from "../../../client/redirect/host.ts";
 import type { FakeNodeOptions, FakeTopicInit, StartClusterOptions } from "../../../testing/mod.ts";
 import type { Arguments } from "../arguments.ts";
+import { parseHosts } from "../command.ts";
 
 /** The controller has the next ID. */
 const MAX_BROKERS = 99;
@@ -14,20 +15,6 @@ export function parseClusterOptions(args: Arguments): StartClusterOptions & { ho
   const brokers = parseBrokers(args);
   const [port = 9092] = args.getIntegers("port", 0, MAX_PORT + 1 - brokers.length);
   const [canaryInterval = 0] = args.getIntegers("canary-interval", 0, MAX_PARTITIONS);
-  const host = args.get("host") ?? "127.0.0.1";
-  const advertisedHost = args.get("advertised-host") ?? host;
-  if (["", "0.0.0.0", "::"].includes(advertisedHost)) {
-    throw args.usageError(
-      `Clients cannot connect to ${formatString(advertisedHost)}. Set --advertised-host to a ` +
-        "name or address of this machine.",
-    );
-  }
-  for (const option of ["host", "advertised-host"]) {
-    const text = args.get(option) ?? "";
-    if (splitHostPort(text)[1] !== undefined) {
-      throw args.invalidValue(option, text, "a host without a port");
-    }
-  }
   const configs = args.getAll("config").map((text) => parseConfig(args, text));
   const users = args.getAll("user").map((text) => {
     const [, name, password] = /^([^:]+):(.+)$/s.exec(text) ?? [];
@@ -36,8 +23,7 @@ export function parseClusterOptions(args: Arguments): StartClusterOptions & { ho
     return [name, password];
   });
   return {
-    host,
-    advertisedHost,
+    ...parseHosts(args),
     port,
     brokers,
     canaryInterval,

@@ -1,34 +1,33 @@
 import { formatCount } from "../../../analysis/text/strings.ts";
+import type { CaptureEvent } from "../../../capture/event.ts";
+import type { AcceptedSocket } from "../../../platform/tcp_server.ts";
 import { ClientConfigStore, enableClientConfigs, FakeBrokerError } from "../../../testing/mod.ts";
+import type { TrafficObserver } from "../../../testing/tcp/serve_socket.ts";
 import { startObservedCluster } from "../../../testing/tcp/start_cluster.ts";
 import type { Arguments } from "../arguments.ts";
+import { isLoopback } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import { describeFile, systemError } from "../input.ts";
 import type { CliIo } from "../io.ts";
-import { getTextOptions, type Output } from "../output.ts";
+import type { Output } from "../output.ts";
 import { readText } from "../read_text.ts";
 import { runUntilSignal } from "../signals.ts";
+import { now, TrafficLog } from "../traffic_log.ts";
 import { parseClusterOptions } from "./options.ts";
-import { TrafficLog } from "./traffic_log.ts";
 
 const MAX_PEM_MIB = 1;
 
 /** Runs `kafka-wire serve` until the process is interrupted. */
 export async function runServe(args: Arguments, io: CliIo, output: Output): Promise<number> {
   const options = parseClusterOptions(args);
-  if (args.has("no-redact") && !args.has("log")) {
-    throw args.usageError("--no-redact requires --log.");
-  }
   if (args.has("tls-cert") !== args.has("tls-key")) {
     throw args.usageError("--tls-cert and --tls-key must be used together.");
   }
   const tls = args.has("tls-cert") &&
     { cert: await readPem(args, io, "tls-cert"), key: await readPem(args, io, "tls-key") };
+  const log = new TrafficLog(args, io, output);
   let fail = (_error: unknown) => {};
-  const log = !args.has("log") ? undefined : new TrafficLog(
-    (lines) => void output.print(lines).catch(fail),
-    { ...getTextOptions(io), redact: !args.has("no-redact") },
-  );
+  let connectionCount = 0;
   const onError = (error: unknown) =>
     output.printError(`Internal error (this is a bug in kafka-wire): ${Object(error).message}`);
 
@@ -41,7 +40,7 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
         `Node ${nodeId} closed the connection from ${client}: ${session.closeReason}`,
       );
     });
-    return log?.follow(socket);
+    if (args.has("log")) return follow(log, socket, ++connectionCount, (error) => fail(error));
   }).catch((error) => {
     if (error instanceof RangeError) throw args.usageError(error.message);
     if (!(error instanceof FakeBrokerError)) throw error;
@@ -56,7 +55,7 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
 
   await runUntilSignal(async (reject) => {
     fail = reject;
-    if (!/^(?:127\.|::1$|localhost$)/.test(options.host) && !options.sasl) {
+    if (!isLoopback(options.host) && !options.sasl) {
       output.printError(
         "Warning: anyone who can reach this address can read and write all topics.",
       );
@@ -77,4 +76,24 @@ async function readPem(args: Arguments, io: CliIo, option: string): Promise<stri
   });
   if (!text.includes("-----BEGIN ")) throw args.invalidValue(option, name, "a file in PEM format");
   return text;
+}
+
+/** Logs that a socket opens and closes, and returns the function that logs its bytes. */
+function follow(
+  log: TrafficLog,
+  socket: AcceptedSocket,
+  id: number,
+  onError: (error: unknown) => void,
+): TrafficObserver {
+  const { tracker } = log;
+  const print = (events: readonly CaptureEvent[]) => void log.print(events).catch(onError);
+  print(tracker.open(id, now(), {
+    client: { address: socket.remoteAddress ?? "?", port: socket.remotePort ?? 0 },
+    server: { address: socket.localAddress ?? "?", port: socket.localPort ?? 0 },
+  }));
+  socket.on(
+    "close",
+    (hadError: boolean) => print(tracker.close(id, now(), hadError ? "reset" : "fin")),
+  );
+  return (direction, bytes) => print(tracker.push(id, direction, now(), bytes));
 }

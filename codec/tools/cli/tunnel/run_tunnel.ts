@@ -3,7 +3,11 @@ import { parseBootstrapList } from "../../../client/cluster/bootstrap.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { MAX_PORT, parseHost, splitHostPort } from "../../../client/redirect/host.ts";
 import { throwOnErrors } from "../../../protocol/options/validate.ts";
+import { BrokerLink } from "../../../testing/proxy/broker_link.ts";
 import type { Arguments } from "../arguments.ts";
+import { rethrowAsCliError } from "../client/errors.ts";
+import { EXPOSURE_WARNING, readLinkOptions } from "../client/options.ts";
+import { isLoopback } from "../command.ts";
 import { CliError, ExitStatus } from "../errors.ts";
 import type { Output } from "../output.ts";
 import { runUntilSignal } from "../signals.ts";
@@ -17,17 +21,27 @@ export async function runTunnel(args: Arguments, output: Output): Promise<number
     if (!args.has(name)) throw args.usageError(`Missing --${name}.`);
   }
   const origins = args.getAll("allow-origin").map((text) => parseOrigin(args, text));
-  const { addresses, issues } = parseBootstrapList(args.getAll("allow-broker"), "--allow-broker");
+  const { addresses: brokers, issues } = parseBootstrapList(
+    args.getAll("allow-broker"),
+    "--allow-broker",
+  );
   throwOnErrors(issues);
   const listen = parseListenAddress(args);
 
+  const { settings } = readLinkOptions(args);
+  try {
+    new BrokerLink({ ...settings, ...brokers[0]! }); // This validates the settings.
+  } catch (error) {
+    rethrowAsCliError(error);
+  }
+
   const log = (line: string) => output.printError(line);
-  const tunnel = await startTunnel({ listen, origins, brokers: addresses, log }).catch((error) => {
+  const tunnel = await startTunnel({ listen, origins, brokers, settings, log }).catch((error) => {
     throw new CliError(`Cannot listen on ${listen.host}:${listen.port}: ${error.message}`);
   });
   await runUntilSignal(async () => {
-    if (!/^ws:\/\/(?:127\.|\[::1\])/.test(tunnel.url)) {
-      log("Warning: anyone who can reach this address can use the tunnel to reach the brokers.");
+    if (!isLoopback(listen.host)) {
+      log(EXPOSURE_WARNING);
     }
     await output.print([`Listening on ${tunnel.url}`]);
   }).finally(() => tunnel.close());

@@ -7,17 +7,26 @@
 
 import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
-import { type AddressInfo, connect, type Socket } from "node:net";
+import type { AddressInfo, Socket } from "node:net";
 import { type WebSocket, WebSocketServer } from "ws";
+import { ClientError } from "../../../client/client_error.ts";
+import type { Duplex } from "../../../client/dialers/dialer.ts";
+import { pushDuplex } from "../../../client/dialers/push_duplex.ts";
 import { MAX_MESSAGE_BYTES } from "../../../client/dialers/web_socket_dialer.ts";
+import { formatAddress } from "../../../client/machine/address.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { parseHost, splitHostPort } from "../../../client/redirect/host.ts";
+import { BrokerLink } from "../../../testing/proxy/broker_link.ts";
+import type { LinkSettings } from "../../../testing/proxy/options.ts";
+import { LINGER_MS, Relay, type RelayOptions } from "../../../testing/proxy/relay.ts";
+import { describeFailure } from "../client/errors.ts";
 
 interface TunnelOptions {
   readonly listen: Endpoint;
   /** The allowed values of the Origin header. `undefined` allows requests without one. */
   readonly origins: readonly (string | undefined)[];
   readonly brokers: readonly Endpoint[];
+  readonly settings?: LinkSettings;
   /** Receives a line for each rejected or failed connection. It contains text from the peer. */
   log(line: string): void;
 }
@@ -35,19 +44,16 @@ const HttpStatus = { FORBIDDEN: 403, UPGRADE_REQUIRED: 426, BAD_GATEWAY: 502, UN
 
 /** Together with `MAX_MESSAGE_BYTES`, this bounds the memory use. */
 const MAX_CONNECTIONS = 1_000;
-const CONNECT_TIMEOUT_MS = 10_000;
-/** How long a broker has to accept the remaining bytes after the WebSocket has closed. */
-const FLUSH_TIMEOUT_MS = 30_000;
 const SHUTDOWN_TIMEOUT_MS = 1_000;
 const MAX_LOGGED_LENGTH = 200;
 
 /** Starts a tunnel. It rejects if it cannot listen on the address. */
 export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
-  const { listen, origins, log } = options;
+  const { listen, origins, settings, log } = options;
   const brokers = new Map(options.brokers.map((it) => [toBrokerKey(it.host, `${it.port}`), it]));
   const clientSockets = new Set<Socket>();
-  const brokerSockets = new Set<Socket>();
-  const accepted = new WeakMap<IncomingMessage, Socket>();
+  const links = new Set<BrokerLink>();
+  const accepted = new WeakMap<IncomingMessage, (webSocket: WebSocket) => void>();
 
   /**
    * Checks the origin and the target, and connects to the broker before accepting the WebSocket.
@@ -66,24 +72,30 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
     // The socket uses the operator's spelling of the address, never the client's.
     const target = brokers.get(parsePath(path));
     if (!target) return reject(HttpStatus.FORBIDDEN, "it is not in --allow-broker");
-    if (brokerSockets.size >= MAX_CONNECTIONS) {
+    if (links.size >= MAX_CONNECTIONS) {
       return reject(HttpStatus.UNAVAILABLE, `${MAX_CONNECTIONS} connections are open`);
     }
 
-    const broker = connect({ host: target.host, port: target.port, noDelay: true });
-    track(broker, brokerSockets);
-    const timer = setTimeout(() => broker.destroy(new Error("timed out")), CONNECT_TIMEOUT_MS);
-    const abandon = () => broker.destroy();
-    const fail = ({ code, message }: NodeJS.ErrnoException) =>
-      reject(HttpStatus.BAD_GATEWAY, `cannot connect to the broker (${code ?? message})`);
-    client.once("close", abandon);
-    broker.once("error", fail).once("close", () => clearTimeout(timer)).once("connect", () => {
-      clearTimeout(timer);
-      client.off("close", abandon);
-      broker.off("error", fail);
-      accepted.set(request, broker);
+    const link = new BrokerLink({ ...settings, ...target });
+    const close = () => {
+      link.close();
+      links.delete(link);
+    };
+    links.add(link);
+    client.once("close", close);
+    link.open().then(() => {
+      accepted.set(request, (webSocket) => {
+        client.off("close", close); // The broker still has to receive what is left.
+        const relay = {
+          brokerName: formatAddress(target),
+          maxFrameBytes: settings?.receiveMaxFrameBytes,
+        };
+        serve(webSocket, link, relay, log).finally(close);
+      });
       done(true);
-      if (accepted.has(request)) broker.destroy(); // The handshake did not complete.
+    }, (error) => {
+      if (!client.destroyed) log(describeFailure(error));
+      done(false, HttpStatus.BAD_GATEWAY);
     });
   }
 
@@ -98,15 +110,11 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
     response.writeHead(HttpStatus.UPGRADE_REQUIRED, { connection: "close" });
     response.end("This is a kafka-wire tunnel. Open a WebSocket to /HOST:PORT.\n");
   });
-  server.on("connection", (socket) => track(socket, clientSockets));
+  server.on("connection", (socket) => {
+    clientSockets.add(socket.once("close", () => clientSockets.delete(socket)));
+  });
   server.on("upgrade", (request, socket, head) => {
-    webSockets.handleUpgrade(request, socket, head, (webSocket) => {
-      const broker = accepted.get(request)!;
-      accepted.delete(request);
-      relay(webSocket, broker, ({ message }) => {
-        log(`The connection to ${quote(request.url!.slice(1))} failed: ${message}`);
-      });
-    });
+    webSockets.handleUpgrade(request, socket, head, (socket) => accepted.get(request)!(socket));
   });
   await once(server.listen(listen.port, listen.host), "listening");
   server.on("error", ({ message }) => log(`Cannot accept a connection: ${message}`));
@@ -118,46 +126,82 @@ export async function startTunnel(options: TunnelOptions): Promise<Tunnel> {
       server.close();
       webSockets.close();
       for (const webSocket of webSockets.clients) webSocket.close(CloseCode.GOING_AWAY);
-      const sockets = [...clientSockets, ...brokerSockets];
+      const sockets = [...clientSockets];
       const timer = setTimeout(() => sockets.forEach((it) => it.destroy()), SHUTDOWN_TIMEOUT_MS);
       await Promise.all(sockets.map((it) => new Promise((resolve) => it.once("close", resolve))));
       clearTimeout(timer);
+      for (const link of links) link.close();
     },
   };
 }
 
-/** Copies bytes in both directions. Each side is paused while the other cannot keep up. */
-function relay(webSocket: WebSocket, broker: Socket, onError: (error: Error) => void): void {
-  const isOpen = () => webSocket.readyState === webSocket.OPEN;
-  webSocket.on("message", (data, isBinary) => {
-    if (!isBinary) webSocket.close(CloseCode.NOT_BINARY, "Send binary messages");
-    else if (isOpen() && broker.writable && !broker.write(data as Uint8Array)) webSocket.pause();
-  });
-  broker.on("drain", () => webSocket.resume());
-  broker.on("data", (chunk) => {
-    if (!isOpen()) return;
-    broker.pause();
-    webSocket.send(chunk, () => broker.resume());
-  });
-  // A client that sends pings but never reads must not fill the send buffer with pongs.
-  webSocket.on("ping", (data) => {
-    if (webSocket.bufferedAmount < MAX_MESSAGE_BYTES) webSocket.pong(data);
-  });
+/** Forwards the traffic of one WebSocket, and closes it at the end. */
+async function serve(
+  webSocket: WebSocket,
+  link: BrokerLink,
+  options: RelayOptions,
+  log: (line: string) => void,
+): Promise<void> {
+  webSocket.on(
+    "error",
+    ({ message }) => log(`A WebSocket to ${options.brokerName} failed: ${message}`),
+  );
+  const client = toDuplex(webSocket);
+  let code = CloseCode.NORMAL;
+  try {
+    // A login must be renewed between two requests, so the tunnel then has to read them.
+    await (link.hasLogin ? new Relay(client, link, options).run() : copyBytes(client, link));
+  } catch (error) {
+    code = CloseCode.BROKER_FAILED;
+    const reason = Object(error).code;
+    log(
+      error instanceof ClientError
+        ? describeFailure(error)
+        : `The connection to ${options.brokerName} failed: ${reason}`,
+    );
+  }
+  webSocket.removeAllListeners("message").resume(); // The client's close frame must be read.
+  webSocket.close(code);
+}
 
-  webSocket.on("error", onError).on("close", () => {
-    if (broker.destroyed) return;
-    const timer = setTimeout(() => broker.destroy(), FLUSH_TIMEOUT_MS);
-    broker.once("close", () => clearTimeout(timer)).resume().end();
-  });
-  broker.on("error", onError).on("close", (hasFailed) => {
-    webSocket.resume(); // Otherwise the client's close frame would never be read.
-    webSocket.close(hasFailed ? CloseCode.BROKER_FAILED : CloseCode.NORMAL);
+function toDuplex(webSocket: WebSocket): Duplex {
+  return pushDuplex(({ receive, end }) => {
+    webSocket.on("close", end).on("message", (data, isBinary) => {
+      if (!isBinary) webSocket.close(CloseCode.NOT_BINARY, "Send binary messages");
+      else if (webSocket.readyState === webSocket.OPEN && !receive(data as Uint8Array)) {
+        webSocket.pause();
+      }
+    });
+    // A client that sends pings but never reads must not fill the send buffer with pongs.
+    webSocket.on("ping", (data) => {
+      if (webSocket.bufferedAmount < MAX_MESSAGE_BYTES) webSocket.pong(data);
+    });
+    return {
+      resume: () => webSocket.resume(),
+      write: (bytes, done) => webSocket.send(bytes, done),
+      end: (done) => done(),
+      destroy: () => webSocket.terminate(),
+    };
   });
 }
 
-function track(socket: Socket, sockets: Set<Socket>): void {
-  sockets.add(socket);
-  socket.once("close", () => sockets.delete(socket));
+/** Copies bytes in both directions, as a `Relay` does with frames, until the broker closes. */
+async function copyBytes(client: Duplex, link: BrokerLink): Promise<void> {
+  const ignore = () => {};
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const toBroker = new WritableStream({ write: (bytes) => link.write(bytes).catch(ignore) });
+  client.readable.pipeTo(toBroker).then(() => {
+    link.end().catch(ignore);
+    timer = setTimeout(() => link.close(), LINGER_MS).unref();
+  });
+  const toClient = client.writable.getWriter();
+  try {
+    for (let next; !(next = await link.read()).done;) {
+      await toClient.write(next.value).catch(ignore);
+    }
+  } finally {
+    clearTimeout(timer);
+  }
 }
 
 /** Returns the key of the broker in `/HOST:PORT`, or a text that matches no key. */

@@ -1,12 +1,11 @@
-// Tests the example proxy's address rewriting, and the assumptions it makes about Kafka's schemas.
+// Tests how the proxy finds addresses, and what it assumes about Kafka's schemas.
 
 import { describe, expect, it } from "vitest";
-import type { StructShape } from "../../codec/protocol/json/mod.ts";
-import { shapes } from "../../codec/protocol/catalog/shapes.ts";
-import { messages } from "../../codec/protocol/catalog/registry.ts";
-import { parseRedirector } from "../../codec/client/redirect/mod.ts";
-import { rewriteAddresses } from "../../docs/examples/proxy/addresses.ts";
-import { getMessageVersion, type Plan, type PlannedField } from "../support/plan.ts";
+import type { StructShape } from "../../../codec/protocol/json/mod.ts";
+import { shapes } from "../../../codec/protocol/catalog/shapes.ts";
+import { messages } from "../../../codec/protocol/catalog/registry.ts";
+import { findAddressFields } from "../../../codec/testing/proxy/addresses.ts";
+import { getMessageVersion, type Plan, type PlannedField } from "../../support/plan.ts";
 
 /** The paths of all structs that have a host and a port. */
 const ADDRESSES = {
@@ -72,9 +71,6 @@ const OTHER_HOST_FIELDS = [
   // A Kafka Streams instance, encoded as opaque bytes.
   "SubscriptionInfoData.userEndPoint",
 ];
-
-const RULES = parseRedirector("b1.internal:9092 => proxy.example.com:19092");
-const INVERSE_RULES = parseRedirector("proxy.example.com:19092 => b1.internal:9092");
 
 interface Found {
   readonly addresses: string[];
@@ -165,77 +161,30 @@ function findHosts(message: unknown, path: string): Host[] {
   ];
 }
 
-describe("rewriteAddresses", () => {
-  it("rewrites only the broker addresses, in every version of every response", () => {
-    const [rewritten, kept] = [new Set<string>(), new Set<string>()];
+describe("findAddressFields", () => {
+  it("finds exactly the brokers' addresses, in every version of every response", () => {
+    const [found, kept] = [new Set<string>(), new Set<string>()];
     for (const codec of messages.filter(({ type }) => type === "response")) {
       for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
         const { plan } = getMessageVersion(codec, version);
         const roundTrip = (message: object) =>
           codec.decode(codec.encode(message, version), version);
-        const original = roundTrip(createFullMessage(plan));
         const message = roundTrip(createFullMessage(plan));
-        const changed = rewriteAddresses(message, RULES);
-        const after = findHosts(roundTrip(message), codec.name);
-        const moved = after.filter(({ address }) => address === "proxy.example.com:19092");
-        expect([codec.name, version, changed]).toEqual([codec.name, version, moved.length]);
-        for (const host of after) (moved.includes(host) ? rewritten : kept).add(host.path);
-        expect(after.length).toBe(findHosts(original, codec.name).length);
-        rewriteAddresses(message, INVERSE_RULES);
-        expect(message).toEqual(original);
+        for (const { struct, broker } of findAddressFields(message).known) {
+          expect(broker).toMatchObject({ nodeId: 1, host: "b1.internal", port: 9092 });
+          Object.assign(struct, { host: "proxy", port: 1 });
+        }
+        for (const { path, address } of findHosts(roundTrip(message), codec.name)) {
+          (address === "proxy:1" ? found : kept).add(path);
+        }
       }
     }
-    expect([...rewritten].sort()).toEqual(ADDRESSES.brokersInResponses);
+    expect([...found].sort()).toEqual(ADDRESSES.brokersInResponses);
     expect([...kept].sort()).toEqual(ADDRESSES.streamsInstancesInResponses);
   });
 
-  const advertised = (...brokers: object[]) => ({ brokers });
-  const broker = { nodeId: 2, host: "b1.internal", port: 9092, rack: "r1", pod: "canary" };
-
-  it("lets rules match on the node's ID, rack and pod", () => {
-    for (const selector of ["node:2", "rack:r1", "pod:canary", "purpose:broker", "b1.internal"]) {
-      const message = advertised({ ...broker });
-      expect(rewriteAddresses(message, parseRedirector(`${selector} => gw:1`))).toBe(1);
-      expect(message).toEqual(advertised({ ...broker, host: "gw", port: 1 }));
-    }
-    const byId = advertised({ ...broker });
-    rewriteAddresses(byId, parseRedirector("node:1-3 => gw:{nodeId}+9000"));
-    expect(byId).toEqual(advertised({ ...broker, host: "gw", port: 9002 }));
-    const quorum = { nodes: [{ nodeId: 3, listeners: [{ host: "b1.internal", port: 9093 }] }] };
-    expect(rewriteAddresses(quorum, parseRedirector("node:3 => gw:1"))).toBe(1);
-    expect(quorum.nodes[0]?.listeners).toEqual([{ host: "gw", port: 1 }]);
-    const cluster = advertised({ brokerId: 4, host: "::1", port: 9092 });
-    expect(rewriteAddresses(cluster, parseRedirector("node:4 & ::/0 => [::2]:1"))).toBe(1);
-    expect(cluster).toEqual(advertised({ brokerId: 4, host: "::2", port: 1 }));
-    const leader = { currentLeader: { leaderId: 5, host: "b", port: 9093 } };
-    expect(rewriteAddresses(leader, parseRedirector("node:5 => :+1"))).toBe(1);
-    expect(leader.currentLeader).toEqual({ leaderId: 5, host: "b", port: 9094 });
-  });
-
-  it("uses the first of several targets, and does not count unchanged addresses", () => {
-    const message = advertised({ ...broker }, { ...broker, host: "b2" }, { ...broker, host: "b3" });
-    const rules = parseRedirector("b1.internal => a:1 | b:2; b2 => keep");
-    expect(rewriteAddresses(message, rules)).toBe(1);
-    const [first, ...rest] = message.brokers;
-    expect(first).toEqual({ ...broker, host: "a", port: 1 });
-    expect(rest).toEqual([{ ...broker, host: "b2" }, { ...broker, host: "b3" }]);
-    expect(rewriteAddresses(message, parseRedirector("* => {host}:{port}"))).toBe(0);
-  });
-
-  it("ignores the empty placeholder address in an error response", () => {
-    const message = { errorCode: 15, nodeId: -1, host: "", port: -1 };
-    expect(rewriteAddresses(message, parseRedirector('* => reject "no"'))).toBe(0);
-    expect(message).toEqual({ errorCode: 15, nodeId: -1, host: "", port: -1 });
-  });
-
-  it("throws if a rule rejects an address or produces an invalid port", () => {
-    const rejecting = parseRedirector('* => reject "use the tunnel"');
-    expect(() => rewriteAddresses(advertised({ ...broker }), rejecting)).toThrow(
-      new Error("Cannot pass on the address b1.internal:9092: use the tunnel"),
-    );
-    const overflowing = parseRedirector("* => :+60000");
-    expect(() => rewriteAddresses(advertised({ ...broker }), overflowing)).toThrow(
-      "Cannot pass on the address b1.internal:9092: ",
-    );
+  it("ignores the placeholder in an error response, but not an empty host with a port", () => {
+    const count = (port: number) => findAddressFields({ nodeId: -1, host: "", port }).known.length;
+    expect([-1, 0, 9092].map(count)).toEqual([0, 0, 1]);
   });
 });

@@ -1,0 +1,163 @@
+import { ClientError } from "../../client/client_error.ts";
+import { parseBootstrapList } from "../../client/cluster/bootstrap.ts";
+import type { Duplex } from "../../client/dialers/dialer.ts";
+import { toDuplex } from "../../client/dialers/socket_dialer.ts";
+import { formatAddress } from "../../client/machine/address.ts";
+import type { AsyncDisposal } from "../../client/promises/client.ts";
+import { selectOptions } from "../../client/promises/options.ts";
+import type { Endpoint } from "../../client/redirect/decision.ts";
+import type { AcceptedSocket } from "../../platform/tcp_server.ts";
+import { invalidOption, throwOnErrors, validateOptions } from "../../protocol/options/validate.ts";
+import { makeDisposable } from "../tcp/disposable.ts";
+import { BrokerLink, type LinkTarget } from "./broker_link.ts";
+import { type LinkSettings, PROXY_CHECKS, type StartProxyOptions } from "./options.ts";
+import { Relay } from "./relay.ts";
+import { skipRepeats } from "./repeats.ts";
+import { type ListenOptions, Routes } from "./routes.ts";
+
+/** A proxy that is listening. */
+export interface RunningProxy extends AsyncDisposal {
+  /** The proxy's address, to pass to clients in place of the cluster's. */
+  readonly bootstrapServers: string;
+  /**
+   * Ends all connections and releases the ports.
+   *
+   * @throws The first error of the `intercept` hook, unless `onError` has received it.
+   */
+  close(): Promise<void>;
+}
+
+/** With the limits of each connection, this bounds the memory use. */
+const MAX_CONNECTIONS = 1_000;
+
+/**
+ * Starts a proxy in front of a Kafka cluster, for tests and debugging. It opens a loopback port for
+ * each broker and rewrites the addresses in all responses, so that any client stays behind it.
+ *
+ * ApiVersions is limited to the versions that the proxy can read. Apart from that and the addresses,
+ * the messages that `intercept` does not change are forwarded byte for byte.
+ *
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {FakeBrokerError} If the port is in use, the host is not an address of this machine, or the
+ *   runtime cannot listen on TCP ports, as in a browser.
+ * @example
+ * ```ts ignore
+ * import { startProxy } from "kafka-wire/testing";
+ *
+ * // The broker writes the first batch, but the producer never learns of it.
+ * let produced = 0;
+ * await using proxy = await startProxy({
+ *   bootstrapServers: "localhost:9092",
+ *   intercept({ api, direction }) {
+ *     if (api === "Produce" && direction === "response" && ++produced === 1) return "close";
+ *   },
+ * });
+ * await publishOrder(proxy.bootstrapServers);
+ * ```
+ */
+export async function startProxy(options: StartProxyOptions): Promise<RunningProxy> {
+  const selected = selectOptions(options, PROXY_CHECKS);
+  validateOptions(selected, PROXY_CHECKS);
+  const { bootstrapServers, host = "127.0.0.1", port = 0, advertisedHost = host, ...rest } =
+    selected;
+  const { addresses, issues } = parseBootstrapList(bootstrapServers!, "bootstrapServers");
+  throwOnErrors(issues);
+  if (["", "0.0.0.0", "::"].includes(advertisedHost)) {
+    const expected = "a name or address of this machine that clients can connect to";
+    throwOnErrors([invalidOption("advertisedHost", expected, advertisedHost)]);
+  }
+  const proxy = new Proxy({ host, port, advertisedHost }, addresses, rest);
+  return makeDisposable({
+    bootstrapServers: formatAddress({ host: advertisedHost, port: await proxy.listen() }),
+    close: () => proxy.close(),
+  });
+}
+
+class Proxy {
+  readonly #routes: Routes;
+  readonly #settings: LinkSettings;
+  readonly #intercept: StartProxyOptions["intercept"];
+  readonly #onError: (error: unknown) => void;
+  readonly #links = new Set<BrokerLink>();
+  #hookErrors: unknown[] = [];
+  #connectionCount = 0;
+  #isClosed = false;
+
+  constructor(
+    listen: ListenOptions,
+    servers: readonly Endpoint[],
+    { intercept, onError, ...settings }:
+      & LinkSettings
+      & Pick<StartProxyOptions, "intercept" | "onError">,
+  ) {
+    new BrokerLink({ ...settings, ...servers[0]! }); // This validates the settings.
+    this.#settings = settings;
+    this.#intercept = intercept;
+    this.#routes = new Routes(listen, servers, (socket, targets) => this.#serve(socket, targets));
+    const print = skipRepeats((error) => console.error("kafka-wire proxy:", error));
+    this.#onError = onError ?? ((error) => {
+      if (error instanceof ClientError) return print(error.message);
+      if (this.#hookErrors.length === 0) this.#hookErrors = [error];
+      print(error);
+    });
+  }
+
+  listen(): Promise<number> {
+    return this.#routes.openBootstrapPort();
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const link of this.#links) link.close();
+    await this.#routes.close();
+    for (const error of this.#hookErrors.splice(0)) throw error;
+  }
+
+  async #serve(socket: AcceptedSocket, targets: readonly LinkTarget[]): Promise<void> {
+    const connection = ++this.#connectionCount;
+    socket.allowHalfOpen = true; // A client may stop sending, and still wait for its responses.
+    const client = toDuplex(socket);
+    const report = (error: unknown) => this.#isClosed || this.#onError(error);
+    try {
+      for (const target of targets) {
+        const link = this.#createLink(target);
+        try {
+          const isOpen = await link.open().then(() => true, (error) => void report(error));
+          if (isOpen) return await this.#createRelay(client, link, target, connection).run();
+        } finally {
+          link.close();
+          this.#links.delete(link);
+        }
+      }
+    } catch (error) {
+      report(error);
+    } finally {
+      socket.destroy();
+    }
+  }
+
+  #createLink(target: LinkTarget): BrokerLink {
+    if (this.#isClosed || this.#links.size >= MAX_CONNECTIONS) {
+      const message = `Rejected a connection, because ${MAX_CONNECTIONS} are open.`;
+      throw new ClientError(message, { reason: "QUEUE_FULL" });
+    }
+    const link = new BrokerLink(
+      { ...this.#settings, ...target },
+      (address) => this.#routes.checkAddress(address),
+    );
+    this.#links.add(link);
+    return link;
+  }
+
+  #createRelay(client: Duplex, link: BrokerLink, target: LinkTarget, connection: number): Relay {
+    const { nodeId = null } = target;
+    const intercept = this.#intercept;
+    const address = formatAddress(target);
+    return new Relay(client, link, {
+      brokerName: nodeId === null ? address : `node ${nodeId} (${address})`,
+      maxFrameBytes: this.#settings.receiveMaxFrameBytes,
+      interception: intercept && { intercept, connection, nodeId },
+      rewriteAddresses: (response) => this.#routes.rewriteAddresses(response),
+    });
+  }
+}

@@ -1,0 +1,100 @@
+import { closeSync, openSync, writeFileSync } from "node:fs";
+import { ConnectionWriter, encodeFileHeader } from "../../../analysis/export/pcapng.ts";
+import type { CaptureEvent, SaslEvent } from "../../../capture/event.ts";
+import { ASTERISK, redactCredentials } from "../../../capture/kafka/redaction.ts";
+import type { CaptureTime, TcpConnection } from "../../../capture/packet.ts";
+import { registry } from "../../../protocol/catalog/mod.ts";
+import { PREFIX } from "../../../protocol/frame/frame_size.ts";
+import { CliError } from "../errors.ts";
+
+const SEGMENT_BYTES = 65_000;
+/** Enough for a TLS alert, or to recognise HTTP and SSH. */
+const GREETING_BYTES = 64;
+
+/**
+ * A pcapng file that is written from decoded events, because only a whole frame can be masked. Every
+ * packet is written at once, so the file is complete even if the process is killed.
+ */
+export class CaptureFile {
+  readonly #path: string;
+  readonly #masksCredentials: boolean;
+  readonly #descriptor: number;
+  readonly #connections = new Map<number, { writer: ConnectionWriter; greeting?: Uint8Array }>();
+
+  /** @throws {CliError} From this and every method, if the file cannot be written. */
+  constructor(path: string, masksCredentials: boolean) {
+    this.#path = path;
+    this.#masksCredentials = masksCredentials;
+    this.#descriptor = this.#access(() => openSync(path, "w", 0o600)); // It will contain records.
+    this.#write(encodeFileHeader("Recorded by a proxy, without TLS."));
+  }
+
+  open(connection: TcpConnection, start: CaptureTime, end: CaptureTime): void {
+    const writer = this.#connect(connection, start);
+    writer.accept(end);
+    this.#connections.set(connection.number, { writer });
+  }
+
+  /** Writes an attempt that failed. A second SYN shows how long it went unanswered. */
+  fail(connection: TcpConnection, start: CaptureTime, end: CaptureTime, isRefused: boolean): void {
+    const writer = this.#connect(connection, start);
+    if (isRefused) writer.reset(end);
+    else writer.connect(end);
+  }
+
+  /** Keeps the first bytes from the server, which are written if they turn out not to be Kafka. */
+  noteGreeting(connection: number, bytes: Uint8Array): void {
+    const recorded = this.#connections.get(connection);
+    if (recorded) recorded.greeting ??= bytes.slice(0, GREETING_BYTES);
+  }
+
+  add(event: CaptureEvent): void {
+    if (!("connection" in event) || !event.time) return;
+    const { writer, greeting } = this.#connections.get(event.connection!) ?? {};
+    if (!writer) return;
+    const { time } = event;
+    if (event.kind === "message" || event.kind === "undecodable") {
+      const frame = this.#masksCredentials ? redactCredentials(event, registry) : event.rawBytes!;
+      writer.send(event.direction, time, frame, event.range.missing);
+    } else if (event.kind === "sasl") {
+      writer.send(event.direction, time, toFrame(event));
+    } else if (event.kind === "gap") {
+      if (event.cause === "other-protocol" && greeting) writer.send("response", time, greeting);
+    } else if (event.kind === "connection" && event.state !== "open") {
+      this.#connections.delete(event.connection);
+      if (event.state === "reset") writer.reset(time);
+      else if (!event.closedBy) writer.acknowledge(time); // This shows when the recording ended.
+      else writer.close(event.closedBy === "client" ? "request" : "response", time);
+    }
+  }
+
+  close(): void {
+    closeSync(this.#descriptor);
+  }
+
+  #connect({ ends: [client, server] }: TcpConnection, time: CaptureTime): ConnectionWriter {
+    const writer = new ConnectionWriter(client, server, SEGMENT_BYTES, (it) => this.#write(it));
+    writer.connect(time);
+    return writer;
+  }
+
+  #write(bytes: Uint8Array): void {
+    this.#access(() => writeFileSync(this.#descriptor, bytes));
+  }
+
+  #access<Result>(action: () => Result): Result {
+    try {
+      return action();
+    } catch (error) {
+      throw new CliError(`Cannot write ${this.#path}: ${(error as Error).message}`);
+    }
+  }
+}
+
+/** Returns a raw SASL token with its size prefix. The event has text in place of a masked token. */
+function toFrame({ bytes, range: { length } }: SaslEvent): Uint8Array {
+  const frame = new Uint8Array(length).fill(ASTERISK);
+  new DataView(frame.buffer).setInt32(0, length - PREFIX);
+  if (typeof bytes !== "string") frame.set(bytes, PREFIX);
+  return frame;
+}
