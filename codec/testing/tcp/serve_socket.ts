@@ -81,7 +81,7 @@ export function serveSocket(
     socket.destroy();
   }
   socket.on("readable", read).on("drain", read);
-  socket.on("error", ({ code }) => {
+  socket.on("error", ({ code }: { readonly code?: string }) => {
     if (code?.startsWith("ERR_SSL_")) close(`TLS failed: ${code}`);
   });
   socket.on("close", () => {
