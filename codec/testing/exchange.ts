@@ -42,11 +42,11 @@ export class Exchange implements RequestContext<unknown, unknown> {
   readonly node: RequestContext["node"];
   readonly cluster: RequestContext["cluster"];
   readonly sasl: RequestContext["sasl"];
+  readonly request: ReceivedRequest;
   nowMs = 0;
   /** Set if the last attempt ended with `wait()`. */
   waiting: Wait | undefined;
   readonly #host: ExchangeHost;
-  readonly #request: ReceivedRequest;
   /** The responses of the handlers that have finished waiting, until `next()` returns them. */
   readonly #responses = new Map<ApiHandler, unknown>();
   #current: ApiHandler;
@@ -66,7 +66,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
     this.cluster = connection.cluster;
     this.sasl = connection.sasl;
     this.#host = host;
-    this.#request = request;
+    this.request = request;
     this.#current = handler;
   }
 
@@ -110,7 +110,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
         if (this.waiting) return null;
         this.#responses.set(retried.handler, result);
       }
-      response = this.#call(this.#current, this.#request.body);
+      response = this.#call(this.#current, this.request.body);
     } catch (error) {
       if (error === INTERRUPTION) return null;
       throw error instanceof FakeBrokerError ? error : this.#error(`threw ${error}`, error);
@@ -123,7 +123,7 @@ export class Exchange implements RequestContext<unknown, unknown> {
   /** Returns a response that rejects the request with `errorCode`, without applying it. */
   reject(errorCode: number, nowMs: number): ReturnType<Exchange["attempt"]> {
     const { clientHost, sasl } = this;
-    return createErrorResponse(this.#request, this.cluster, errorCode, (request, cluster) => {
+    return createErrorResponse(this.request, this.cluster, errorCode, (request, cluster) => {
       const exchange = new Exchange(
         this.#host,
         { clientHost, sasl, cluster },

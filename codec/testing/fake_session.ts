@@ -10,6 +10,7 @@ import { DecodeError } from "../protocol/wire/errors.ts";
 import { Exchange, type ExchangeHost, type ReceivedRequest } from "./exchange.ts";
 import { applyFault, type FakeAction, type Fault, type FaultQueue } from "./faults.ts";
 import type { ApiHandler, RequestContext } from "./handler.ts";
+import { addPartialError, hideTarget, isPartialError } from "./injected_error.ts";
 import type { FakeNodeOptions } from "./node_options.ts";
 import { FAILED_AUTHENTICATION_DELAY_MS, SaslAuthenticator } from "./sasl.ts";
 
@@ -237,11 +238,13 @@ export class BrokerSession implements FakeSession {
       : { header: splitRequestFrame(frame).header, body: null };
     const request = { apiName, apiKey, apiVersion, correlationId, clientId, body };
     this.#host.logRequest(request, frame.length);
-    const fault = this.#host.faults.takeResponseFault(apiName);
+    const { cluster } = this.#host.broker;
+    const fault = this.#host.faults.takeResponseFault(request, cluster);
     if (fault?.kind === "silence") this.#isClosed = true;
 
-    const { cluster } = this.#host.broker;
-    const connection = { clientHost: this.#clientHost, sasl: this.#sasl, cluster };
+    const hidesTarget = fault?.kind === "error" && !fault.applied && isPartialError(fault, body);
+    const view = hidesTarget ? hideTarget(cluster, apiName, fault) : cluster;
+    const connection = { clientHost: this.#clientHost, sasl: this.#sasl, cluster: view };
     const exchange = new Exchange(this.#host, connection, handler, request);
     if (violation) {
       exchange.close(violation.reason, FAILED_AUTHENTICATION_DELAY_MS);
@@ -262,14 +265,19 @@ export class BrokerSession implements FakeSession {
   }
 
   #attempt(exchange: Exchange, fault: Fault | undefined, nowMs: number): FakeAction[] {
-    const isApplied = fault?.kind !== "error" || fault.applied;
+    const { apiName, body } = exchange.request;
+    const isApplied = fault?.kind !== "error" || fault.applied || isPartialError(fault, body);
     let response = isApplied ? exchange.attempt(nowMs) : null;
     const dropsResponse = ["silence", "close", "reset"].includes(fault?.kind ?? "");
     if (exchange.waiting && !dropsResponse) {
       const { deadlineMs, logs } = exchange.waiting;
       return this.#wait((nowMs) => this.#attempt(exchange, fault, nowMs), deadlineMs, logs);
     }
-    if (fault?.kind === "error") response = exchange.reject(fault.errorCode, nowMs);
+    if (fault?.kind === "error") {
+      response = isPartialError(fault, body)
+        ? addPartialError(response, exchange.cluster, apiName, fault)
+        : exchange.reject(fault.errorCode, nowMs);
+    }
     const { throttleTimeMs } = fault?.kind === "throttle" ? fault : this.#host.broker;
     const isThrottled = response !== null && throttleTimeMs > (response.throttleTimeMs ?? 0);
     return applyFault(

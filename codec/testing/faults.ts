@@ -2,12 +2,20 @@ import {
   aBoolean,
   anInteger,
   aNumber,
+  aString,
   type Check,
   oneOf,
   required,
   validateOptions,
 } from "../protocol/options/validate.ts";
 import { isBytes } from "../protocol/wire/mod.ts";
+import {
+  type FaultTarget,
+  GROUP_APIS,
+  refersTo,
+  TOPIC_APIS,
+  type TopicNames,
+} from "./fault_target.ts";
 import { anApiName } from "./node_options.ts";
 
 /**
@@ -40,11 +48,14 @@ export type FakeAction =
  * | `throttle` | The response has this `throttleTimeMs`. |
  *
  * The faults from `slow` to `throttle` do not stop the broker from processing the request.
+ *
+ * Those from `error` to `throttle` can have a {@linkcode FaultTarget}. An `error` then affects only
+ * that part of the request, and the broker processes the rest.
  */
 export type Fault =
   & (
     | { readonly kind: "refuse" | "blackHole" | "hangUp" | "unsupportedVersion" }
-    | {
+    | FaultTarget & {
       readonly kind: "error";
       readonly api: string;
       readonly errorCode: number;
@@ -59,6 +70,7 @@ export type Fault =
         | { readonly kind: "throttle"; readonly throttleTimeMs: number }
         | { readonly kind: "silence" | "wrongCorrelationId" | "close" | "reset" }
       )
+      & FaultTarget
       & {
         /** Limits the fault to one API, such as `"Metadata"`. Default: any API. */
         readonly api?: string;
@@ -109,10 +121,12 @@ export class FaultQueue {
   add(fault: Fault): () => void {
     // The kind decides which other options exist, so an invalid one is reported alone.
     if (typeof fault === "object") validateOptions({ kind: fault?.kind }, { kind: aKind });
+    const checks = CHECKS_BY_KIND[fault?.kind];
     validateOptions<object>(fault, {
       kind: aKind,
       times: aNumber(1),
-      ...CHECKS_BY_KIND[fault?.kind],
+      ...checks,
+      ...checks?.["api"] && createTargetChecks(fault as FaultTarget),
     });
     const entry = { fault: { ...fault }, remaining: fault.times ?? 1 };
     this.#pending.add(entry);
@@ -125,12 +139,16 @@ export class FaultQueue {
     return CONNECT_FAULTS.find((kind) => kind === fault?.kind);
   }
 
-  /** Consumes the next fault that applies to a response of this API. */
-  takeResponseFault(apiName: string): Fault | undefined {
+  /** Consumes the next fault that applies to the response to a request. */
+  takeResponseFault(
+    request: { readonly apiName: string; readonly body: unknown },
+    cluster: TopicNames,
+  ): Fault | undefined {
     return this.#take((fault) => {
-      if (fault.kind === "unsupportedVersion") return apiName === "ApiVersions";
+      if (fault.kind === "unsupportedVersion") return request.apiName === "ApiVersions";
       const api = "api" in fault ? fault.api : undefined;
-      return !isConnectFault(fault) && (api === undefined || api === apiName);
+      return !isConnectFault(fault) && (api === undefined || api === request.apiName) &&
+        refersTo(fault as FaultTarget, request, cluster);
     });
   }
 
@@ -142,6 +160,19 @@ export class FaultQueue {
     }
     return this.#shared && this.#shared.#take(matches);
   }
+}
+
+/** Rejects a target that no request could match. */
+function createTargetChecks(fault: FaultTarget & { api?: string }): Record<string, Check> {
+  const limitTo = (apis: readonly string[]): Check =>
+    fault.api === undefined || apis.includes(fault.api)
+      ? aString
+      : { expected: `no value unless api is one of ${apis.join(", ")}`, test: () => false };
+  return {
+    topic: fault.partition === undefined ? limitTo(TOPIC_APIS) : required(limitTo(TOPIC_APIS)),
+    partition: anInteger(0),
+    groupId: limitTo(GROUP_APIS),
+  };
 }
 
 function isConnectFault(fault: Fault): boolean {

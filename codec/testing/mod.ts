@@ -34,6 +34,7 @@ export { FakeBrokerError } from "./fake_broker_error.ts";
 export { FakeCluster, type FakeClusterOptions } from "./fake_cluster.ts";
 export { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
 export type { FakeSession } from "./fake_session.ts";
+export type { FaultTarget } from "./fault_target.ts";
 export type { FakeAction, Fault } from "./faults.ts";
 export type { CommittedOffset, OffsetStore } from "./groups/offset_store.ts";
 export type { RequestContext } from "./handler.ts";

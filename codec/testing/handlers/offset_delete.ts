@@ -21,7 +21,7 @@ export const offsetDeleteHandler: ApiHandler = defineHandler(
       if (known && !isSubscribed) {
         const indexes = new Set(partitions.map(({ partitionIndex }) => partitionIndex));
         cluster.offsets.delete((id, { topic, partition }) =>
-          id === groupId && topic === name && indexes.has(partition)
+          id === groupId && topic === name && indexes.has(partition) && partition in known
         );
       }
       const outcome = isSubscribed ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE;
