@@ -55,7 +55,7 @@ export class Peer {
   }
 }
 
-/** A server on a free loopback port. */
+/** A server on a loopback port, by default a free one. */
 export class Listener {
   readonly endpoint: Endpoint;
   readonly #peers: Peer[] = [];
@@ -72,9 +72,9 @@ export class Listener {
     });
   }
 
-  static async start(): Promise<Listener> {
+  static async start(port = 0): Promise<Listener> {
     const server = createServer({ allowHalfOpen: true, noDelay: true });
-    server.listen(0, "127.0.0.1");
+    server.listen(port, "127.0.0.1");
     await once(server, "listening");
     return new Listener(server);
   }

@@ -42,34 +42,36 @@ export type ProxyAction = "drop" | "close" | undefined | void;
 /** The hook, and what it is told about the connection. */
 export interface Interception extends Pick<ProxyExchange, "connection" | "nodeId"> {
   readonly intercept: (exchange: ProxyExchange) => ProxyAction | Promise<ProxyAction>;
+  /** Called if the hook throws or leaves an invalid message. The connection is then closed. */
+  readonly onError: (error: unknown) => void;
 }
 
 /** Returns what the hook makes of a request: an action, a request, or a response in its place. */
-export async function interceptRequest(
+export function interceptRequest(
   interception: Interception,
   request: Request,
 ): Promise<"drop" | "close" | Request | { readonly response: Uint8Array }> {
-  const { api, frame } = request;
-  const exchange = createExchange(interception, request, undefined);
-  const action = await callHook(interception, exchange);
-  if (action) return action;
-  if (exchange.response) return { response: createResponse(request, exchange.response) };
-  const original = () => request.encode(readRequest(api, frame).body);
-  return readRequest(api, chooseFrame(frame, request.encode(exchange.request), original));
+  const { api, frame, encode } = request;
+  return callHook(interception, createExchange(interception, request, undefined), (exchange) => {
+    if (exchange.response) return { response: createResponse(request, exchange.response) };
+    const encodeOriginal = () => encode(readRequest(api, frame).body);
+    return readRequest(api, chooseFrame(frame, encode(exchange.request), encodeOriginal));
+  });
 }
 
 /** Returns what the hook makes of a response: an action or a frame. */
-export async function interceptResponse(
+export function interceptResponse(
   interception: Interception,
   request: Request,
   frame: Uint8Array,
 ): Promise<"drop" | "close" | Uint8Array> {
   const { body, encode } = readResponse(request, frame);
-  const exchange = createExchange(interception, request, body);
-  const action = await callHook(interception, exchange);
-  if (action) return action;
-  const original = () => encode(readResponse(request, frame).body);
-  return chooseFrame(frame, encode(exchange.response!), original);
+  const encodeOriginal = () => encode(readResponse(request, frame).body);
+  return callHook(
+    interception,
+    createExchange(interception, request, body),
+    ({ response }) => chooseFrame(frame, encode(response!), encodeOriginal),
+  );
 }
 
 function createExchange(
@@ -90,18 +92,25 @@ function createExchange(
   };
 }
 
-async function callHook(
-  { intercept }: Interception,
+/** Returns the hook's action, or else the result of `forward` for the exchange as it has left it. */
+async function callHook<Result>(
+  { intercept, onError }: Interception,
   exchange: ProxyExchange,
-): Promise<"drop" | "close" | undefined> {
-  const action: unknown = await intercept(exchange);
-  if (action === "drop" || action === "close") return action;
-  // Numbers and booleans are what expressions such as `seen.push(exchange)` happen to return.
-  if (typeof action !== "string" && Object(action) !== action) return undefined;
-  throw new TypeError(
-    'intercept must return "drop", "close" or nothing. To replace a message, assign it to ' +
-      "exchange.request or exchange.response.",
-  );
+  forward: (exchange: ProxyExchange) => Result,
+): Promise<"drop" | "close" | Result> {
+  try {
+    const action: unknown = await intercept(exchange);
+    if (action === "drop" || action === "close") return action;
+    // Numbers and booleans are what expressions such as `seen.push(exchange)` happen to return.
+    if (typeof action !== "string" && Object(action) !== action) return forward(exchange);
+    throw new TypeError(
+      'intercept must return "drop", "close" or nothing. To replace a message, assign it to ' +
+        "exchange.request or exchange.response.",
+    );
+  } catch (error) {
+    onError(error);
+    return "close";
+  }
 }
 
 /**

@@ -73,7 +73,7 @@ export class Relay {
   /**
    * Resolves when the connection is over. The caller then closes both sides.
    *
-   * @throws {ClientError} If a message cannot be forwarded. Any other error comes from the hook.
+   * @throws {ClientError} If a message cannot be forwarded.
    */
   async run(): Promise<void> {
     let timer: ReturnType<typeof setTimeout> | undefined;

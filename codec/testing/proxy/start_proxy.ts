@@ -77,9 +77,11 @@ class Proxy {
   readonly #routes: Routes;
   readonly #settings: LinkSettings;
   readonly #intercept: StartProxyOptions["intercept"];
-  readonly #onError: (error: unknown) => void;
+  readonly #onError: StartProxyOptions["onError"];
+  readonly #print = skipRepeats((error) => console.error("kafka-wire proxy:", error));
   readonly #links = new Set<BrokerLink>();
-  #hookErrors: unknown[] = [];
+  /** The first error of the hook, until `close` has thrown it. */
+  #hookError: { readonly error: unknown } | undefined;
   #connectionCount = 0;
   #isClosed = false;
 
@@ -94,12 +96,7 @@ class Proxy {
     this.#settings = settings;
     this.#intercept = intercept;
     this.#routes = new Routes(listen, servers, (socket, targets) => this.#serve(socket, targets));
-    const print = skipRepeats((error) => console.error("kafka-wire proxy:", error));
-    this.#onError = onError ?? ((error) => {
-      if (error instanceof ClientError) return print(error.message);
-      if (this.#hookErrors.length === 0) this.#hookErrors = [error];
-      print(error);
-    });
+    this.#onError = onError;
   }
 
   listen(): Promise<number> {
@@ -110,19 +107,26 @@ class Proxy {
     this.#isClosed = true;
     for (const link of this.#links) link.close();
     await this.#routes.close();
-    for (const error of this.#hookErrors.splice(0)) throw error;
+    const hookError = this.#hookError;
+    this.#hookError = undefined;
+    if (hookError) throw hookError.error;
+  }
+
+  #report(error: unknown): void {
+    if (this.#isClosed) return;
+    if (this.#onError) this.#onError(error);
+    else this.#print(error instanceof ClientError ? error.message : error);
   }
 
   async #serve(socket: AcceptedSocket, targets: readonly LinkTarget[]): Promise<void> {
     const connection = ++this.#connectionCount;
     socket.allowHalfOpen = true; // A client may stop sending, and still wait for its responses.
     const client = toDuplex(socket);
-    const report = (error: unknown) => this.#isClosed || this.#onError(error);
     try {
       for (const target of targets) {
         const link = this.#createLink(target);
         try {
-          const isOpen = await link.open().then(() => true, (error) => void report(error));
+          const isOpen = await link.open().then(() => true, (error) => this.#report(error));
           if (isOpen) return await this.#createRelay(client, link, target, connection).run();
         } finally {
           link.close();
@@ -130,7 +134,7 @@ class Proxy {
         }
       }
     } catch (error) {
-      report(error);
+      this.#report(error);
     } finally {
       socket.destroy();
     }
@@ -152,11 +156,15 @@ class Proxy {
   #createRelay(client: Duplex, link: BrokerLink, target: LinkTarget, connection: number): Relay {
     const { nodeId = null } = target;
     const intercept = this.#intercept;
+    const onError = (error: unknown) => {
+      if (!this.#onError) this.#hookError ??= { error };
+      this.#report(error);
+    };
     const address = formatAddress(target);
     return new Relay(client, link, {
       brokerName: nodeId === null ? address : `node ${nodeId} (${address})`,
       maxFrameBytes: this.#settings.receiveMaxFrameBytes,
-      interception: intercept && { intercept, connection, nodeId },
+      interception: intercept && { intercept, onError, connection, nodeId },
       rewriteAddresses: (response) => this.#routes.rewriteAddresses(response),
     });
   }
