@@ -1,10 +1,13 @@
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
+import { connectBroker, Metadata, webSocketDialer } from "../../../mod.ts";
 import { MAX_MESSAGE_BYTES } from "../../../codec/client/dialers/web_socket_dialer.ts";
+import { startCluster } from "../../../codec/testing/mod.ts";
 import { startTunnel, type Tunnel } from "../../../codec/tools/cli/tunnel/server.ts";
+import { readPem } from "../../client/dialers/loopback.ts";
 import { runCli } from "./run_cli.ts";
 import { listen } from "./socket_cluster.ts";
 
@@ -157,12 +160,45 @@ describe("the tunnel", () => {
     }));
 });
 
+describe("the tunnel, with TLS settings,", () => {
+  const sasl = { mechanism: "SCRAM-SHA-256", username: "alice", password: "secret" } as const;
+  for (const who of ["tunnel", "client"]) {
+    it(`encrypts the connection to the broker, on which the ${who} logs in`, async () => {
+      const kafka = await startCluster({
+        tls: { cert: readPem("cert"), key: readPem("key") },
+        sasl: { users: { alice: "secret" } },
+      });
+      const { host, port } = kafka.broker(1);
+      const lines: string[] = [];
+      const tunnel = await startTunnel({
+        listen: { host, port: 0 },
+        origins: [undefined],
+        brokers: [{ host, port }],
+        settings: { tls: { ca: readPem("ca") }, ...who === "tunnel" && { sasl } },
+        log: (line) => lines.push(line),
+      });
+      onTestFinished(() => tunnel.close().then(() => kafka.close()));
+      const dialer = webSocketDialer(WebSocket, () => `${tunnel.url}/${host}:${port}`);
+      const client = await connectBroker({
+        host,
+        port,
+        dialer,
+        ...who === "client" && { sasl, tls: false },
+      });
+      const { brokers } = await client.call(Metadata, { topics: [] });
+      await client.close();
+      expect([brokers, lines]).toMatchObject([[{ host, port }], []]);
+    });
+  }
+});
+
 describe("kafka-wire tunnel", () => {
   for (
     const [line, problem] of [
       ["--allow-broker b:1", "Missing --allow-origin."],
       ["--allow-origin none", "Missing --allow-broker."],
       ["--allow-origin none --allow-broker b", "is not of the form host:port"],
+      ["--allow-origin none --allow-broker b:1 --redirect b", "redirect"],
       ["--allow-origin none --allow-broker b:1 --listen 65536", "Invalid --listen"],
       ...["*", "null", "file:///", "https://*.example", "https://a.example/path", "a.example"].map((
         origin,
