@@ -7,9 +7,18 @@ import { FaultQueue } from "./faults.ts";
 import { GroupCoordinator } from "./groups/group_coordinator.ts";
 import { OffsetStore } from "./groups/offset_store.ts";
 import { PartitionLog } from "./partition_log.ts";
+import { SecurityStore } from "./security/security_store.ts";
 import { TransactionCoordinator } from "./transaction_coordinator.ts";
 
 const DEFAULT_RETENTION_BYTES = 256 << 20;
+const REPLICA_LISTS = [
+  "replicas",
+  "isr",
+  "addingReplicas",
+  "removingReplicas",
+  "eligibleLeaderReplicas",
+  "lastKnownElr",
+] as const;
 
 /** A broker as the cluster's metadata describes it. Tests can modify it at any time. */
 export interface FakeNode {
@@ -54,10 +63,31 @@ export interface FakeTopic {
     replicas: readonly number[];
     /** The node IDs of the in-sync replicas. */
     isr: readonly number[];
+    /** The replicas that an ongoing reassignment adds. They are also in `replicas`. */
+    addingReplicas: readonly number[];
+    /** The replicas that an ongoing reassignment removes. They are still in `replicas`. */
+    removingReplicas: readonly number[];
+    /** The replicas that can become leader when the ISR is empty (the ELR of KIP-966). */
+    eligibleLeaderReplicas: readonly number[];
+    /** Former members of the ELR, which may have lost unflushed records. */
+    lastKnownElr: readonly number[];
+    /**
+     * The directories that AlterReplicaLogDirs has chosen, keyed by node ID.
+     *
+     * @internal
+     */
+    readonly logDirs: Map<number, string>;
   }[];
 }
 
 export type FakePartition = FakeTopic["partitions"][number];
+
+/** The fields of a partition to replace. Setting `leader` also increments the leader epoch. */
+export type PartitionChange =
+  & { leader?: number }
+  & {
+    [Field in typeof REPLICA_LISTS[number]]?: FakePartition[Field] | null;
+  };
 
 /** Describes a topic to create. */
 export interface FakeTopicInit {
@@ -121,6 +151,12 @@ export interface ClusterState {
    * @internal
    */
   readonly transactions: TransactionCoordinator;
+  /**
+   * The ACLs, client quotas and SCRAM credentials.
+   *
+   * @internal
+   */
+  readonly security: SecurityStore;
   /** The limit on the memory for the records of all topics, in bytes. */
   retentionBytes: number;
   /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
@@ -153,6 +189,12 @@ export interface ClusterState {
    * @internal
    */
   addPartitions(init: FakeTopicInit, validateOnly: boolean): ApiError | undefined;
+  /**
+   * Changes the leader or the replicas of a partition.
+   *
+   * @internal
+   */
+  changePartition(topic: FakeTopic, partition: FakePartition, change: PartitionChange): void;
   /** Deletes a topic with its records, configs and offsets. Returns `false` if it does not exist. */
   deleteTopic(name: string): boolean;
   /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
@@ -183,6 +225,7 @@ export class StaticClusterState implements ClusterState {
   readonly changes: ChangeNotifier = new ChangeNotifier();
   readonly faults: FaultQueue = new FaultQueue();
   readonly transactions: TransactionCoordinator = new TransactionCoordinator(this.offsets);
+  readonly security: SecurityStore = new SecurityStore();
   retentionBytes: number = DEFAULT_RETENTION_BYTES;
   /** Keyed by the result of `normalizeTopicName()`. */
   readonly #topics = new Map<string, FakeTopic>();
@@ -264,6 +307,11 @@ export class StaticClusterState implements ClusterState {
     return undefined;
   }
 
+  changePartition(_topic: FakeTopic, partition: FakePartition, change: PartitionChange): void {
+    applyPartitionChange(partition, change);
+    this.changes.notify();
+  }
+
   deleteTopic(name: string): boolean {
     this.configs.delete(ConfigResourceType.TOPIC, name);
     this.offsets.delete((_, { topic }) => topic === name);
@@ -292,7 +340,19 @@ export class StaticClusterState implements ClusterState {
       if (this.#maxStoredBytes > this.retentionBytes) this.#enforceRetention();
       this.changes.notify(log);
     });
-    return { index, log, leaderId: replicas[0] ?? -1, leaderEpoch: 0, replicas, isr: replicas };
+    return {
+      index,
+      log,
+      leaderId: replicas[0] ?? -1,
+      leaderEpoch: 0,
+      replicas,
+      isr: replicas,
+      addingReplicas: [],
+      removingReplicas: [],
+      eligibleLeaderReplicas: [],
+      lastKnownElr: [],
+      logDirs: new Map(),
+    };
   }
 
   protected nextTopicId(): string {
@@ -329,6 +389,13 @@ export class StaticClusterState implements ClusterState {
 
 function normalizeTopicName(name: string): string {
   return name.replaceAll(".", "_");
+}
+
+export function applyPartitionChange(partition: FakePartition, change: PartitionChange): void {
+  for (const field of REPLICA_LISTS) partition[field] = change[field] ?? partition[field];
+  if (change.leader === undefined) return;
+  partition.leaderId = change.leader;
+  partition.leaderEpoch++;
 }
 
 export function createNode(init: FakeNodeInit): FakeNode {

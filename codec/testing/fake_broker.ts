@@ -28,6 +28,7 @@ import { FEATURES } from "./features.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
 import { BROKER_HANDLERS } from "./handlers/mod.ts";
 import { aConfigRecord, type FakeNodeOptions, NODE_CHECKS } from "./node_options.ts";
+import { BROKER_GUARDS } from "./security/guards.ts";
 
 /** The options of a {@linkcode FakeBroker}: those of the node, and the cluster it belongs to. */
 export interface FakeBrokerOptions extends FakeNodeOptions {
@@ -134,6 +135,9 @@ export class FakeBroker {
     this.cluster.configs.set(ConfigResourceType.BROKER, `${nodeId}`, options.configs ?? {});
     this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
     for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
+    for (const { api, handle } of BROKER_GUARDS) {
+      if (this.#handlers.has(api.key)) this.on(api, handle);
+    }
     this.#host = {
       broker: this,
       faults: new FaultQueue(this.cluster.faults),
@@ -197,12 +201,12 @@ export class FakeBroker {
    * @example
    * ```ts
    * import assert from "node:assert/strict";
-   * import { DescribeLogDirsServer } from "kafka-wire/messages/describe-log-dirs";
+   * import { UpdateFeaturesServer } from "kafka-wire/messages/update-features";
    * import { FakeBroker } from "kafka-wire/testing";
    *
    * const broker = new FakeBroker();
-   * broker.on(DescribeLogDirsServer, () => ({ throttleTimeMs: 0, results: [] }));
-   * assert.ok(broker.supportedApis.some(({ apiKey }) => apiKey === DescribeLogDirsServer.key));
+   * broker.on(UpdateFeaturesServer, () => ({ throttleTimeMs: 0, errorCode: 0, errorMessage: null }));
+   * assert.ok(broker.supportedApis.some(({ apiKey }) => apiKey === UpdateFeaturesServer.key));
    * ```
    */
   on<Req, Res>(

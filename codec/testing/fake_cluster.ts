@@ -430,6 +430,11 @@ export class FakeCluster implements ClusterState {
     return this.#state.transactions;
   }
 
+  /** @internal */
+  get security(): ClusterState["security"] {
+    return this.#state.security;
+  }
+
   /** The limit on the memory for the records of all topics, in bytes. */
   get retentionBytes(): number {
     return this.#state.retentionBytes;
@@ -484,6 +489,11 @@ export class FakeCluster implements ClusterState {
     validateOnly: boolean,
   ): ReturnType<ClusterState["addPartitions"]> {
     return this.#state.addPartitions(init, validateOnly);
+  }
+
+  /** @internal */
+  changePartition(...change: Parameters<ClusterState["changePartition"]>): void {
+    this.#state.changePartition(...change);
   }
 
   /** Deletes a topic with its records and configs. Returns `false` if it does not exist. */

@@ -20,6 +20,7 @@ import { TopicPlacer } from "./controller/topic_placer.ts";
 import { FakeBroker } from "./fake_broker.ts";
 import { type FakeNodeOptions, NODE_CHECKS, pickOptions, validateNodeId } from "./node_options.ts";
 import type { PartitionLog } from "./partition_log.ts";
+import { CONTROLLER_GUARDS } from "./security/guards.ts";
 
 /** The options of a {@linkcode FakeController}. */
 export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "pod" | "configs"> {
@@ -84,13 +85,27 @@ const NODE_OPTION_NAMES = Object.keys(NODE_CHECKS) as (keyof FakeNodeOptions)[];
 const BROKER_ONLY_APIS = {
   AddOffsetsToTxn: null,
   AddPartitionsToTxn: null,
+  AlterClientQuotas: null,
   AlterConfigs: null,
+  AlterPartitionReassignments: null,
+  AlterReplicaLogDirs: null,
+  AlterUserScramCredentials: null,
   ConsumerGroupDescribe: null,
   ConsumerGroupHeartbeat: null,
+  CreateAcls: null,
   CreatePartitions: null,
+  DeleteAcls: null,
   DeleteGroups: null,
   DeleteRecords: null,
+  DescribeAcls: null,
+  DescribeClientQuotas: null,
   DescribeGroups: null,
+  DescribeLogDirs: null,
+  DescribeProducers: null,
+  DescribeTopicPartitions: null,
+  DescribeTransactions: null,
+  DescribeUserScramCredentials: null,
+  ElectLeaders: null,
   EndTxn: null,
   FindCoordinator: null,
   Heartbeat: null,
@@ -101,6 +116,8 @@ const BROKER_ONLY_APIS = {
   ListConfigResources: null,
   ListGroups: null,
   ListOffsets: null,
+  ListPartitionReassignments: null,
+  ListTransactions: null,
   Metadata: null,
   OffsetCommit: null,
   OffsetDelete: null,
@@ -170,6 +187,7 @@ export class FakeController extends FakeBroker {
       const { api, handle } = createHandler(this.#quorum);
       this.on(api, handle);
     }
+    for (const { api, handle } of CONTROLLER_GUARDS) this.on(api, handle);
   }
 
   /** Whether this is the active controller of its quorum. */

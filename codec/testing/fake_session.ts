@@ -112,7 +112,8 @@ export class BrokerSession implements FakeSession {
   constructor(host: SessionHost, clientHost: string) {
     this.#host = { ...host, logClose: (reason) => host.logClose(this.closeReason = reason) };
     this.#clientHost = clientHost;
-    this.#sasl = new SaslAuthenticator(host.sasl, () => host.broker.cluster.changes.notify());
+    const { changes, security } = host.broker.cluster;
+    this.#sasl = new SaslAuthenticator(host.sasl, security, () => changes.notify());
     this.opening = host.faults.takeConnectFault() ?? "open";
     this.#isClosed = this.opening !== "open";
   }

@@ -20,3 +20,7 @@ export const FEATURES: readonly Feature[] = [
   { name: "streams.version", min: 0, max: 1, level: 1 },
   { name: TRANSACTION_VERSION, min: 0, max: 2, level: 2 },
 ];
+
+/** The features that clients see. The fake has no share groups or streams groups. */
+export const ADVERTISED_FEATURES: readonly Feature[] = FEATURES
+  .filter(({ name }) => name !== "share.version" && name !== "streams.version");

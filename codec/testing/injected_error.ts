@@ -50,6 +50,10 @@ export function createErrorResponse<R extends { apiName: string; body: unknown }
     const body = { ...request.body as object, allowAutoTopicCreation: false };
     return replaceErrorCodes(handle({ ...request, body }, cluster), errorCode);
   }
+  if (request.apiName === "DescribeTopicPartitions") {
+    // A request for all topics would otherwise succeed with an empty list.
+    return replaceErrorCodes(handle(request, cluster), errorCode);
+  }
   if (isOffsetFetchPartitionError(request.apiName, errorCode)) {
     return replaceErrorCodes(handle(request, cluster), errorCode, "partitionIndex");
   }

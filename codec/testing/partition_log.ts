@@ -53,15 +53,18 @@ export class PartitionLog {
     return offset > this.#startOffset ? offset : this.#startOffset;
   }
 
-  /** The largest timestamp of the last batch, or 0 if the log is empty. */
-  get lastTimestamp(): bigint {
-    const timestamp = this.#batches.at(-1)?.maxTimestamp ?? 0n;
-    return timestamp > 0n ? timestamp : 0n;
-  }
-
   /** The approximate memory that the batches use, which counts towards `retentionBytes`. */
   get sizeBytes(): number {
     return this.#sizeBytes;
+  }
+
+  /**
+   * The size that the log would have on disk, in bytes.
+   *
+   * @internal
+   */
+  get batchBytes(): number {
+    return this.#sizeBytes - this.#batches.length * BATCH_OVERHEAD_BYTES;
   }
 
   /**

@@ -1,4 +1,5 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
+import type { DescribeProducersResponseProducerState } from "../protocol/messages/describe-producers.ts";
 import type { Batch } from "../protocol/records/batch.ts";
 import { ABORT_TYPE, readControlType } from "../protocol/records/control_record.ts";
 import { readRecords } from "../protocol/records/read_records.ts";
@@ -6,7 +7,7 @@ import { readRecords } from "../protocol/records/read_records.ts";
 /** Kafka's `ProducerStateEntry.NUM_BATCHES_TO_RETAIN`. */
 const BATCHES_TO_RETAIN = 5;
 const SEQUENCE_MODULUS = 2 ** 31;
-/** Kafka forgets idle producers after a day. The fake limits their number instead. */
+/** Beyond this number, the least recently used producer expires early. */
 const MAX_PRODUCERS = 1000;
 
 interface RetainedBatch {
@@ -14,6 +15,15 @@ interface RetainedBatch {
   readonly lastSequence: number;
   readonly baseOffset: bigint;
   readonly maxTimestamp: bigint;
+}
+
+interface Producer {
+  readonly epoch: number;
+  readonly batches: readonly RetainedBatch[];
+  readonly lastTimestamp: bigint;
+  readonly lastUsedMs: number;
+  /** The epoch of the coordinator that wrote the last marker, which is always 0, or -1. */
+  readonly coordinatorEpoch: number;
 }
 
 export interface AbortedTransaction {
@@ -28,10 +38,12 @@ export interface AbortedTransaction {
  */
 export class ProducerState {
   /** Least recently used first. */
-  readonly #producers = new Map<bigint, { epoch: number; batches: readonly RetainedBatch[] }>();
+  readonly #producers = new Map<bigint, Producer>();
   /** The first offset of each open transaction, keyed by producer ID, oldest first. */
   readonly #open = new Map<bigint, bigint>();
   #aborted: (AbortedTransaction & { readonly markerOffset: bigint })[] = [];
+  /** The time of the latest Produce request. */
+  #nowMs = 0;
 
   /** The first offset of the oldest open transaction. */
   get firstUnstableOffset(): bigint | undefined {
@@ -40,6 +52,20 @@ export class ProducerState {
 
   has(producerId: bigint): boolean {
     return this.#producers.has(producerId);
+  }
+
+  /** Returns the producers as DescribeProducers reports them. */
+  describe(): DescribeProducersResponseProducerState[] {
+    return [...this.#producers].map((
+      [producerId, { epoch, batches, lastTimestamp, coordinatorEpoch }],
+    ) => ({
+      producerId,
+      producerEpoch: epoch,
+      lastSequence: batches.at(-1)?.lastSequence ?? -1,
+      lastTimestamp,
+      coordinatorEpoch,
+      currentTxnStartOffset: this.#open.get(producerId) ?? -1n,
+    }));
   }
 
   /** Returns the aborted transactions that overlap the offsets from `from` to before `to`. */
@@ -54,9 +80,13 @@ export class ProducerState {
     this.#aborted = this.#aborted.filter(({ markerOffset }) => markerOffset >= offset);
   }
 
-  /** Forgets the producers that have no open transaction. */
-  expire(): void {
-    for (const id of this.#producers.keys()) if (!this.#open.has(id)) this.#producers.delete(id);
+  /** Forgets the producers that have been idle for `expirationMs` and have no open transaction. */
+  expire(expirationMs = 0, nowMs: number = this.#nowMs): void {
+    this.#nowMs = nowMs;
+    for (const [id, { lastUsedMs }] of this.#producers) {
+      if (nowMs < lastUsedMs + expirationMs) break;
+      if (!this.#open.has(id)) this.#producers.delete(id);
+    }
   }
 
   /** Returns the recently appended batch that has the same sequence numbers, if there is one. */
@@ -97,12 +127,21 @@ export class ProducerState {
       const startsTransaction = batch.isTransactional && !this.#open.has(producerId);
       if (startsTransaction) this.#open.set(producerId, baseOffset);
     }
+    const coordinatorEpoch = batch.isControl
+      ? 0
+      : this.#producers.get(producerId)?.coordinatorEpoch ?? -1;
     this.#producers.delete(producerId);
     for (const id of this.#producers.keys()) {
       if (this.#producers.size < MAX_PRODUCERS) break;
       if (!this.#open.has(id)) this.#producers.delete(id);
     }
-    this.#producers.set(producerId, { epoch, batches });
+    this.#producers.set(producerId, {
+      epoch,
+      batches,
+      lastTimestamp: maxTimestamp,
+      lastUsedMs: this.#nowMs,
+      coordinatorEpoch,
+    });
   }
 
   #endTransaction(marker: Batch, markerOffset: bigint): void {

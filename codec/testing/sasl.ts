@@ -2,6 +2,7 @@ import { ApiKey } from "../protocol/catalog/constants.ts";
 import type { RequestContext, SaslResult, SaslServer } from "./handler.ts";
 import type { FakeNodeOptions } from "./node_options.ts";
 import { startScramServer } from "./scram_server.ts";
+import type { SecurityStore } from "./security/security_store.ts";
 
 type SaslState = RequestContext["sasl"];
 
@@ -12,6 +13,7 @@ export const FAILED_AUTHENTICATION_DELAY_MS = 300;
 export class SaslAuthenticator implements SaslState {
   readonly mechanisms: readonly string[];
   readonly sessionLifetimeMs: number;
+  readonly users: SaslState["users"];
   principal: string | null = null;
   readonly #factories: ReadonlyMap<string, () => SaslServer>;
   readonly #onRoundEnd: () => void;
@@ -22,13 +24,16 @@ export class SaslAuthenticator implements SaslState {
   #rawTokens = false;
   #hasSentApiVersions = false;
 
-  constructor(options: FakeNodeOptions["sasl"], onRoundEnd: () => void) {
+  constructor(options: FakeNodeOptions["sasl"], security: SecurityStore, onRoundEnd: () => void) {
     this.#onRoundEnd = onRoundEnd;
     const { users, mechanisms, sessionLifetimeMs = 0 } = options ?? {};
+    this.users = users ?? {};
+    const startScram = (mechanism: string) =>
+      startScramServer(mechanism, (user) => security.findCredential(user, mechanism, this.users));
     const builtIn = users && {
       "PLAIN": () => (token: Uint8Array) => evaluatePlain(token, users),
-      "SCRAM-SHA-512": () => startScramServer("SCRAM-SHA-512", users),
-      "SCRAM-SHA-256": () => startScramServer("SCRAM-SHA-256", users),
+      "SCRAM-SHA-512": () => startScram("SCRAM-SHA-512"),
+      "SCRAM-SHA-256": () => startScram("SCRAM-SHA-256"),
     };
     this.#factories = new Map(Object.entries({ ...builtIn, ...mechanisms }));
     this.mechanisms = [...this.#factories.keys()];

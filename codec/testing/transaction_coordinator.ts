@@ -7,7 +7,7 @@ import type { PartitionLog } from "./partition_log.ts";
 const COMMIT_TYPE = 1;
 /** This epoch is used only in markers. The producer then gets a new ID. */
 const EXHAUSTED_EPOCH = 32_767;
-/** Kafka forgets idle transactional IDs after a week. The fake limits their number instead. */
+/** Beyond this number, the least recently used ID expires early. */
 const MAX_TRANSACTIONAL_IDS = 10_000;
 
 export interface Producer {
@@ -25,6 +25,7 @@ export interface ProducerResult extends Producer {
 }
 
 interface Partition {
+  readonly index: number;
   readonly log: PartitionLog;
   readonly leaderEpoch: number;
 }
@@ -35,6 +36,8 @@ export type Participant = Partition | string;
 /** What InitProducerId sets for the transactions that follow. */
 interface Settings {
   readonly timeoutMs: number;
+  /** The broker's `transactional.id.expiration.ms`. */
+  readonly expirationMs: number;
   /** The broker's `transaction.version`. */
   readonly version: number;
 }
@@ -45,6 +48,9 @@ interface Transaction {
   previous: Producer | undefined;
   state: "Empty" | "Ongoing" | "CompleteCommit" | "CompleteAbort";
   settings: Settings;
+  /** When the latest transaction started, on the clock of the requests and as a Unix time. */
+  start?: { readonly nowMs: number; readonly timestamp: bigint };
+  lastUsedMs: number;
   readonly participants: Set<Participant>;
 }
 
@@ -61,9 +67,16 @@ export class TransactionCoordinator {
   /** When each ongoing transaction times out. */
   readonly #deadlines = new Map<Transaction, number>();
   #nextProducerId = 0n;
+  /** The time of the current request. */
+  #nowMs = 0;
 
   constructor(offsets: OffsetStore) {
     this.#offsets = offsets;
+  }
+
+  /** The state of each transactional ID. */
+  get byId(): ReadonlyMap<string, Readonly<Transaction>> {
+    return this.#transactions;
   }
 
   /** When the next transaction times out, or `Infinity`. */
@@ -71,10 +84,15 @@ export class TransactionCoordinator {
     return [...this.#deadlines.values()].reduce((a, b) => Math.min(a, b), Infinity);
   }
 
-  /** Aborts the transactions that have timed out, and fences their producers. */
+  /** Aborts the transactions that have timed out, fences their producers, and forgets idle IDs. */
   expire(nowMs: number): void {
+    this.#nowMs = nowMs;
     for (const [transaction, deadlineMs] of this.#deadlines) {
       if (deadlineMs <= nowMs) this.#fence(transaction);
+    }
+    for (const [id, { state, lastUsedMs, settings }] of this.#transactions) {
+      if (nowMs < lastUsedMs + settings.expirationMs) break;
+      if (state !== "Ongoing") this.#transactions.delete(id);
     }
   }
 
@@ -101,6 +119,7 @@ export class TransactionCoordinator {
     else if (!isSameProducer(request, transaction.previous)) return fail(ErrorCode.PRODUCER_FENCED);
     if (isNew) transaction.previous = undefined;
     transaction.state = "Empty";
+    delete transaction.start;
     transaction.settings = settings;
     return succeed(transaction);
   }
@@ -112,6 +131,7 @@ export class TransactionCoordinator {
     if (!transaction || errorCode !== ErrorCode.NONE) return errorCode;
     if (transaction.state !== "Ongoing") {
       transaction.state = "Ongoing";
+      transaction.start = { nowMs, timestamp: BigInt(Date.now()) };
       this.#deadlines.set(transaction, nowMs + transaction.settings.timeoutMs);
     }
     for (const participant of participants) transaction.participants.add(participant);
@@ -153,6 +173,7 @@ export class TransactionCoordinator {
   #find(transactionalId: string): Transaction | undefined {
     const transaction = this.#transactions.get(transactionalId);
     if (!transaction) return undefined;
+    transaction.lastUsedMs = this.#nowMs;
     this.#transactions.delete(transactionalId);
     this.#transactions.set(transactionalId, transaction);
     return transaction;
@@ -168,6 +189,7 @@ export class TransactionCoordinator {
       previous: undefined,
       state: "Empty",
       settings,
+      lastUsedMs: this.#nowMs,
       participants: new Set(),
     };
     this.#transactions.set(transactionalId, transaction);
@@ -230,8 +252,7 @@ function appendMarker(
   isCommit: boolean,
 ): void {
   const record = {
-    // The fake does not know the date, so a marker repeats the newest timestamp in the log.
-    timestamp: log.lastTimestamp,
+    timestamp: BigInt(Date.now()),
     key: Uint8Array.of(0, 0, 0, isCommit ? COMMIT_TYPE : ABORT_TYPE),
     value: new Uint8Array(6), // An EndTxnMarker with version 0 and coordinator epoch 0.
   };

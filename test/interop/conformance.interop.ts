@@ -4,6 +4,8 @@ import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { apis } from "../../codec/protocol/frame/apis.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
+import { aclScenarios } from "./conformance/acls.ts";
+import { adminScenarios } from "./conformance/admin.ts";
 import { classicGroupScenarios } from "./conformance/classic_groups.ts";
 import { clusterScenarios } from "./conformance/cluster.ts";
 import { findDifferences, findUnexpectedErrors, record } from "./conformance/compare.ts";
@@ -12,6 +14,7 @@ import { coordinatorScenarios } from "./conformance/coordinators.ts";
 import { isKnown, KNOWN_DIFFERENCES } from "./conformance/known_differences.ts";
 import { limitationScenarios } from "./conformance/limitations.ts";
 import { recordScenarios } from "./conformance/records.ts";
+import { replicaScenarios } from "./conformance/replicas.ts";
 import { saslScenarios } from "./conformance/sasl.ts";
 import { listVersions, type Scenarios } from "./conformance/side.ts";
 import { startOneBroker, startThreeBrokers, type Targets } from "./conformance/targets.ts";
@@ -28,10 +31,13 @@ const SCENARIOS = Object.entries({
   ...transactionScenarios,
   ...saslScenarios,
   ...limitationScenarios,
+  ...adminScenarios,
+  ...aclScenarios,
 });
 
 const THREE_BROKER_SCENARIOS = Object.entries({
   ...coordinatorScenarios,
+  ...replicaScenarios,
 });
 
 const sentVersions = new Set<string>();

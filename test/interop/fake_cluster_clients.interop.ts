@@ -1,9 +1,13 @@
 // Runs unmodified Kafka clients against the fake cluster. No real broker is involved.
 
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { decodeAssignment } from "../../codec/client/mod.ts";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { ConsumerGroupDescribe, DescribeGroups } from "../../codec/protocol/catalog/mod.ts";
+import { ConfigResourceType } from "../../codec/protocol/enums.ts";
 import { type RunningCluster, startCluster } from "../../codec/testing/mod.ts";
 import { Program } from "../support/program.ts";
 import { call } from "../testing/requests.ts";
@@ -245,6 +249,62 @@ describe.concurrent("Against the fake cluster,", () => {
       await producer.disconnect();
       expect((await kafka.readRecords(TOPIC)).map(({ value }) => value))
         .toEqual(["rejected", "moved", "stopped"]);
+    }));
+});
+
+describe("Kafka's admin tools", () => {
+  const run = async (kafka: RunningCluster, tool: string, ...args: string[]) =>
+    (await startTool(tool, "--bootstrap-server", kafka.bootstrapServers, ...args).finish()).join(
+      "\n",
+    );
+
+  it("reassign a partition with a throttle, and elect its preferred leader", () =>
+    withCluster(async (kafka) => {
+      const [partition] = kafka.topic(TOPIC)!.partitions;
+      const replicas = [partition!.replicas[2]!, partition!.leaderId];
+      const directory = await mkdtemp(join(tmpdir(), "kafka-wire-"));
+      try {
+        const file = join(directory, "reassignment.json");
+        await writeFile(
+          file,
+          JSON.stringify({ version: 1, partitions: [{ topic: TOPIC, partition: 0, replicas }] }),
+        );
+        const args = ["--reassignment-json-file", file];
+        await run(kafka, "reassign-partitions", ...args, "--execute", "--throttle", "1000000");
+        expect(await run(kafka, "reassign-partitions", ...args, "--verify")).toContain(
+          "is completed",
+        );
+      } finally {
+        await rm(directory, { recursive: true });
+      }
+      await run(kafka, "leader-election", "--election-type", "preferred", "--all-topic-partitions");
+      expect(partition).toMatchObject({ replicas, leaderId: replicas[0] });
+    }));
+
+  it("manage ACLs, quotas and SCRAM credentials", () =>
+    withCluster(async (kafka) => {
+      kafka.configs.set(ConfigResourceType.BROKER, "", {
+        "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+        "super.users": "User:ANONYMOUS",
+      });
+      await run(
+        kafka,
+        "acls",
+        "--add",
+        "--allow-principal",
+        "User:alice",
+        "--producer",
+        "--topic",
+        TOPIC,
+      );
+      expect(await run(kafka, "acls", "--list")).toContain(
+        "principal=User:alice, host=*, operation=WRITE",
+      );
+      for (const config of ["producer_byte_rate=1024", "SCRAM-SHA-256=[password=secret]"]) {
+        await run(kafka, "configs", "--alter", "--user", "alice", "--add-config", config);
+      }
+      expect(await run(kafka, "configs", "--describe", "--user", "alice"))
+        .toMatch(/producer_byte_rate=1024[^]*SCRAM-SHA-256=iterations=4096/);
     }));
 });
 

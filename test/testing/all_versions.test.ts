@@ -4,21 +4,37 @@
 import { describe, expect, it } from "vitest";
 import { AddOffsetsToTxn } from "../../codec/protocol/messages/add-offsets-to-txn.ts";
 import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions-to-txn.ts";
+import { AlterClientQuotas } from "../../codec/protocol/messages/alter-client-quotas.ts";
 import { AlterConfigs } from "../../codec/protocol/messages/alter-configs.ts";
+import { AlterPartitionReassignments } from "../../codec/protocol/messages/alter-partition-reassignments.ts";
+import { AlterReplicaLogDirs } from "../../codec/protocol/messages/alter-replica-log-dirs.ts";
+import { AlterUserScramCredentials } from "../../codec/protocol/messages/alter-user-scram-credentials.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
+import { CreateAcls } from "../../codec/protocol/messages/create-acls.ts";
 import { CreatePartitions } from "../../codec/protocol/messages/create-partitions.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DeleteAcls } from "../../codec/protocol/messages/delete-acls.ts";
 import { DeleteRecords } from "../../codec/protocol/messages/delete-records.ts";
 import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
+import { DescribeAcls } from "../../codec/protocol/messages/describe-acls.ts";
+import { DescribeClientQuotas } from "../../codec/protocol/messages/describe-client-quotas.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
-import { ListConfigResources } from "../../codec/protocol/messages/list-config-resources.ts";
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
+import { DescribeLogDirs } from "../../codec/protocol/messages/describe-log-dirs.ts";
+import { DescribeProducers } from "../../codec/protocol/messages/describe-producers.ts";
+import { DescribeTopicPartitions } from "../../codec/protocol/messages/describe-topic-partitions.ts";
+import { DescribeTransactions } from "../../codec/protocol/messages/describe-transactions.ts";
+import { DescribeUserScramCredentials } from "../../codec/protocol/messages/describe-user-scram-credentials.ts";
+import { ElectLeaders } from "../../codec/protocol/messages/elect-leaders.ts";
 import { EndTxn } from "../../codec/protocol/messages/end-txn.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
 import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
+import { ListConfigResources } from "../../codec/protocol/messages/list-config-resources.ts";
 import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
+import { ListPartitionReassignments } from "../../codec/protocol/messages/list-partition-reassignments.ts";
+import { ListTransactions } from "../../codec/protocol/messages/list-transactions.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { OffsetForLeaderEpoch } from "../../codec/protocol/messages/offset-for-leader-epoch.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
@@ -63,7 +79,78 @@ const batch = encodePlainBatch({
   records: [{ timestamp: 1000n, value: Uint8Array.of(1) }, { timestamp: 3000n }],
 });
 
+const ANY_ACL = {
+  resourceTypeFilter: 1,
+  resourceNameFilter: null,
+  patternTypeFilter: 1,
+  principalFilter: null,
+  hostFilter: null,
+  operation: 1,
+  permissionType: 1,
+};
+const noAuthorizer = { errorCode: 54 };
+const ok = { errorCode: 0 };
+
+/** The API, its versions, a request and the expected response. */
+const adminRows: readonly Row[] = ([
+  [CreateAcls, 1, 3, {
+    creations: [{
+      resourceType: 2,
+      resourceName: "a",
+      principal: "User:a",
+      host: "*",
+      operation: 3,
+      permissionType: 3,
+    }],
+  }, { results: [noAuthorizer] }],
+  [DescribeAcls, 1, 3, ANY_ACL, noAuthorizer],
+  [DeleteAcls, 1, 3, { filters: [ANY_ACL] }, { filterResults: [noAuthorizer] }],
+  [AlterClientQuotas, 0, 1, {
+    entries: [{ entity: [{ entityType: "user", entityName: null }], ops: [] }],
+    validateOnly: false,
+  }, { entries: [ok] }],
+  [DescribeClientQuotas, 0, 1, { components: [], strict: false }, { entries: [] }],
+  [AlterUserScramCredentials, 0, 0, { deletions: [{ name: "a", mechanism: 1 }], upsertions: [] }, {
+    results: [{ errorCode: 91 }],
+  }],
+  [DescribeUserScramCredentials, 0, 0, { users: null }, { results: [] }],
+  [AlterPartitionReassignments, 0, 1, {
+    topics: [{ name: "orders", partitions: [{ partitionIndex: 0, replicas: [1] }] }],
+  }, { responses: [{ partitions: [ok] }] }],
+  [ListPartitionReassignments, 0, 0, {}, { topics: [] }],
+  [ElectLeaders, 0, 2, { topicPartitions: [{ topic: "orders", partitions: [0] }] }, {
+    replicaElectionResults: [{ partitionResult: [{ errorCode: 84 }] }],
+  }],
+  [DescribeLogDirs, 1, 5, { topics: [{ topic: "orders", partitions: [0] }] }, {
+    results: [{ topics: [{ partitions: [{ partitionSize: BigInt(batch.length) }] }] }],
+  }],
+  [AlterReplicaLogDirs, 1, 2, {
+    dirs: [{ path: "/tmp/kafka-logs", topics: [{ name: "orders", partitions: [0] }] }],
+  }, { results: [{ partitions: [ok] }] }],
+  [ListTransactions, 0, 2, { stateFilters: [], producerIdFilters: [] }, {
+    transactionStates: [{ transactionalId: "tx", transactionState: "Ongoing" }],
+  }],
+  [DescribeTransactions, 0, 0, { transactionalIds: ["tx"] }, {
+    transactionStates: [{ ...producer, transactionTimeoutMs: 1000 }],
+  }],
+  [DescribeProducers, 0, 0, { topics: [{ name: "orders", partitionIndexes: [0] }] }, {
+    topics: [{ partitions: [ok] }],
+  }],
+  [DescribeTopicPartitions, 0, 0, { topics: [], responsePartitionLimit: 1 }, {
+    topics: [{ topicId: TOPIC_ID }],
+    nextCursor: { topicName: "orders", partitionIndex: 1 },
+  }],
+] as const).map(([api, from, to, request, expected]) =>
+  row(api as Api<object, object>, {
+    versions: [from, to],
+    throttlesFrom: 0,
+    request: () => request,
+    expected: () => expected,
+  })
+);
+
 const rows: readonly Row[] = [
+  ...adminRows,
   row(Produce, {
     versions: [3, 13],
     throttlesFrom: 1,
@@ -435,7 +522,11 @@ function newBroker(throttleTimeMs = 0): FakeBroker {
     throttleTimeMs,
   });
   broker.cluster.topic("orders")!.partitions[0]!.log.append(batch);
-  broker.cluster.transactions.initProducer(producer, { timeoutMs: 1000, version: 2 });
+  broker.cluster.transactions.initProducer(producer, {
+    timeoutMs: 1000,
+    expirationMs: Infinity,
+    version: 2,
+  });
   broker.cluster.transactions.add(producer, ["g"], 0);
   return broker;
 }

@@ -152,7 +152,7 @@ describe("FakeBroker Metadata", () => {
       10,
     );
     expect([clusterAuthorizedOperations, ...topics.map((topic) => topic.topicAuthorizedOperations)])
-      .toEqual([8096, 3576, -2147483648]);
+      .toEqual([8096, 3576, 3576]);
   });
 });
 

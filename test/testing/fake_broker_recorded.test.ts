@@ -6,7 +6,7 @@ import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { FakeBroker, FakeCluster, type FakeSession } from "../../codec/testing/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { fromHex, toHex } from "../support/hex.ts";
-import { type Exchange, findTopics, readExchanges } from "./recordings.ts";
+import { type Exchange, findTopics, isAdvertised, readExchanges } from "./recordings.ts";
 
 const CLUSTER_ID = "a2Fma2Etd2lyZS10ZXN0MQ";
 
@@ -78,8 +78,12 @@ describe("FakeBroker replaying errors.pcap", () => {
       const keys = fake.apiKeys.map(({ apiKey }) => apiKey);
       expect(sortedBy(real.apiKeys.filter(({ apiKey }) => keys.includes(apiKey)), "apiKey"))
         .toEqual(fake.apiKeys);
-      expect(sortedBy(real.supportedFeatures, "name")).toEqual(fake.supportedFeatures);
-      expect(sortedBy(real.finalizedFeatures, "name")).toEqual(fake.finalizedFeatures);
+      expect(sortedBy(real.supportedFeatures.filter(isAdvertised), "name")).toEqual(
+        fake.supportedFeatures,
+      );
+      expect(sortedBy(real.finalizedFeatures.filter(isAdvertised), "name")).toEqual(
+        fake.finalizedFeatures,
+      );
       compared++;
     }
     expect(compared).toBe(6);

@@ -272,9 +272,7 @@ describe("FakeController leader election", () => {
     expect(call(brokers[0]!, Metadata, { topics: null }).topics[0]!.partitions[0])
       .toMatchObject({ errorCode: 5, leaderId: -1 });
     controller.register(brokers[1]!);
-    expect(partitions(controller)).toEqual([[1, [1]]]);
-    controller.register(brokers[0]!); // It is already unfenced, so nothing changes.
-    expect(partitions(controller)).toEqual([[1, [1]]]);
+    expect(partitions(controller)).toEqual([[1, [1, 0]]]); // The running follower catches up.
   });
   for (const isClean of [true, false]) {
     it(`re-elects the only replica after ${isClean ? "a clean" : "an unclean"} shutdown`, () => {

@@ -18,7 +18,7 @@ import { readRepoFile } from "../support/read_file.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { call } from "./requests.ts";
 import { withPod } from "./expected_bytes.ts";
-import { type Exchange, readExchanges } from "./recordings.ts";
+import { type Exchange, isAdvertised, readExchanges } from "./recordings.ts";
 
 const LOG = "test/fixtures/captures/logs/single/__cluster_metadata-0/00000000000000000000.log";
 
@@ -268,7 +268,9 @@ describe("FakeController replaying errors.pcap", () => {
       const keys = fake.apiKeys.map(({ apiKey }) => apiKey);
       expect(recorded.apiKeys.filter(({ apiKey }) => keys.includes(apiKey))).toEqual(fake.apiKeys);
       const byName = (a: { name: string }, b: { name: string }) => a.name < b.name ? -1 : 1;
-      expect([...recorded.supportedFeatures].sort(byName)).toEqual(fake.supportedFeatures);
+      expect(recorded.supportedFeatures.filter(isAdvertised).sort(byName)).toEqual(
+        fake.supportedFeatures,
+      );
       compared++;
     }
     expect(compared).toBe(8);

@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { connectBroker } from "../../codec/client/promises/mod.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import {
-  DescribeLogDirs,
-  DescribeLogDirsServer,
-} from "../../codec/protocol/messages/describe-log-dirs.ts";
+  UpdateFeatures,
+  UpdateFeaturesServer,
+} from "../../codec/protocol/messages/update-features.ts";
 import { ListGroups, ListGroupsServer } from "../../codec/protocol/messages/list-groups.ts";
 import { LeaderAndIsrServer } from "../../codec/protocol/messages/leader-and-isr.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
@@ -22,10 +22,13 @@ const closed = [{ type: "close", afterMs: 0 }];
 describe("FakeBroker.on()", () => {
   it("serves and advertises an API that is not built in", () => {
     const broker = new FakeBroker();
-    expect(send(broker, DescribeLogDirs, { topics: null })).toEqual(closed);
-    broker.on(DescribeLogDirsServer, () => ({ throttleTimeMs: 0, errorCode: 31, results: [] }));
-    expect(call(broker, DescribeLogDirs, { topics: null }).errorCode).toBe(31);
-    expect(broker.supportedApis.map(({ apiKey }) => apiKey)).toContain(DescribeLogDirs.key);
+    expect(send(broker, UpdateFeatures, { featureUpdates: [] })).toEqual(closed);
+    broker.on(
+      UpdateFeaturesServer,
+      () => ({ throttleTimeMs: 0, errorCode: 31, errorMessage: null }),
+    );
+    expect(call(broker, UpdateFeatures, { featureUpdates: [] }).errorCode).toBe(31);
+    expect(broker.supportedApis.map(({ apiKey }) => apiKey)).toContain(UpdateFeatures.key);
   });
   it("lets a handler call the one it replaced with next()", () => {
     const broker = new FakeBroker({ topics: [{ name: "orders" }] })
@@ -97,8 +100,8 @@ describe("FakeBrokerError", () => {
     ],
     [
       "whose response cannot be encoded",
-      () => ({ errorCode: 0, throttleTimeMs: 0, results: "none" }),
-      "returned an invalid response. Cannot encode DescribeLogDirsResponse.results: expected array, found string",
+      () => ({ errorCode: 0, errorMessage: null, throttleTimeMs: 0, results: "none" }),
+      "returned an invalid response. Cannot encode UpdateFeaturesResponse.results: expected array, found string",
     ],
     [
       "that calls next() without a previous handler",
@@ -108,10 +111,10 @@ describe("FakeBrokerError", () => {
   ];
   for (const [what, handle, message] of rows) {
     it(`is thrown for a handler ${what}`, () => {
-      const broker = new FakeBroker().on(DescribeLogDirsServer, handle as never);
+      const broker = new FakeBroker().on(UpdateFeaturesServer, handle as never);
       const session = broker.accept();
-      expect(() => send(session, DescribeLogDirs, { topics: null }, 4))
-        .toThrow(new FakeBrokerError(`The handler for DescribeLogDirs v4 ${message}`));
+      expect(() => send(session, UpdateFeatures, { featureUpdates: [] }, 1))
+        .toThrow(new FakeBrokerError(`The handler for UpdateFeatures v1 ${message}`));
       expect(send(session, ListGroups, {}, 5)).toEqual([]); // The session is closed.
     });
   }

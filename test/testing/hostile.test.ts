@@ -29,6 +29,7 @@ const VALUES: Record<string, readonly unknown[]> = {
   uint16: [0, 65_535],
   int32: [0, 1, 2, -1, -2, 10_001, 2 ** 31 - 1, -(2 ** 31)],
   int64: [0n, 1n, -1n, -2n, -3n, 2n ** 63n - 1n, -(2n ** 63n)],
+  float64: [1, 0, -1, 0.5, NaN, Infinity],
   uuid: [TOPIC_ID, "AAAAAAAAAAAAAAAAAAAAAA"],
   string: ["a", "", "b", "__proto__", "(", "x".repeat(32_767)],
   bytes: [BATCH, new Uint8Array(0), BATCH.subarray(0, 70)],
@@ -67,6 +68,7 @@ describe("A fake cluster that receives extreme values", () => {
         for (const log of logs) log.append(BATCH);
         cluster.transactions.initProducer({ ...PRODUCER, transactionalId: "a" }, {
           timeoutMs: 1000,
+          expirationMs: Infinity,
           version: 2,
         });
         const name = `${api.name}Request v${version}`;
@@ -76,7 +78,7 @@ describe("A fake cluster that receives extreme values", () => {
           const session = cluster.broker(1).accept();
           send(session, client, createStruct(plan, random), version);
           session.resume(2 ** 32);
-          expect(session.closeReason ?? "").toMatch(/^$|acks=0/);
+          expect(session.closeReason ?? "").toMatch(/^$|acks=0|An ACL has an unknown/);
           expect(session.deadlineMs).toBe(Infinity);
         }
         expect(() => [...readBatches(logs[0]!.read(0n))]).not.toThrow();

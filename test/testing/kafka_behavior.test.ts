@@ -57,7 +57,13 @@ describe("FakeBroker ApiVersions", () => {
       );
     expect(names(2)).toEqual([]);
     expect(names(3)).toEqual(["metadata.version"]);
-    expect(names(4).length).toBe(7);
+    expect(names(4)).toEqual([
+      "eligible.leader.replicas.version",
+      "group.version",
+      "kraft.version",
+      "metadata.version",
+      "transaction.version",
+    ]);
   });
   it("returns REBOOTSTRAP_REQUIRED for another cluster or node ID and stays open", () => {
     const broker = new FakeBroker({ nodeId: 3, clusterId: "a2Fma2Etd2lyZS10ZXN0MQ" });
@@ -127,17 +133,33 @@ describe("FakeBroker ApiVersions", () => {
         [25, 0, 4],
         [26, 0, 5],
         [28, 0, 6],
+        [29, 1, 3],
+        [30, 1, 3],
+        [31, 1, 3],
         [32, 1, 4],
         [33, 0, 2],
+        [34, 1, 2],
+        [35, 1, 5],
         [36, 0, 2],
         [37, 0, 3],
         [42, 0, 3],
+        [43, 0, 2],
         [44, 0, 1],
+        [45, 0, 1],
+        [46, 0, 0],
         [47, 0, 0],
+        [48, 0, 1],
+        [49, 0, 1],
+        [50, 0, 0],
+        [51, 0, 0],
         [60, 0, 2],
+        [61, 0, 0],
+        [65, 0, 0],
+        [66, 0, 2],
         [68, 0, 1],
         [69, 0, 1],
         [74, 0, 1],
+        [75, 0, 0],
       ]);
   });
 });

@@ -76,3 +76,8 @@ export function findTopics(exchanges: readonly Exchange[]): Map<string, FakeTopi
   }
   return topics;
 }
+
+/** Returns whether the fakes advertise one of Kafka's features. */
+export function isAdvertised({ name }: { name: string }): boolean {
+  return name !== "share.version" && name !== "streams.version";
+}

@@ -2,9 +2,11 @@
 
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
+import { decodeResponseFrame, encodeRequestFrame } from "../../codec/protocol/frame/frames.ts";
 import { AddOffsetsToTxn } from "../../codec/protocol/messages/add-offsets-to-txn.ts";
 import { AddPartitionsToTxn } from "../../codec/protocol/messages/add-partitions-to-txn.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
+import { DescribeProducers } from "../../codec/protocol/messages/describe-producers.ts";
 import { EndTxn } from "../../codec/protocol/messages/end-txn.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { InitProducerId } from "../../codec/protocol/messages/init-producer-id.ts";
@@ -170,7 +172,11 @@ describe("FakeBroker InitProducerId", () => {
     const { transactions } = producer.broker.cluster;
     const fresh = { transactionalId: "tx", producerId: -1n, producerEpoch: -1 };
     for (let i = 1; i < 32_766; i++) {
-      transactions.initProducer(fresh, { timeoutMs: TIMEOUT_MS, version: 2 });
+      transactions.initProducer(fresh, {
+        timeoutMs: TIMEOUT_MS,
+        expirationMs: Infinity,
+        version: 2,
+      });
     }
     producer.id = fresh;
     producer.init();
@@ -420,5 +426,45 @@ describe("A transaction in a faulty cluster", () => {
     producer.produce(0);
     cluster.expireProducers("orders", 0);
     expect(producer.produce(1)).toBe(NONE);
+  });
+});
+
+describe("The configs of a FakeBroker", () => {
+  const create = (configs: Record<string, string>) =>
+    new FakeBroker({ configs, topics: [{ name: "orders" }] });
+
+  it("limit the timeout of a transaction", () => {
+    expect(new Producer(create({ "transaction.max.timeout.ms": "1000" })).init()).toBe(
+      ErrorCode.INVALID_TRANSACTION_TIMEOUT,
+    );
+  });
+
+  it("turn off the verification of partitions", () => {
+    const producer = new Producer(create({ "transaction.partition.verification.enable": "false" }));
+    expect(producer.produce(0, 11)).toBe(NONE);
+  });
+
+  it("expire an idle transactional ID, but not an ongoing transaction", () => {
+    const broker = create({ "transactional.id.expiration.ms": "1000" });
+    const [idle, busy] = [new Producer(broker, "idle"), new Producer(broker, "busy")];
+    busy.add();
+    broker.cluster.transactions.expire(1000);
+    expect([idle.add(), busy.add()]).toEqual([[INVALID_PRODUCER_ID_MAPPING], [NONE]]);
+  });
+
+  it("expire an idle producer", () => {
+    const broker = create({ "producer.id.expiration.ms": "1000" });
+    new Producer(broker).produce(0, 12, { isTransactional: false });
+    const request = { topics: [{ name: "orders", partitionIndexes: [0] }] };
+    const countProducers = (nowMs: number) => {
+      const [action] = broker.accept().receive(
+        encodeRequestFrame(DescribeProducers, { correlationId: 1 }, request, 0),
+        nowMs,
+      );
+      const { topics } =
+        decodeResponseFrame(DescribeProducers, (action as { bytes: Uint8Array }).bytes, 0).body;
+      return topics[0]!.partitions[0]!.activeProducers.length;
+    };
+    expect([countProducers(999), countProducers(1000)]).toEqual([1, 0]);
   });
 });

@@ -3,7 +3,8 @@ import type { Bytes } from "../../protocol/wire/mod.ts";
 
 interface ScramInputs {
   readonly mechanism: string;
-  readonly password: string;
+  /** The password, or the SaltedPassword that was derived from it. */
+  readonly password: string | Bytes;
   readonly salt: Bytes;
   readonly iterations: number;
   readonly authMessage: string;
@@ -31,7 +32,7 @@ export function computeScramProofs(inputs: ScramInputs): Promise<ScramProofs> {
 async function compute(inputs: ScramInputs): Promise<ScramProofs> {
   const { mechanism, password, salt, iterations, authMessage } = inputs;
   const hash = mechanism === "SCRAM-SHA-256" ? "SHA-256" : "SHA-512";
-  const saltedPassword = await crypto.subtle.deriveBits(
+  const saltedPassword = typeof password !== "string" ? password : await crypto.subtle.deriveBits(
     { name: "PBKDF2", hash, salt, iterations },
     await crypto.subtle.importKey("raw", encodeUtf8(password), "PBKDF2", false, ["deriveBits"]),
     hash === "SHA-256" ? 256 : 512,

@@ -64,6 +64,8 @@ const UNSUPPORTED = new Map<string, string | undefined>([
   ["transaction.two.phase.commit.enable", undefined],
 ]);
 
+const STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
 const INTEGER_BITS: Partial<Record<ConfigDefinition["type"], number>> = {
   SHORT: 16,
   INT: 32,
@@ -139,6 +141,9 @@ export function findTopicConflict(configs: ReadonlyMap<string, string>): string 
 /** Returns why the fake rejects a valid value of a broker config. */
 export function findUnsupported(definition: ConfigDefinition, value: string): string | undefined {
   const { name, defaultValue } = definition;
+  if (name === "authorizer.class.name" && !["", STANDARD_AUTHORIZER].includes(value.trim())) {
+    return `The only ${name} that the fake cluster implements is ${STANDARD_AUTHORIZER}.`;
+  }
   if (!UNSUPPORTED.has(name) || formatValue(definition, value) === defaultValue) return undefined;
   const option = UNSUPPORTED.get(name);
   return `The fake cluster does not implement ${name}.` +

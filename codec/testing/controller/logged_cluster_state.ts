@@ -30,26 +30,27 @@ import { encodeMetadataRecord, readMetadataFrame } from "../../protocol/records/
 import type { MessageCodec } from "../../protocol/wire/api.ts";
 import {
   type ApiError,
+  applyPartitionChange,
   createNode,
   type FakeNode,
   type FakeNodeInit,
   type FakePartition,
   type FakeTopic,
   type FakeTopicInit,
+  type PartitionChange,
   StaticClusterState,
 } from "../cluster_state.ts";
 import { validateConfigs } from "../configs/config_store.ts";
 import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
-import { encodePartitionRecords, encodeTopicRecords, NO_LEADER_CHANGE } from "./records.ts";
+import {
+  encodePartitionChange,
+  encodePartitionRecords,
+  encodeTopicRecords,
+  getDefaultDirectory,
+  NO_LEADER_CHANGE,
+} from "./records.ts";
 import type { Registration } from "./registration.ts";
 import type { Placement, TopicPlacer } from "./topic_placer.ts";
-
-/** The replicas that can become leader when a partition's ISR is empty (KIP-966). */
-export interface EligibleLeaders {
-  readonly elr: readonly number[];
-  /** Former members of the ELR, which may have lost unflushed records. */
-  readonly lastKnownElr: readonly number[];
-}
 
 /** The metadata log has no flag for internal topics. Kafka recognizes them by name. */
 const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
@@ -72,7 +73,6 @@ export class LoggedClusterState extends StaticClusterState {
   readonly #placer: TopicPlacer;
   /** The nodes of all `FakeBroker`s, which move into `nodes` when they register. */
   readonly #brokerNodes = new Map<number, FakeNode>();
-  readonly #eligibleLeaders = new WeakMap<FakePartition, EligibleLeaders>();
   /** The buffered records of an open metadata transaction (KIP-868). */
   #transaction: LoggedRecord[] | undefined;
   #partitionCount = 0;
@@ -185,8 +185,14 @@ export class LoggedClusterState extends StaticClusterState {
     return placement.error;
   }
 
-  getEligibleLeaders(partition: FakePartition): EligibleLeaders {
-    return this.#eligibleLeaders.get(partition)!;
+  override changePartition(
+    topic: FakeTopic,
+    partition: FakePartition,
+    change: PartitionChange,
+  ): void {
+    const directories =
+      change.replicas?.map((id) => getDefaultDirectory(this.registrations.get(id))) ?? null;
+    this.write([encodePartitionChange(topic.topicId, partition.index, { ...change, directories })]);
   }
 
   #place(init: FakeTopicInit, start = 0): Placement {
@@ -236,33 +242,24 @@ export class LoggedClusterState extends StaticClusterState {
   }
 
   #setPartition(record: PartitionRecord): void {
-    const { topicId, partitionId, replicas, isr, leader, leaderEpoch } = record;
+    const { topicId, partitionId, replicas, leaderEpoch } = record;
     const partitions = this.#getTopic(topicId).partitions as FakePartition[];
     if (partitionId === partitions.length) {
       partitions.push(this.createPartition(replicas, partitionId));
       this.#partitionCount++;
     }
     const partition = this.#getPartition(topicId, partitionId);
-    Object.assign(partition, { replicas, isr, leaderId: leader, leaderEpoch });
-    this.#eligibleLeaders.set(partition, {
-      elr: record.eligibleLeaderReplicas ?? [],
+    applyPartitionChange(partition, {
+      ...record,
+      eligibleLeaderReplicas: record.eligibleLeaderReplicas ?? [],
       lastKnownElr: record.lastKnownElr ?? [],
     });
+    partition.leaderEpoch = leaderEpoch;
   }
 
-  #changePartition(record: PartitionChangeRecord): void {
+  #changePartition({ leader, ...record }: PartitionChangeRecord): void {
     const partition = this.#getPartition(record.topicId, record.partitionId);
-    if (record.replicas) partition.replicas = record.replicas;
-    if (record.isr) partition.isr = record.isr;
-    if (record.leader !== NO_LEADER_CHANGE) {
-      partition.leaderId = record.leader;
-      partition.leaderEpoch++;
-    }
-    const { elr, lastKnownElr } = this.getEligibleLeaders(partition);
-    this.#eligibleLeaders.set(partition, {
-      elr: record.eligibleLeaderReplicas ?? elr,
-      lastKnownElr: record.lastKnownElr ?? lastKnownElr,
-    });
+    applyPartitionChange(partition, { ...record, ...leader !== NO_LEADER_CHANGE && { leader } });
   }
 
   #getBroker(brokerId: number): Registration {

@@ -2,9 +2,10 @@
 
 import type { PartitionChangeRecord } from "../../protocol/messages/partition-change-record.ts";
 import type { FakePartition } from "../cluster_state.ts";
+import { advanceReassignment } from "../reassignment.ts";
 import type { LoggedClusterState } from "./logged_cluster_state.ts";
 import { encodeBrokerChange, encodePartitionChange } from "./records.ts";
-import type { Registration } from "./registration.ts";
+import { isActive, type Registration } from "./registration.ts";
 
 /** Kafka's `LeaderRecoveryState.RECOVERING`, which follows an unclean election (KIP-704). */
 const RECOVERING = 1;
@@ -42,7 +43,7 @@ export function createLeaveRecords(
     return { isr, leader: partition.replicas.find((id) => isr.includes(id)) ?? -1 };
   });
   const elrChanges = changePartitions(cluster, (partition) => {
-    const { elr } = cluster.getEligibleLeaders(partition);
+    const elr = partition.eligibleLeaderReplicas;
     if (isClean || !elr.includes(brokerId)) return undefined;
     return { eligibleLeaderReplicas: elr.filter((id) => id !== brokerId) };
   });
@@ -51,20 +52,27 @@ export function createLeaveRecords(
 
 /** Returns the records that make a broker lead eligible offline partitions and rejoin the ISRs. */
 export function createRejoinRecords(cluster: LoggedClusterState, brokerId: number): Uint8Array[] {
-  const elections = changePartitions(cluster, (partition) => {
+  function elect(partition: FakePartition) {
     if (partition.leaderId >= 0) return undefined;
-    const { elr, lastKnownElr } = cluster.getEligibleLeaders(partition);
+    const { eligibleLeaderReplicas: elr, lastKnownElr } = partition;
     const elected = { isr: [brokerId], leader: brokerId, lastKnownElr: [] };
     if (elr.includes(brokerId)) return { ...elected, eligibleLeaderReplicas: [] };
     if (elr.length > 0 || !lastKnownElr.includes(brokerId)) return undefined;
     return { ...elected, leaderRecoveryState: RECOVERING };
-  });
+  }
   // All replicas of a fake partition share one log, so a follower catches up immediately.
-  const isrChanges = changePartitions(cluster, ({ leaderId, replicas, isr }) => {
-    const canRejoin = leaderId >= 0 && replicas.includes(brokerId) && !isr.includes(brokerId);
-    return canRejoin ? { isr: [...isr, brokerId] } : undefined;
+  const isrChanges = changePartitions(cluster, (partition) => {
+    const { leader: leaderId = partition.leaderId, isr = partition.isr } = elect(partition) ?? {};
+    const joining = partition.replicas.filter((id) =>
+      !isr.includes(id) &&
+      (id === brokerId ||
+        leaderId !== partition.leaderId && isActive(cluster.registrations.get(id)))
+    );
+    if (leaderId < 0 || joining.length === 0) return undefined;
+    const change = { isr: [...isr, ...joining] };
+    return { ...change, ...advanceReassignment({ ...partition, leaderId, ...change }) };
   });
-  return [...elections, ...isrChanges];
+  return [...changePartitions(cluster, elect), ...isrChanges];
 }
 
 function changePartitions(

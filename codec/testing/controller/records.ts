@@ -126,7 +126,7 @@ export function encodePartitionRecords(
 }
 
 /** The controller can choose the directory of a new replica only if the broker has exactly one. */
-function getDefaultDirectory(registration: Registration | undefined): string {
+export function getDefaultDirectory(registration: Registration | undefined): string {
   if (!registration || registration.logDirs.length > 1) return UNASSIGNED_DIRECTORY;
   return registration.logDirs[0] ?? MIGRATING_DIRECTORY;
 }

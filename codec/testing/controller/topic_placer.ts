@@ -13,6 +13,7 @@ import {
   type FakeTopicInit,
   validateReplicationFactor,
 } from "../cluster_state.ts";
+import { validateReplicas } from "../reassignment.ts";
 import { isActive, type Registrations } from "./registration.ts";
 
 type Assignments = readonly (readonly number[])[];
@@ -92,13 +93,8 @@ function validateManualAssignments(
 ): string | undefined {
   const prefix = "The manual partition assignment includes";
   for (const replicas of assignments) {
-    if (replicas.length === 0) return `${prefix} an empty replica list.`;
-    const unknown = replicas.find((id) => !registrations.has(id));
-    if (unknown !== undefined) {
-      return `${prefix} broker ${unknown}, but no such broker is registered.`;
-    }
-    const duplicate = replicas.find((id, i) => replicas.indexOf(id) !== i);
-    if (duplicate !== undefined) return `${prefix} the broker ${duplicate} more than once.`;
+    const problem = validateReplicas(replicas, registrations);
+    if (problem) return problem;
     if (replicas.length !== replicationFactor) {
       return `${prefix} a partition with ${replicas.length} replica(s), but this is not ` +
         `consistent with previous partitions, which have ${replicationFactor} replica(s).`;

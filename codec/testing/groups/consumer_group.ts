@@ -49,6 +49,8 @@ class Member {
   topicNames: ReadonlySet<string> = new Set();
   regex = "";
   matchesRegex: (topic: string) => boolean = () => false;
+  /** A regular expression matches only the topics that the member is authorized to describe. */
+  canDescribe: (topic: string) => boolean = () => true;
   assignor: string | null = null;
   rebalanceTimeoutMs = -1;
   sessionDeadlineMs = Infinity;
@@ -60,7 +62,7 @@ class Member {
   readonly revoking = new Map<PartitionKey, number>();
 
   isSubscribedTo(topic: string): boolean {
-    return this.topicNames.has(topic) || this.matchesRegex(topic);
+    return this.topicNames.has(topic) || this.matchesRegex(topic) && this.canDescribe(topic);
   }
 }
 
@@ -109,6 +111,7 @@ export class ConsumerGroup {
     request: HeartbeatRequest,
     caller: Caller,
     topics: readonly Topic[],
+    canDescribe: (topic: string) => boolean,
   ): HeartbeatResponse {
     const { memberEpoch, subscribedTopicNames, subscribedTopicRegex, topicPartitions } = request;
     const owned = topicPartitions?.flatMap(({ topicId, partitions }) =>
@@ -132,6 +135,7 @@ export class ConsumerGroup {
     const assignor = this.#selectAssignor();
     if (isJoining) this.#admit(member, request);
     member.client = describeClient(caller);
+    member.canDescribe = canDescribe;
     member.rackId = request.rackId ?? member.rackId;
     member.assignor = request.serverAssignor ?? member.assignor;
     member.sessionDeadlineMs = caller.nowMs + SESSION_TIMEOUT_MS;

@@ -1,6 +1,6 @@
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ApiVersionsServer } from "../../protocol/messages/api-versions.ts";
-import { FEATURES, TRANSACTION_VERSION } from "../features.ts";
+import { ADVERTISED_FEATURES, TRANSACTION_VERSION } from "../features.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 
 const SOFTWARE_NAME_PATTERN = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
@@ -28,11 +28,11 @@ export const apiVersionsHandler: ApiHandler = defineHandler(
       errorCode: ErrorCode.NONE,
       apiKeys,
       // Features with a minimum version of 0 are reported only from v4.
-      supportedFeatures: FEATURES
+      supportedFeatures: ADVERTISED_FEATURES
         .filter(({ min }) => apiVersion >= 4 || min > 0)
         .map(({ name, min, max }) => ({ name, minVersion: min, maxVersion: max })),
       finalizedFeaturesEpoch: 0n,
-      finalizedFeatures: FEATURES
+      finalizedFeatures: ADVERTISED_FEATURES
         .map((it) =>
           it.name === TRANSACTION_VERSION ? { ...it, level: context.transactionVersion } : it
         )

@@ -1,5 +1,5 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { MemberEpoch } from "../../protocol/enums.ts";
+import { AclOperation, MemberEpoch } from "../../protocol/enums.ts";
 import {
   type ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatServer,
@@ -7,6 +7,7 @@ import {
 import { ASSIGNORS } from "../groups/assignors.ts";
 import { ConsumerGroup, createHeartbeatError } from "../groups/consumer_group.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
+import { findAccess } from "../security/access.ts";
 import { createNotFoundMessage, findGroup } from "./shared_groups.ts";
 
 export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
@@ -25,7 +26,11 @@ export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
     }
     const { errorCode, group } = findGroup(context, groupId);
     if (errorCode) return createHeartbeatError(errorCode, null);
-    if (group?.type === "consumer") return group.heartbeat(request, context, cluster.topics);
+    const access = findAccess(context);
+    const canDescribe = (topic: string) => !access?.checkTopic(AclOperation.DESCRIBE, topic);
+    if (group?.type === "consumer") {
+      return group.heartbeat(request, context, cluster.topics, canDescribe);
+    }
 
     if (memberEpoch !== MemberEpoch.JOIN_GROUP) {
       const message = group || memberEpoch < 0
@@ -41,7 +46,7 @@ export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
       );
     }
     const created = new ConsumerGroup(groupId);
-    const response = created.heartbeat(request, context, cluster.topics);
+    const response = created.heartbeat(request, context, cluster.topics, canDescribe);
     if (!response.errorCode) cluster.groups.set(groupId, created, context.nowMs);
     return response;
   },

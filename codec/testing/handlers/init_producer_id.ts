@@ -8,8 +8,6 @@ import { fail, type ProducerResult } from "../transaction_coordinator.ts";
 import { downgradeFenced, validateTransactionalId } from "./transactions.ts";
 
 const FIRST_FENCED_VERSION = 4;
-/** The default of `transaction.max.timeout.ms`. */
-const MAX_TIMEOUT_MS = 900_000;
 
 export const initProducerIdHandler: ApiHandler = defineHandler(
   InitProducerIdServer,
@@ -29,9 +27,14 @@ function initProducer(request: InitProducerIdRequest, context: RequestContext): 
   }
   const errorCode = validateTransactionalId(context, transactionalId);
   if (errorCode) return fail(errorCode);
-  if (timeoutMs <= 0 || timeoutMs > MAX_TIMEOUT_MS) {
+  const configs = context.cluster.configs.broker(context.node.nodeId);
+  if (timeoutMs <= 0 || timeoutMs > configs.getNumber("transaction.max.timeout.ms")) {
     return fail(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
   }
   const producer = { transactionalId, producerId, producerEpoch };
-  return transactions.initProducer(producer, { timeoutMs, version: context.transactionVersion });
+  return transactions.initProducer(producer, {
+    timeoutMs,
+    expirationMs: configs.getNumber("transactional.id.expiration.ms"),
+    version: context.transactionVersion,
+  });
 }

@@ -12,11 +12,8 @@ const FIRST_NULL_PROTOCOL_VERSION = 7;
 
 export const joinGroupHandler: ApiHandler = defineHandler(JoinGroupServer, (request, context) => {
   const { groupId, memberId, sessionTimeoutMs } = request;
-  const noProtocol = context.apiVersion >= FIRST_NULL_PROTOCOL_VERSION ? null : "";
-  const respond = (response: JoinGroupResponseInit) => ({
-    ...response,
-    protocolName: response.protocolName ?? noProtocol,
-  });
+  const respond = (response: JoinGroupResponseInit) =>
+    adaptJoinResponse(response, context.apiVersion);
   const fail = (errorCode: number) => respond(createJoinError(errorCode, memberId));
   const { errorCode, group: existing } = findGroup(context, groupId);
   if (errorCode) return fail(errorCode);
@@ -32,3 +29,11 @@ export const joinGroupHandler: ApiHandler = defineHandler(JoinGroupServer, (requ
   context.cluster.groups.set(groupId, group, context.nowMs);
   return awaitResponse(context, groupId, group.join(request, context), fail, respond);
 });
+
+export function adaptJoinResponse(
+  response: JoinGroupResponseInit,
+  apiVersion: number,
+): JoinGroupResponseInit {
+  const noProtocol = apiVersion >= FIRST_NULL_PROTOCOL_VERSION ? null : "";
+  return { ...response, protocolName: response.protocolName ?? noProtocol };
+}

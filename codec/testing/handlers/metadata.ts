@@ -27,11 +27,9 @@ export const metadataHandler: ApiHandler = defineHandler(
     }
     const { liveNodes } = cluster;
     const liveIds = new Set(liveNodes.map(({ nodeId }) => nodeId));
-    const describe = (topic: FakeTopic) => ({
-      ...describeTopic(topic, liveIds),
-      ...request.includeTopicAuthorizedOperations &&
-        { topicAuthorizedOperations: ALL_TOPIC_OPERATIONS },
-    });
+    const operations = request.includeTopicAuthorizedOperations &&
+      { topicAuthorizedOperations: ALL_TOPIC_OPERATIONS };
+    const describe = (topic: FakeTopic) => ({ ...describeTopic(topic, liveIds), ...operations });
     // Version 0 has no null array, and uses an empty one to request all topics.
     const requested = apiVersion === 0 && request.topics?.length === 0 ? null : request.topics;
     // Like Kafka, report each topic once, so that a small request cannot cause a huge response.
@@ -46,7 +44,7 @@ export const metadataHandler: ApiHandler = defineHandler(
         (request.allowAutoTopicCreation
           ? autoCreateTopic(context, name)
           : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-      return { ...unknown, errorCode, topicId: ZERO_UUID };
+      return { ...unknown, errorCode, topicId: ZERO_UUID, ...operations };
     });
     return {
       brokers: liveNodes.map(({ isFenced: _, ...node }) => node),

@@ -1,8 +1,10 @@
 import type { ApiHandler } from "../handler.ts";
+import { createAclsHandler, deleteAclsHandler, describeAclsHandler } from "./acls.ts";
 import { addOffsetsToTxnHandler } from "./add_offsets_to_txn.ts";
 import { addPartitionsToTxnHandler } from "./add_partitions_to_txn.ts";
 import { alterConfigsHandler, incrementalAlterConfigsHandler } from "./alter_configs.ts";
 import { apiVersionsHandler } from "./api_versions.ts";
+import { alterClientQuotasHandler, describeClientQuotasHandler } from "./client_quotas.ts";
 import { consumerGroupDescribeHandler } from "./consumer_group_describe.ts";
 import { consumerGroupHeartbeatHandler } from "./consumer_group_heartbeat.ts";
 import { createPartitionsHandler } from "./create_partitions.ts";
@@ -13,6 +15,13 @@ import { deleteTopicsHandler } from "./delete_topics.ts";
 import { describeClusterHandler } from "./describe_cluster.ts";
 import { describeConfigsHandler } from "./describe_configs.ts";
 import { describeGroupsHandler } from "./describe_groups.ts";
+import { describeTopicPartitionsHandler } from "./describe_topic_partitions.ts";
+import {
+  describeProducersHandler,
+  describeTransactionsHandler,
+  listTransactionsHandler,
+} from "./describe_transactions.ts";
+import { electLeadersHandler } from "./elect_leaders.ts";
 import { endTxnHandler } from "./end_txn.ts";
 import { fetchHandler } from "./fetch.ts";
 import { findCoordinatorHandler } from "./find_coordinator.ts";
@@ -23,36 +32,60 @@ import { leaveGroupHandler } from "./leave_group.ts";
 import { listConfigResourcesHandler } from "./list_config_resources.ts";
 import { listGroupsHandler } from "./list_groups.ts";
 import { listOffsetsHandler } from "./list_offsets.ts";
+import { alterReplicaLogDirsHandler, describeLogDirsHandler } from "./log_dirs.ts";
 import { metadataHandler } from "./metadata.ts";
 import { offsetCommitHandler } from "./offset_commit.ts";
 import { offsetDeleteHandler } from "./offset_delete.ts";
 import { offsetFetchHandler } from "./offset_fetch.ts";
 import { offsetForLeaderEpochHandler } from "./offset_for_leader_epoch.ts";
 import { produceHandler } from "./produce.ts";
+import {
+  alterPartitionReassignmentsHandler,
+  listPartitionReassignmentsHandler,
+} from "./reassignments.ts";
 import { saslAuthenticateHandler } from "./sasl_authenticate.ts";
 import { saslHandshakeHandler } from "./sasl_handshake.ts";
+import {
+  alterUserScramCredentialsHandler,
+  describeUserScramCredentialsHandler,
+} from "./scram_credentials.ts";
 import { syncGroupHandler } from "./sync_group.ts";
 import { txnOffsetCommitHandler } from "./txn_offset_commit.ts";
 
 /**
- * The built-in handlers of a fake broker. To add an API, write a handler file and list it here.
+ * The built-in handlers of a fake broker. To add an API, write a handler, list it here, and add
+ * a guard to `security/guards.ts`.
  * Controllers inherit these handlers, except for those in `BROKER_ONLY_APIS`.
  */
 export const BROKER_HANDLERS: readonly ApiHandler[] = [
   addOffsetsToTxnHandler,
   addPartitionsToTxnHandler,
+  alterClientQuotasHandler,
   alterConfigsHandler,
+  alterPartitionReassignmentsHandler,
+  alterReplicaLogDirsHandler,
+  alterUserScramCredentialsHandler,
   apiVersionsHandler,
   consumerGroupDescribeHandler,
   consumerGroupHeartbeatHandler,
+  createAclsHandler,
   createPartitionsHandler,
   createTopicsHandler,
+  deleteAclsHandler,
   deleteGroupsHandler,
   deleteRecordsHandler,
   deleteTopicsHandler,
+  describeAclsHandler,
+  describeClientQuotasHandler,
   describeClusterHandler,
   describeConfigsHandler,
   describeGroupsHandler,
+  describeLogDirsHandler,
+  describeProducersHandler,
+  describeTopicPartitionsHandler,
+  describeTransactionsHandler,
+  describeUserScramCredentialsHandler,
+  electLeadersHandler,
   endTxnHandler,
   fetchHandler,
   findCoordinatorHandler,
@@ -64,6 +97,8 @@ export const BROKER_HANDLERS: readonly ApiHandler[] = [
   listConfigResourcesHandler,
   listGroupsHandler,
   listOffsetsHandler,
+  listPartitionReassignmentsHandler,
+  listTransactionsHandler,
   metadataHandler,
   offsetCommitHandler,
   offsetDeleteHandler,

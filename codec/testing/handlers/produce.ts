@@ -10,7 +10,7 @@ import type { Batch } from "../../protocol/records/batch.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
 import { parseBatch } from "../partition_log.ts";
 import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
-import { validateTransactionalWrite } from "./transactions.ts";
+import { expireProducers, validateTransactionalWrite } from "./transactions.ts";
 
 const FIRST_ZSTD_VERSION = 7;
 const FIRST_CURRENT_LEADER_VERSION = 10;
@@ -69,6 +69,7 @@ function append(
     return fail(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);
   }
   if (!isValidClientBatch(batch)) return fail(ErrorCode.INVALID_RECORD, log.startOffset);
+  if (batch.producerId >= 0n) expireProducers(context, partition);
   if (batch.isTransactional) {
     if (transactionalId === null) return fail(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
     const { producerId, producerEpoch, baseSequence } = batch;

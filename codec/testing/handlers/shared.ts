@@ -1,7 +1,8 @@
 // Lookups and constants that several handlers use.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import type { ApiError, FakeNode, FakePartition } from "../cluster_state.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import type { ApiError, ClusterState, FakeNode, FakePartition } from "../cluster_state.ts";
 import { truncate } from "../groups/group.ts";
 import type { RequestContext } from "../handler.ts";
 
@@ -31,6 +32,11 @@ export const INVALID_REQUEST_ERROR: ApiError = {
   errorMessage:
     "This most likely occurs because of a request being malformed by the client library or the " +
     "message was sent to an incompatible broker. See the broker logs for more details.",
+};
+
+export const SUCCESS: { readonly errorCode: number; readonly errorMessage: null } = {
+  errorCode: ErrorCode.NONE,
+  errorMessage: null,
 };
 
 /** Kafka's message for UNKNOWN_TOPIC_OR_PARTITION. */
@@ -92,6 +98,30 @@ export function getLeaderEndpoints(
   return [...leaderIds]
     .flatMap((id) => cluster.nodes.get(id) ?? [])
     .map(({ nodeId, host, port, rack }) => ({ nodeId, host, port, rack }));
+}
+
+/** Returns the requested partitions that exist, each once. Without a request, returns them all. */
+export function selectPartitions(
+  cluster: ClusterState,
+  requested: readonly (readonly [topic: string, indexes: readonly number[]])[] | undefined,
+): readonly { name: string; partitions: readonly FakePartition[] }[] {
+  if (!requested) return cluster.topics;
+  return [...groupBy(requested, ([name]) => name)].map(([name, entries]) => {
+    const indexes = new Set(entries.flatMap(([, indexes]) => indexes));
+    return {
+      name,
+      partitions: [...indexes].flatMap((i) => cluster.topic(name)?.partitions[i] ?? []),
+    };
+  });
+}
+
+/** Returns an error whose message fits in a response, even if it quotes the request. */
+export function createError(errorCode: number, message: string): ApiError {
+  return { errorCode, errorMessage: truncate(message) };
+}
+
+export function invalidRequest(message: string): ApiError {
+  return createError(ErrorCode.INVALID_REQUEST, message);
 }
 
 /** Returns the error for a name that no topic can have. */

@@ -1,6 +1,7 @@
 // Checks that several transaction handlers share.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { FakePartition } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import type { Participant, TransactionalProducer } from "../transaction_coordinator.ts";
 
@@ -27,16 +28,31 @@ export function downgradeFenced(errorCode: number, isOldVersion: boolean): numbe
  * version `v2`, the request itself adds the participant to the transaction.
  */
 export function validateTransactionalWrite(
-  { apiVersion, cluster: { transactions }, nowMs }: RequestContext,
+  { apiVersion, cluster: { configs, transactions }, node, nowMs }: RequestContext,
   producer: TransactionalProducer,
   participant: Participant,
   versions: { readonly abortable: number; readonly v2: number },
 ): number {
-  const errorCode = apiVersion >= versions.v2
+  const isV2 = apiVersion >= versions.v2;
+  const isVerified = isV2 ||
+    configs.broker(node.nodeId).getBoolean("transaction.partition.verification.enable");
+  if (!isVerified) return ErrorCode.NONE;
+  const errorCode = isV2
     ? transactions.add(producer, [participant], nowMs)
     : transactions.verify(producer, participant);
   if (errorCode === ErrorCode.PRODUCER_FENCED) return ErrorCode.INVALID_PRODUCER_EPOCH;
   const isUnknown = errorCode === ErrorCode.TRANSACTION_ABORTABLE &&
     apiVersion < versions.abortable;
   return isUnknown ? ErrorCode.INVALID_TXN_STATE : errorCode;
+}
+
+/** Makes a partition forget the producers that have exceeded `producer.id.expiration.ms`. */
+export function expireProducers(
+  { cluster, node, nowMs }: RequestContext,
+  { log }: FakePartition,
+): void {
+  log.producers.expire(
+    cluster.configs.broker(node.nodeId).getNumber("producer.id.expiration.ms"),
+    nowMs,
+  );
 }

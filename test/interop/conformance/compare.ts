@@ -4,6 +4,7 @@ import { inspect } from "node:util";
 import { readBatches, readRecords } from "../../../codec/protocol/records/mod.ts";
 import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import { toHex } from "../../support/hex.ts";
+import { FIRST_TIMESTAMP } from "./helpers/topic.ts";
 import { type Exchange, findErrors, type Scenarios, Side, type Target } from "./side.ts";
 
 export interface Difference {
@@ -20,21 +21,33 @@ const UNORDERED: Readonly<Record<string, string>> = {
   "AddPartitionsToTxn.resultsByTopicV3AndBelow.resultsByPartition": "partitionIndex",
   "AddPartitionsToTxn.resultsByTransaction.topicResults": "name",
   "AddPartitionsToTxn.resultsByTransaction.topicResults.resultsByPartition": "partitionIndex",
+  "AlterClientQuotas.entries.entity": "entityType",
+  "AlterUserScramCredentials.results": "user",
   "ApiVersions.apiKeys": "apiKey",
   "ApiVersions.finalizedFeatures": "name",
   "ApiVersions.supportedFeatures": "name",
   "ConsumerGroupDescribe.groups.members": "memberId",
   "CreateTopics.topics.configs": "name",
   "DeleteRecords.topics.partitions": "partitionIndex",
+  "DeleteAcls.filterResults.matchingAcls": "resourceName",
+  "DescribeAcls.resources": "resourceName",
+  "DescribeClientQuotas.entries.entity": "entityType",
+  "DescribeClientQuotas.entries.values": "key",
   "DescribeConfigs.results.configs": "name",
   "DescribeGroups.groups.members": "memberId",
+  "DescribeLogDirs.results.topics.partitions": "partitionIndex",
+  "DescribeUserScramCredentials.results": "user",
+  "DescribeUserScramCredentials.results.credentialInfos": "mechanism",
   "JoinGroup.members": "memberId",
   "ListGroups.groups": "groupId",
+  "ListTransactions.transactionStates": "transactionalId",
   "Metadata.topics": "name",
   "Metadata.topics.partitions": "partitionIndex",
   "Produce.responses.partitionResponses": "index",
 };
 
+/** The fields that depend on the machine or on the time. */
+const VARYING_FIELDS = /\.(logDir|totalBytes|usableBytes|transactionStartTimeMs)$/;
 const MEMBER_UUID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
 /** Runs a scenario against one side. */
@@ -93,6 +106,11 @@ function normalize({ exchanges, prefix, target }: Side): unknown[] {
   function visit(field: string, value: unknown): unknown {
     if (field.endsWith(".topicId") && value !== ZERO_UUID) return alias("topic", value);
     if (field.endsWith(".producerId") && value !== -1n) return alias("producer", value);
+    if (VARYING_FIELDS.test(field) && value !== -1n && value !== 0n) return "<varies>";
+    if (field.endsWith(".port") && value === target.saslPort) return "<SASL port>";
+    if (field.endsWith(".lastTimestamp") && value as bigint > FIRST_TIMESTAMP) {
+      return "<marker time>";
+    }
     if (field.endsWith(".port") && target.ports.includes(value as number)) {
       return `<port of broker ${target.ports.indexOf(value as number) + 1}>`;
     }
@@ -113,6 +131,9 @@ function normalize({ exchanges, prefix, target }: Side): unknown[] {
   }
 
   function isFromOtherScenario(field: string, item: Record<string, unknown>): boolean {
+    if (field === "ListTransactions.transactionStates") {
+      return !`${item["transactionalId"]}`.startsWith(prefix);
+    }
     if (field === "ListGroups.groups") return !`${item["groupId"]}`.startsWith(prefix);
     return field === "Metadata.topics" && !item["errorCode"] &&
       !`${item["name"]}`.startsWith(prefix);

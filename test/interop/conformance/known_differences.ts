@@ -14,6 +14,30 @@ export interface KnownDifference {
 
 export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
+    fields: [
+      "AlterConfigs.responses.errorMessage",
+      "AlterPartitionReassignments.errorMessage",
+      "AlterPartitionReassignments.responses.partitions.errorMessage",
+      "AlterUserScramCredentials.results.errorMessage",
+      "CreateAcls.results.errorMessage",
+      "DeleteAcls.filterResults.errorMessage",
+      "DescribeAcls.errorMessage",
+      "DescribeClientQuotas.errorMessage",
+      "DescribeUserScramCredentials.errorMessage",
+      "DescribeUserScramCredentials.results.errorMessage",
+      "ElectLeaders.replicaElectionResults.partitionResult.errorMessage",
+      "IncrementalAlterConfigs.responses.errorMessage",
+      "ListPartitionReassignments.errorMessage",
+    ],
+    fake: "Cluster authorization failed.",
+    guide: "`CLUSTER_AUTHORIZATION_FAILED` always has the same message",
+  },
+  {
+    fields: ["ApiVersions.finalizedFeatures", "ApiVersions.supportedFeatures"],
+    fake: undefined,
+    guide: "do not advertise `share.version` or `streams.version`",
+  },
+  {
     fields: ["ApiVersions.apiKeys"],
     fake: undefined,
     guide: "Brokers advertise only the APIs that they serve",

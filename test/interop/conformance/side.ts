@@ -2,6 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
 import { CoordinatorType } from "../../../codec/protocol/enums.ts";
 import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
+import { SaslAuthenticate } from "../../../codec/protocol/messages/sasl-authenticate.ts";
+import { SaslHandshake } from "../../../codec/protocol/messages/sasl-handshake.ts";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
 import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { ConnectionClosedError, RawClient } from "../raw_client.ts";
@@ -58,6 +60,7 @@ export class Side {
   #clients: RawClient[] = [];
   /** The broker that receives the requests. */
   readonly nodeId: number;
+  #user: string | undefined;
 
   constructor(target: Target, prefix: string, nodeId = 1) {
     this.target = target;
@@ -70,6 +73,13 @@ export class Side {
     const side = new Side(this.target, this.prefix, nodeId);
     side.exchanges = this.exchanges;
     side.#clients = this.#clients;
+    return side;
+  }
+
+  /** Returns a side that logs in as `admin` or `alice`. On the fake, they have their own cluster. */
+  user(name: string): Side {
+    const side = this.broker(this.nodeId);
+    side.#user = name;
     return side;
   }
 
@@ -137,8 +147,12 @@ export class Side {
 
   /** Opens a connection that lasts until the end of the scenario. */
   async connect(port = this.target.ports[this.nodeId - 1]!): Promise<RawClient> {
-    const client = await RawClient.connect(port);
+    const client = await RawClient.connect(this.#user ? this.target.saslPort! : port);
     this.#clients.push(client);
+    if (!this.#user) return client;
+    const authBytes = new TextEncoder().encode(`\0${this.#user}\0${this.#user}-secret`);
+    await client.call(SaslHandshake, { mechanism: "PLAIN" }, SaslHandshake.maxVersion);
+    await client.call(SaslAuthenticate, { authBytes }, SaslAuthenticate.maxVersion);
     return client;
   }
 

@@ -24,13 +24,18 @@ const KAFKA_EXTRA = [
 const FAKE_OPTIONS = {
   clusterId: CLUSTER_ID,
   brokers: [{ rack: "r1" }],
-  defaultConfigs: { "auto.create.topics.enable": "false" },
+  defaultConfigs: {
+    "auto.create.topics.enable": "false",
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "super.users": "User:ANONYMOUS;User:admin",
+    "allow.everyone.if.no.acl.found": "true",
+  },
 };
 
 export async function startOneBroker(): Promise<Targets> {
   const broker = await Broker.start({ KAFKA_EXTRA });
   const cluster = await startCluster(FAKE_OPTIONS);
-  const sasl = { users: { alice: "alice-secret" } };
+  const sasl = { users: { admin: "admin-secret", alice: "alice-secret" } };
   const saslCluster = await startCluster({ ...FAKE_OPTIONS, sasl });
   return {
     kafka: { ...await toKafkaTarget(broker, [broker.port]), saslPort: broker.ports.saslPlaintext },

@@ -113,9 +113,8 @@ export class Producer {
     return this.#update(response);
   }
 
-  /** Kafka writes markers in the background. The fake writes them at once. */
+  /** Kafka writes markers in the background. */
   async waitForMarkers(): Promise<void> {
-    if (this.#side.target.isFake) return;
     const request = { transactionalIds: [this.transactionalId] };
     await eventually(async () => {
       const { transactionStates } = await this.#side.probe(DescribeTransactions, request, 0);

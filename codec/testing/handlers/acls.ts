@@ -1,0 +1,165 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import {
+  AclOperation,
+  AclPatternType,
+  AclPermissionType,
+  AclResourceType,
+} from "../../protocol/enums.ts";
+import { groupBy } from "../../protocol/group_by.ts";
+import { CreateAclsServer } from "../../protocol/messages/create-acls.ts";
+import {
+  type DeleteAclsRequestFilter,
+  DeleteAclsServer,
+} from "../../protocol/messages/delete-acls.ts";
+import { DescribeAclsServer } from "../../protocol/messages/describe-acls.ts";
+import type { ApiError } from "../cluster_state.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { appliesTo, CLUSTER_NAME, findAccess, parseIpv4Range } from "../security/access.ts";
+import { type Acl, validateCapacity } from "../security/security_store.ts";
+import { invalidRequest, SUCCESS } from "./shared.ts";
+
+/** Kafka's limit on the ACLs that one request deletes. The fake also applies it to the filters. */
+const MAX_DELETIONS = 10_000;
+const NO_AUTHORIZER = {
+  errorCode: ErrorCode.SECURITY_DISABLED,
+  errorMessage: "No Authorizer is configured.",
+};
+const ENUM_FIELDS = [["resourceType", AclResourceType], ["patternType", AclPatternType], [
+  "operation",
+  AclOperation,
+], ["permissionType", AclPermissionType]] as const;
+/** The code of ANY in each of the four enums. */
+const ANY = 1;
+
+type Filter = DeleteAclsRequestFilter;
+
+export const createAclsHandler: ApiHandler = defineHandler(CreateAclsServer, (request, context) => {
+  const acls = request.creations.map((creation): Acl => {
+    const { resourceType, resourceName, principal, host, operation, permissionType } = creation;
+    const patternType = creation.resourcePatternType;
+    return { resourceType, resourceName, patternType, principal, host, operation, permissionType };
+  });
+  if (acls.some((acl) => Object.values(acl).includes(0))) return closeConnection(context);
+  const stored = context.cluster.security.acls;
+  const results = acls.map((acl) => {
+    const error = findAccess(context)
+      ? validateAcl(acl) ?? validateCapacity(stored, toKey(acl))
+      : NO_AUTHORIZER;
+    if (!error) stored.set(toKey(acl), acl);
+    return error ?? { ...SUCCESS, errorMessage: "" };
+  });
+  return { throttleTimeMs: 0, results };
+});
+
+export const describeAclsHandler: ApiHandler = defineHandler(
+  DescribeAclsServer,
+  (filter, context) => {
+    if (hasZeroCode(filter)) return closeConnection(context);
+    if (!findAccess(context)) {
+      const errorMessage = "No Authorizer is configured on the broker";
+      return { throttleTimeMs: 0, ...NO_AUTHORIZER, errorMessage, resources: [] };
+    }
+    const acls = [...context.cluster.security.acls.values()].filter((acl) => matches(acl, filter));
+    const byPattern = groupBy(
+      acls,
+      (it) => `${it.resourceType} ${it.patternType} ${it.resourceName}`,
+    );
+    const resources = [...byPattern.values()].map((acls) => ({ ...acls[0]!, acls }));
+    return { throttleTimeMs: 0, ...SUCCESS, errorMessage: "", resources };
+  },
+);
+
+/** An ACL that matches several filters is reported for each of them. */
+export const deleteAclsHandler: ApiHandler = defineHandler(
+  DeleteAclsServer,
+  ({ filters }, context) => {
+    if (filters.some(hasZeroCode)) return closeConnection(context);
+    const stored = context.cluster.security.acls;
+    const acls = [...stored.values()];
+    let count = filters.length;
+    const filterResults = filters.map((filter) => {
+      const error = findAccess(context) ? validateFilter(filter) : NO_AUTHORIZER;
+      if (error) return { ...error, matchingAcls: [] };
+      const found = count > MAX_DELETIONS ? [] : acls.filter((acl) => matches(acl, filter));
+      if ((count += found.length) > MAX_DELETIONS) {
+        const message =
+          `Cannot remove more than ${MAX_DELETIONS} acls in a single delete operation.`;
+        return { ...invalidRequest(message), matchingAcls: [] };
+      }
+      for (const acl of found) stored.delete(toKey(acl));
+      return { ...SUCCESS, matchingAcls: found.map((acl) => ({ ...SUCCESS, ...acl })) };
+    });
+    return { throttleTimeMs: 0, filterResults };
+  },
+);
+
+function validateAcl(acl: Acl): { errorCode: number; errorMessage: string | null } | undefined {
+  const { resourceType, resourceName, patternType, principal, host } = acl;
+  if (Object.values(acl).includes(ANY) || patternType === AclPatternType.MATCH) {
+    return { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR, errorMessage: null };
+  }
+  const invalid = ENUM_FIELDS.find(([field, codes]) => isUnknown(codes, acl[field]));
+  if (invalid) return invalidRequest(`Invalid ${invalid[0]} UNKNOWN`);
+  if (resourceType === AclResourceType.CLUSTER && resourceName !== CLUSTER_NAME) {
+    return invalidRequest(`The only valid name for the CLUSTER resource is ${CLUSTER_NAME}`);
+  }
+  if (resourceName === "") return invalidRequest("Invalid empty resource name");
+  if (!principal.includes(":")) {
+    return invalidRequest(
+      `Could not parse principal from \`${principal}\` (no colon is present separating the ` +
+        "principal type from the principal name)",
+    );
+  }
+  if (host === "") return invalidRequest("Host pattern cannot be null or empty");
+  if (!host.includes("/") || parseIpv4Range(host)) return undefined;
+  return invalidRequest(
+    `Invalid CIDR notation '${host}': the fake cluster supports only IPv4 ranges`,
+  );
+}
+
+function matches(acl: Acl, filter: Filter): boolean {
+  const { resourceNameFilter: name, patternTypeFilter } = filter;
+  const hasCode = (wanted: number, code: number) => wanted === ANY || wanted === code;
+  const hasPattern = patternTypeFilter === AclPatternType.MATCH
+    ? name === null || appliesTo(acl, name)
+    : hasCode(patternTypeFilter, acl.patternType) &&
+      (name ?? acl.resourceName) === acl.resourceName;
+  return hasPattern && hasCode(filter.resourceTypeFilter, acl.resourceType) &&
+    hasCode(filter.operation, acl.operation) &&
+    hasCode(filter.permissionType, acl.permissionType) &&
+    (filter.principalFilter ?? acl.principal) === acl.principal &&
+    (filter.hostFilter ?? acl.host) === acl.host;
+}
+
+function isUnknown(codes: object, code: number): boolean {
+  return !Object.values(codes).includes(code);
+}
+
+function hasZeroCode(filter: Filter): boolean {
+  const { resourceTypeFilter, patternTypeFilter, operation, permissionType } = filter;
+  return [resourceTypeFilter, patternTypeFilter, operation, permissionType].includes(0);
+}
+
+function validateFilter(filter: Filter): ApiError | undefined {
+  if (
+    isUnknown(AclResourceType, filter.resourceTypeFilter) ||
+    isUnknown(AclPatternType, filter.patternTypeFilter)
+  ) {
+    return invalidRequest("Unknown patternFilter.");
+  }
+  if (
+    isUnknown(AclOperation, filter.operation) || isUnknown(AclPermissionType, filter.permissionType)
+  ) {
+    return invalidRequest("Unknown entryFilter.");
+  }
+}
+
+/** Kafka treats a request with the code 0 (UNKNOWN) as malformed. */
+function closeConnection(context: RequestContext): null {
+  context.close("An ACL has an unknown resource type, pattern type, operation or permission type");
+  return null;
+}
+
+function toKey(acl: Acl): string {
+  return JSON.stringify(Object.values(acl));
+}

@@ -1,0 +1,54 @@
+// The steps of a partition reassignment (KIP-455). While one is in progress, `replicas` has the
+// target replicas followed by those that are being removed.
+
+import type { FakePartition, PartitionChange } from "./cluster_state.ts";
+
+export function isReassigning({ addingReplicas, removingReplicas }: FakePartition): boolean {
+  return addingReplicas.length > 0 || removingReplicas.length > 0;
+}
+
+export function getTargetReplicas({ replicas, removingReplicas }: FakePartition): number[] {
+  return replicas.filter((id) => !removingReplicas.includes(id));
+}
+
+/** Returns the change that completes a reassignment, if enough replicas are in sync. */
+export function advanceReassignment(partition: FakePartition): PartitionChange | undefined {
+  const { addingReplicas, removingReplicas, isr } = partition;
+  const target = getTargetReplicas(partition);
+  // A reassignment that lowers the replication factor waits for all the remaining replicas.
+  const required = addingReplicas.length < removingReplicas.length ? target : addingReplicas;
+  const isComplete = isReassigning(partition) && required.every((id) => isr.includes(id));
+  return isComplete ? endReassignment(partition, removingReplicas) : undefined;
+}
+
+/** Returns the change that ends a reassignment. Removing a replica starts a new leader epoch. */
+export function endReassignment(
+  partition: FakePartition,
+  removed: readonly number[],
+): PartitionChange & Pick<FakePartition, "isr"> {
+  const replicas = partition.replicas.filter((id) => !removed.includes(id));
+  const isr = partition.isr.filter((id) => !removed.includes(id));
+  const leader = [partition.leaderId, ...replicas].find((id) => isr.includes(id)) ?? -1;
+  return {
+    replicas,
+    isr,
+    addingReplicas: [],
+    removingReplicas: [],
+    ...removed.length > 0 && { leader },
+  };
+}
+
+/** Returns why a list of replicas is invalid, if it is. */
+export function validateReplicas(
+  replicas: readonly number[],
+  brokers: ReadonlyMap<number, unknown>,
+): string | undefined {
+  const prefix = "The manual partition assignment includes";
+  if (replicas.length === 0) return `${prefix} an empty replica list.`;
+  const unknown = replicas.find((id) => !brokers.has(id));
+  if (unknown !== undefined) {
+    return `${prefix} broker ${unknown}, but no such broker is registered.`;
+  }
+  const duplicate = replicas.find((id, i) => replicas.indexOf(id) !== i);
+  if (duplicate !== undefined) return `${prefix} the broker ${duplicate} more than once.`;
+}

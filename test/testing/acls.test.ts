@@ -1,0 +1,191 @@
+// The conformance suite compares the permissions of every API with Kafka's. These tests cover how
+// the authorizer is configured, and what only the fake does.
+
+import { describe, expect, it } from "vitest";
+import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
+import {
+  AclOperation,
+  AclPatternType,
+  AclPermissionType,
+  AclResourceType,
+} from "../../codec/protocol/enums.ts";
+import { decodeResponseFrame } from "../../codec/protocol/frame/frames.ts";
+import { findApi } from "../../codec/protocol/frame/headers.ts";
+import { CreateAcls } from "../../codec/protocol/messages/create-acls.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { Produce } from "../../codec/protocol/messages/produce.ts";
+import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
+import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
+import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
+import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import {
+  FakeBroker,
+  FakeCluster,
+  type FakeConfigs,
+  type FakeSession,
+} from "../../codec/testing/mod.ts";
+import { BROKER_GUARDS } from "../../codec/testing/security/guards.ts";
+import { call, send } from "./requests.ts";
+
+const { NONE, TOPIC_AUTHORIZATION_FAILED } = ErrorCode;
+const AUTHORIZER = {
+  "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  "super.users": "User:other; User:admin",
+};
+const READ_ORDERS = {
+  resourceType: AclResourceType.TOPIC,
+  resourceName: "orders",
+  resourcePatternType: AclPatternType.LITERAL,
+  principal: "User:alice",
+  host: "*",
+  operation: AclOperation.READ,
+  permissionType: AclPermissionType.ALLOW,
+};
+const sasl = { users: { admin: "secret", alice: "secret" } };
+
+function logIn(broker: FakeBroker, user: string): FakeSession {
+  const session = broker.accept();
+  call(session, SaslHandshake, { mechanism: "PLAIN" });
+  call(session, SaslAuthenticate, { authBytes: new TextEncoder().encode(`\0${user}\0secret`) });
+  return session;
+}
+
+function createCluster(configs: FakeConfigs = {}) {
+  const topics = [{ name: "orders" }, { name: "payments" }];
+  const cluster = new FakeCluster({
+    brokers: 1,
+    sasl,
+    topics,
+    defaultConfigs: { ...AUTHORIZER, ...configs },
+  });
+  const admin = logIn(cluster.broker(1), "admin");
+  const grant = (acl: object = {}) =>
+    call(admin, CreateAcls, { creations: [{ ...READ_ORDERS, ...acl }] }).results[0]!.errorCode;
+  return { cluster, admin, alice: logIn(cluster.broker(1), "alice"), grant };
+}
+
+function listTopics(session: FakeSession): (string | null)[] {
+  return call(session, Metadata, { topics: null }).topics.map(({ name }) => name);
+}
+
+function createProduce(acks: number) {
+  const partitionData = [{ index: 0, records: encodePlainBatch({ records: [{ timestamp: 1n }] }) }];
+  return {
+    acks,
+    timeoutMs: 1,
+    topicData: ["orders", "payments"].map((name) => ({ name, partitionData })),
+  };
+}
+
+describe("The fake cluster's authorizer", () => {
+  it("checks every API but ApiVersions and those for SASL", () => {
+    const unchecked = new FakeBroker().supportedApis
+      .filter(({ apiKey }) => !BROKER_GUARDS.some(({ api }) => api.key === apiKey))
+      .map(({ apiKey }) => findApi(apiKey)!.name);
+    expect(unchecked).toEqual(["SaslHandshake", "ApiVersions", "SaslAuthenticate"]);
+  });
+
+  it("denies a resource without ACLs to everyone but super users", () => {
+    const { admin, alice, grant } = createCluster();
+    expect([listTopics(admin), listTopics(alice)]).toEqual([["orders", "payments"], []]);
+    grant();
+    expect(listTopics(alice)).toEqual(["orders"]);
+  });
+
+  it("applies allow.everyone.if.no.acl.found", () => {
+    const { alice, grant } = createCluster({ "allow.everyone.if.no.acl.found": "true" });
+    grant({ principal: "User:bob" });
+    expect(listTopics(alice)).toEqual(["payments"]);
+  });
+
+  it("treats a client without a login as User:ANONYMOUS", () => {
+    const create = (superUsers: string) =>
+      new FakeBroker({
+        topics: [{ name: "orders" }],
+        defaultConfigs: { ...AUTHORIZER, "super.users": superUsers },
+      }).accept();
+    expect([listTopics(create("")), listTopics(create("User:ANONYMOUS"))]).toEqual([[], [
+      "orders",
+    ]]);
+  });
+
+  it("enforces ACLs on a broker that lacks the config", () => {
+    const cluster = new FakeCluster({
+      brokers: [{ configs: AUTHORIZER }, {}],
+      sasl,
+      topics: [{ name: "orders" }, { name: "payments" }],
+    });
+    call(logIn(cluster.broker(1), "admin"), CreateAcls, { creations: [READ_ORDERS] });
+    expect(listTopics(logIn(cluster.broker(2), "alice"))).toEqual(["orders"]);
+  });
+
+  it("rejects another authorizer class", () => {
+    expect(() => createCluster({ "authorizer.class.name": "com.example.Authorizer" })).toThrow(
+      "StandardAuthorizer",
+    );
+  });
+
+  it("appends only to the permitted topics, and closes the connection with acks=0", async () => {
+    const { cluster, alice, grant } = createCluster();
+    grant({ operation: AclOperation.WRITE });
+    const { responses } = call(alice, Produce, createProduce(1), 12);
+    expect(responses.map((it) => it.partitionResponses[0]!.errorCode)).toEqual([
+      NONE,
+      TOPIC_AUTHORIZATION_FAILED,
+    ]);
+    expect(send(alice, Produce, createProduce(0), 12)).toMatchObject([{ type: "close" }]);
+    expect(await cluster.readRecords("orders")).toHaveLength(2);
+    expect(await cluster.readRecords("payments")).toEqual([]);
+  });
+
+  it("creates a topic automatically only for a client that may create it", () => {
+    const { cluster, alice, grant } = createCluster({ "auto.create.topics.enable": "true" });
+    const request = () => call(alice, Metadata, { topics: [{ name: "new" }] }).topics[0]!.errorCode;
+    grant({ resourceName: "new" });
+    expect([request(), cluster.topic("new")]).toEqual([TOPIC_AUTHORIZATION_FAILED, undefined]);
+    grant({ resourceName: "new", operation: AclOperation.CREATE });
+    expect([request(), request()]).toEqual([ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, NONE]);
+  });
+
+  it("keeps the permissions of a Fetch while it waits", () => {
+    const { cluster, alice, grant } = createCluster();
+    grant();
+    const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1000 }];
+    const topics = ["orders", "payments"].map((topic) => ({ topic, partitions }));
+    expect(send(alice, Fetch, { maxWaitMs: 500, minBytes: 1, topics }, 12)).toEqual([]);
+    grant({ resourceName: "payments" });
+    cluster.appendRecords("orders", ["a"]);
+    const [action] = alice.resume(1);
+    const { responses } =
+      decodeResponseFrame(Fetch, (action as { bytes: Uint8Array }).bytes, 12).body;
+    expect(responses.map((it) => it.partitions[0]!.errorCode)).toEqual([
+      NONE,
+      TOPIC_AUTHORIZATION_FAILED,
+    ]);
+  });
+
+  it("protects the controller", () => {
+    const { cluster } = createCluster();
+    const unregister = (user: string) =>
+      call(logIn(cluster.controller, user), UnregisterBroker, { brokerId: 1 }).errorCode;
+    expect([unregister("alice"), unregister("admin")]).toEqual([
+      ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+      NONE,
+    ]);
+  });
+
+  it("limits the number and size of ACLs", () => {
+    const { admin, grant } = createCluster();
+    expect(grant({ principal: `User:${"a".repeat(2000)}` })).toBe(ErrorCode.POLICY_VIOLATION);
+    const creations = Array.from(
+      { length: 2001 },
+      (_, i) => ({ ...READ_ORDERS, resourceName: `${i}` }),
+    );
+    const { results } = call(admin, CreateAcls, { creations });
+    expect(results.slice(-2).map(({ errorCode }) => errorCode)).toEqual([
+      NONE,
+      ErrorCode.POLICY_VIOLATION,
+    ]);
+  });
+});

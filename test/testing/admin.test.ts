@@ -1,0 +1,164 @@
+import { describe, expect, it } from "vitest";
+import { connectBroker } from "../../codec/client/promises/mod.ts";
+import {
+  auditPlacement,
+  canaryRules,
+  clusterFromMetadata,
+  planReassignment,
+  type Reassignment,
+} from "../../codec/proposals/pods/mod.ts";
+import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
+import { AlterClientQuotas } from "../../codec/protocol/messages/alter-client-quotas.ts";
+import { AlterPartitionReassignments } from "../../codec/protocol/messages/alter-partition-reassignments.ts";
+import { AlterReplicaLogDirs } from "../../codec/protocol/messages/alter-replica-log-dirs.ts";
+import { AlterUserScramCredentials } from "../../codec/protocol/messages/alter-user-scram-credentials.ts";
+import { DescribeClientQuotas } from "../../codec/protocol/messages/describe-client-quotas.ts";
+import { DescribeLogDirs } from "../../codec/protocol/messages/describe-log-dirs.ts";
+import { DescribeUserScramCredentials } from "../../codec/protocol/messages/describe-user-scram-credentials.ts";
+import { ElectLeaders } from "../../codec/protocol/messages/elect-leaders.ts";
+import { ListPartitionReassignments } from "../../codec/protocol/messages/list-partition-reassignments.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { FakeBroker, FakeCluster, memoryDial } from "../../codec/testing/mod.ts";
+import { call } from "./requests.ts";
+
+function reassign(cluster: FakeCluster, { partitions }: Pick<Reassignment, "partitions">): void {
+  const topics = partitions.map(({ topic, partition, replicas }) => ({
+    name: topic,
+    partitions: [{ partitionIndex: partition, replicas }],
+  }));
+  const { responses } = call(cluster.broker(1), AlterPartitionReassignments, { topics });
+  expect(responses.flatMap((it) => it.partitions).filter(({ errorCode }) => errorCode)).toEqual([]);
+}
+
+describe("A reassignment on the fake cluster", () => {
+  it("runs a plan from kafka-wire/pods and its rollback, and keeps the records", async () => {
+    const assignments = [[1, 2], [3, 4], [2, 3], [4, 3]];
+    const brokers = ["canary-broker", "canary-broker", "main", "main"].map((pod) => ({ pod }));
+    const cluster = new FakeCluster({ brokers, topics: [{ name: "orders", assignments }] });
+    cluster.appendRecords("orders", ["kept"]);
+    const rules = canaryRules({ interval: 4 });
+    const getPlacement = () => ({
+      ...clusterFromMetadata(call(cluster.broker(1), Metadata, { topics: null })),
+      rules,
+    });
+    expect(auditPlacement(getPlacement()).findings).not.toEqual([]);
+
+    const { reassignment, rollback } = planReassignment(getPlacement());
+    reassign(cluster, reassignment);
+    expect(auditPlacement(getPlacement()).findings).toEqual([]);
+    reassign(cluster, rollback);
+    expect(cluster.topic("orders")!.partitions.map(({ replicas }) => replicas)).toEqual(
+      assignments,
+    );
+    expect(await cluster.readRecords("orders")).toMatchObject([{ value: "kept" }]);
+  });
+
+  it("stays in progress until a stopped broker returns", () => {
+    const cluster = new FakeCluster({
+      brokers: 3,
+      topics: [{ name: "orders", assignments: [[1, 2]] }],
+    });
+    const list = () => call(cluster.broker(1), ListPartitionReassignments, {}).topics;
+    cluster.stop(3);
+    reassign(cluster, { partitions: [{ topic: "orders", partition: 0, replicas: [3, 2] }] });
+    expect(list()).toMatchObject([{
+      partitions: [{ replicas: [3, 2, 1], addingReplicas: [3], removingReplicas: [1] }],
+    }]);
+    cluster.start(3);
+    expect(list()).toEqual([]);
+    expect(cluster.topic("orders")!.partitions).toMatchObject([{
+      replicas: [3, 2],
+      leaderId: 3,
+      leaderEpoch: 1,
+    }]);
+  });
+
+  it("and a preferred election work without a controller", () => {
+    const cluster = new FakeCluster({
+      brokers: 2,
+      controllers: 0,
+      topics: [{ name: "orders", assignments: [[1]] }],
+    });
+    reassign(cluster, { partitions: [{ topic: "orders", partition: 0, replicas: [2, 1] }] });
+    expect(cluster.findLeader("orders", 0)).toBe(1);
+    call(cluster.broker(1), ElectLeaders, { topicPartitions: null });
+    expect(cluster.findLeader("orders", 0)).toBe(2);
+  });
+});
+
+describe("The fake broker", () => {
+  it("moves a replica between the directories of log.dirs", () => {
+    const broker = new FakeBroker({
+      configs: { "log.dirs": "/a,/b" },
+      topics: [{ name: "orders" }],
+    });
+    const findDirs = () =>
+      call(broker, DescribeLogDirs, { topics: null }).results.filter(({ topics }) =>
+        topics.length > 0
+      ).map(({ logDir }) => logDir);
+    expect(findDirs()).toEqual(["/a"]);
+    call(broker, AlterReplicaLogDirs, {
+      dirs: [{ path: "/b", topics: [{ name: "orders", partitions: [0] }] }],
+    });
+    expect(findDirs()).toEqual(["/b"]);
+  });
+
+  it("reports a client quota until it is removed", () => {
+    const broker = new FakeBroker();
+    const entity = [{ entityType: "user", entityName: "alice" }];
+    const quota = { key: "producer_byte_rate", value: 1024 };
+    function alter(remove: boolean) {
+      call(broker, AlterClientQuotas, {
+        entries: [{ entity, ops: [{ ...quota, remove }] }],
+        validateOnly: false,
+      });
+      return call(broker, DescribeClientQuotas, { components: [], strict: false }).entries;
+    }
+    expect([alter(false), alter(true)]).toEqual([[{ entity, values: [quota] }], []]);
+  });
+
+  it("uses stored SCRAM credentials for logins, in place of those from its options", async () => {
+    const broker = new FakeBroker({ sasl: { users: { alice: "old" } } });
+    const connect = (mechanism: "PLAIN" | "SCRAM-SHA-256", password: string) =>
+      connectBroker({
+        dialer: memoryDial(broker),
+        host: "localhost",
+        port: 9092,
+        tls: false,
+        sasl: { mechanism, username: "alice", password },
+      });
+    const [salt, iterations] = [Uint8Array.of(1, 2), 5000];
+    const key = await crypto.subtle.importKey(
+      "raw",
+      new TextEncoder().encode("new"),
+      "PBKDF2",
+      false,
+      ["deriveBits"],
+    );
+    const saltedPassword = new Uint8Array(
+      await crypto.subtle.deriveBits(
+        { name: "PBKDF2", hash: "SHA-256", salt, iterations },
+        key,
+        256,
+      ),
+    );
+    const user = { name: "alice", mechanism: 1 };
+    const admin = await connect("PLAIN", "old");
+
+    await admin.call(AlterUserScramCredentials, {
+      deletions: [],
+      upsertions: [{ ...user, salt, iterations, saltedPassword }],
+    });
+    await (await connect("SCRAM-SHA-256", "new")).close();
+    await expect(connect("SCRAM-SHA-256", "old")).rejects.toThrow("invalid credentials");
+
+    await admin.call(AlterUserScramCredentials, { deletions: [user], upsertions: [] });
+    await expect(connect("SCRAM-SHA-256", "old")).rejects.toThrow("invalid credentials");
+    const { results } = await admin.call(DescribeUserScramCredentials, { users: null });
+    expect(results).toMatchObject([{
+      errorCode: ErrorCode.NONE,
+      credentialInfos: [{ mechanism: 2, iterations: 4096 }],
+    }]);
+    await admin.close();
+  });
+});
