@@ -6,11 +6,12 @@ import { ConfigStore, type FakeConfigs } from "./configs/config_store.ts";
 import { FaultQueue } from "./faults.ts";
 import { GroupCoordinator } from "./groups/group_coordinator.ts";
 import { OffsetStore } from "./groups/offset_store.ts";
+import { applyRetention } from "./log_cleaner.ts";
 import { PartitionLog } from "./partition_log.ts";
 import { SecurityStore } from "./security/security_store.ts";
 import { TransactionCoordinator } from "./transaction_coordinator.ts";
 
-const DEFAULT_RETENTION_BYTES = 256 << 20;
+const DEFAULT_MAX_LOG_BYTES = 256 << 20;
 const REPLICA_LISTS = [
   "replicas",
   "isr",
@@ -158,7 +159,7 @@ export interface ClusterState {
    */
   readonly security: SecurityStore;
   /** The limit on the memory for the records of all topics, in bytes. */
-  retentionBytes: number;
+  maxLogBytes: number;
   /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
   controllerId: number;
   /** Returns the topic with this name. */
@@ -197,6 +198,12 @@ export interface ClusterState {
   changePartition(topic: FakeTopic, partition: FakePartition, change: PartitionChange): void;
   /** Deletes a topic with its records, configs and offsets. Returns `false` if it does not exist. */
   deleteTopic(name: string): boolean;
+  /**
+   * Returns whether the records are within `maxLogBytes`. If not, it first applies retention.
+   *
+   * @internal
+   */
+  hasFreeSpace(): boolean;
   /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
   validatePlacement(init: FakeTopicInit): { errorCode: number; errorMessage: string } | undefined;
   /** Returns the live broker that coordinates a group ID or transactional ID. */
@@ -226,13 +233,13 @@ export class StaticClusterState implements ClusterState {
   readonly faults: FaultQueue = new FaultQueue();
   readonly transactions: TransactionCoordinator = new TransactionCoordinator(this.offsets);
   readonly security: SecurityStore = new SecurityStore();
-  retentionBytes: number = DEFAULT_RETENTION_BYTES;
+  maxLogBytes: number = DEFAULT_MAX_LOG_BYTES;
   /** Keyed by the result of `normalizeTopicName()`. */
   readonly #topics = new Map<string, FakeTopic>();
   readonly #topicsById = new Map<string, FakeTopic>();
   #controllerId: number | undefined;
   #generatedTopicIds = 0;
-  /** An upper bound on the size of all logs. It is recomputed when it exceeds `retentionBytes`. */
+  /** An upper bound on the size of all logs. It is recomputed when it exceeds `maxLogBytes`. */
   #maxStoredBytes = 0;
 
   constructor(clusterId = "ZmFrZS1jbHVzdGVyLTAwMQ") {
@@ -320,6 +327,18 @@ export class StaticClusterState implements ClusterState {
     return this.topic(name) !== undefined && this.#topics.delete(normalizeTopicName(name));
   }
 
+  hasFreeSpace(): boolean {
+    if (this.#maxStoredBytes < this.maxLogBytes) return true;
+    this.#maxStoredBytes = 0;
+    for (const { name, partitions } of this.topics) {
+      for (const { log } of partitions) {
+        applyRetention(log, this.configs.topic(name), Date.now());
+        this.#maxStoredBytes += log.sizeBytes;
+      }
+    }
+    return this.#maxStoredBytes < this.maxLogBytes;
+  }
+
   validatePlacement({ assignments, replicationFactor = 1 }: FakeTopicInit): ApiError | undefined {
     const replicaCount = assignments?.[0]?.length ?? replicationFactor;
     return validateReplicationFactor(replicaCount, this.liveNodes.length);
@@ -337,7 +356,6 @@ export class StaticClusterState implements ClusterState {
   protected createPartition(replicas: readonly number[], index: number): FakePartition {
     const log: PartitionLog = new PartitionLog((addedBytes) => {
       this.#maxStoredBytes += addedBytes;
-      if (this.#maxStoredBytes > this.retentionBytes) this.#enforceRetention();
       this.changes.notify(log);
     });
     return {
@@ -364,15 +382,6 @@ export class StaticClusterState implements ClusterState {
     if (!other) return;
     const reason = other.name === name ? "it already exists" : `it collides with "${other.name}"`;
     throw new RangeError(`Cannot create topic "${name}": ${reason}.`);
-  }
-
-  /** Trims the largest partitions, so that a busy topic does not displace a quiet one. */
-  #enforceRetention(): void {
-    const logs = this.topics.flatMap(({ partitions }) => partitions.map(({ log }) => log));
-    const getTotal = () => logs.reduce((total, log) => total + log.sizeBytes, 0);
-    while ((this.#maxStoredBytes = getTotal()) > Math.max(this.retentionBytes, 0)) {
-      logs.reduce((a, b) => b.sizeBytes > a.sizeBytes ? b : a).deleteOlderHalf();
-    }
   }
 
   /** Assigns replicas round-robin, unless the topic has manual assignments. */

@@ -46,10 +46,10 @@ export interface FakeBrokerOptions extends FakeNodeOptions {
   /** The static configs of all brokers, such as `num.partitions`. */
   readonly defaultConfigs?: FakeConfigs;
   /**
-   * The limit on the memory for the records of all topics, in bytes. When it is exceeded, the
-   * largest partition loses the older half of its batches. Default 256 MiB.
+   * The limit on the memory for the records of all topics, in bytes. When it is reached, each
+   * topic's retention is applied, and if that is not enough, Produce fails. Default 256 MiB.
    */
-  readonly retentionBytes?: number;
+  readonly maxLogBytes?: number;
 }
 
 const TOPIC_CHECKS: Checks<FakeTopicInit> = {
@@ -72,7 +72,7 @@ export const BROKER_CHECKS: Checks<FakeBrokerOptions> = {
   }),
   nodes: anArrayOf(anObject()),
   defaultConfigs: aConfigRecord,
-  retentionBytes: aNumber(0),
+  maxLogBytes: aNumber(0),
 };
 
 const DEFAULT_SOCKET_REQUEST_MAX_BYTES = 104_857_600;
@@ -298,7 +298,7 @@ export class FakeBroker {
 /** Adds the initial nodes, topics and default configs to a new cluster. */
 export function populateCluster(cluster: ClusterState, options: FakeBrokerOptions): void {
   const { nodes = [], topics = [], defaultConfigs = {} } = options;
-  cluster.retentionBytes = options.retentionBytes ?? cluster.retentionBytes;
+  cluster.maxLogBytes = options.maxLogBytes ?? cluster.maxLogBytes;
   cluster.configs.set(ConfigResourceType.BROKER, "", defaultConfigs);
   for (const node of nodes) cluster.addNode(node);
   for (const topic of topics) cluster.createTopic(topic);

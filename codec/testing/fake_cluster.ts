@@ -31,6 +31,7 @@ import {
   type FakeControllerOptions,
 } from "./fake_controller.ts";
 import type { Fault } from "./faults.ts";
+import { applyRetention, compactLog } from "./log_cleaner.ts";
 import { type FakeNodeOptions, pickOptions, validateNodeId } from "./node_options.ts";
 import { appendRecords, type FakeRecord, type FakeRecordInit, readTopic } from "./topic_records.ts";
 
@@ -41,7 +42,7 @@ import { appendRecords, type FakeRecord, type FakeRecordInit, readTopic } from "
 export interface FakeClusterOptions
   extends
     Pick<FakeNodeOptions, "sasl" | "versions" | "transactionVersion" | "throttleTimeMs">,
-    Pick<FakeBrokerOptions, "clusterId" | "nodes" | "defaultConfigs" | "retentionBytes">,
+    Pick<FakeBrokerOptions, "clusterId" | "nodes" | "defaultConfigs" | "maxLogBytes">,
     Pick<
       FakeControllerOptions,
       "clock" | "canaryInterval" | "canaryPod" | "carryState" | "seed" | "placer"
@@ -77,7 +78,7 @@ export const CLUSTER_CHECKS: Checks<FakeClusterOptions> = {
     "topics",
     "nodes",
     "defaultConfigs",
-    "retentionBytes",
+    "maxLogBytes",
   ]),
   ...pickOptions(CONTROLLER_CHECKS, QUORUM_OPTIONS),
   brokers: aNodeList,
@@ -267,7 +268,8 @@ export class FakeCluster implements ClusterState {
   /**
    * Appends records to a topic, as a producer would. A string is short for `{ value }`.
    *
-   * @throws {RangeError} If the topic or a partition does not exist. Nothing is appended.
+   * @throws {RangeError} If the topic or a partition does not exist, or the topic's configs
+   * reject a record. Nothing is appended.
    * @throws {OptionsError} If a record is invalid. Nothing is appended.
    * @example
    * ```ts
@@ -282,7 +284,7 @@ export class FakeCluster implements ClusterState {
    * ```
    */
   appendRecords(topic: string, records: readonly (string | FakeRecordInit)[]): void {
-    appendRecords(this.#getTopic(topic), records);
+    appendRecords(this.#getTopic(topic), this.configs.topic(topic), records);
   }
 
   /**
@@ -295,6 +297,39 @@ export class FakeCluster implements ClusterState {
    */
   async readRecords(topic: string, options?: OpenBatchOptions): Promise<FakeRecord[]> {
     return await readTopic(this.#getTopic(topic), options);
+  }
+
+  /**
+   * Compacts a topic now: only the last record of each key remains, at its original offset. It
+   * honours `min.compaction.lag.ms` and stops at an open transaction. As in Kafka, a tombstone
+   * survives its first compaction, and is removed by one that is `delete.retention.ms` later.
+   *
+   * @param nowMs The time of the compaction, in epoch milliseconds.
+   * @throws {RangeError} If the topic does not exist, or its `cleanup.policy` lacks `compact`.
+   * @example
+   * ```ts
+   * import assert from "node:assert/strict";
+   * import { FakeCluster } from "kafka-wire/testing";
+   *
+   * const topics = [{ name: "prices", configs: { "cleanup.policy": "compact" } }];
+   * const cluster = new FakeCluster({ brokers: 1, topics });
+   * cluster.appendRecords("prices", [{ key: "tea", value: "3" }, { key: "tea", value: "4" }]);
+   * cluster.compact("prices");
+   * assert.deepEqual((await cluster.readRecords("prices")).map(({ value }) => value), ["4"]);
+   * ```
+   */
+  compact(topic: string, nowMs: number = Date.now()): void {
+    this.#clean(topic, "compact", nowMs);
+  }
+
+  /**
+   * Deletes the batches of a topic that are beyond its `retention.ms` or `retention.bytes`.
+   *
+   * @param nowMs The time in epoch milliseconds. Pass a future time to make new records expire.
+   * @throws {RangeError} If the topic does not exist, or its `cleanup.policy` lacks `delete`.
+   */
+  applyRetention(topic: string, nowMs: number = Date.now()): void {
+    this.#clean(topic, "delete", nowMs);
   }
 
   /** Returns the node ID of a partition's leader, or -1 if it has no leader. */
@@ -436,12 +471,12 @@ export class FakeCluster implements ClusterState {
   }
 
   /** The limit on the memory for the records of all topics, in bytes. */
-  get retentionBytes(): number {
-    return this.#state.retentionBytes;
+  get maxLogBytes(): number {
+    return this.#state.maxLogBytes;
   }
 
-  set retentionBytes(bytes: number) {
-    this.#state.retentionBytes = bytes;
+  set maxLogBytes(bytes: number) {
+    this.#state.maxLogBytes = bytes;
   }
 
   /** @internal */
@@ -501,6 +536,11 @@ export class FakeCluster implements ClusterState {
     return this.#state.deleteTopic(name);
   }
 
+  /** @internal */
+  hasFreeSpace(): boolean {
+    return this.#state.hasFreeSpace();
+  }
+
   /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
   validatePlacement(init: FakeTopicInit): ReturnType<ClusterState["validatePlacement"]> {
     return this.#state.validatePlacement(init);
@@ -528,6 +568,18 @@ export class FakeCluster implements ClusterState {
     this.#brokers.push(broker);
     this.#brokers.sort((a, b) => a.node.nodeId - b.node.nodeId);
     return broker;
+  }
+
+  #clean(topic: string, policy: "compact" | "delete", nowMs: number): void {
+    validateOptions({ nowMs }, { nowMs: anInteger(0, Number.MAX_SAFE_INTEGER) });
+    for (const { log, leaderId } of this.#getTopic(topic).partitions) {
+      const configs = this.configs.topic(topic, leaderId);
+      if (!configs.getList("cleanup.policy").includes(policy)) {
+        throw new RangeError(`The cleanup.policy of topic "${topic}" does not include ${policy}.`);
+      }
+      (policy === "compact" ? compactLog : applyRetention)(log, configs, nowMs);
+    }
+    this.changes.notify();
   }
 
   #findActiveController(): FakeController | undefined {

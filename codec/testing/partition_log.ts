@@ -1,8 +1,8 @@
 import { ErrorCode } from "../protocol/catalog/constants.ts";
 import type { Batch } from "../protocol/records/batch.ts";
 import { readBatches } from "../protocol/records/read_batches.ts";
-import { readRecords } from "../protocol/records/read_records.ts";
 import { DecodeError } from "../protocol/wire/errors.ts";
+import { BatchReader } from "./batch_codec.ts";
 import { FakeBrokerError } from "./fake_broker_error.ts";
 import { ProducerState } from "./producer_state.ts";
 
@@ -11,17 +11,18 @@ const LEADER_EPOCH_POSITION = 12;
 /** An estimate of the heap that a stored batch uses besides its bytes. */
 const BATCH_OVERHEAD_BYTES = 400;
 
-type StoredBatch = Pick<Batch, "bytes" | "baseOffset" | "lastOffset" | "maxTimestamp">;
+export type StoredBatch = Pick<Batch, "bytes" | "baseOffset" | "lastOffset" | "maxTimestamp">;
 
 /** The record batches of one partition, stored in memory as they were produced. */
 export class PartitionLog {
-  readonly #batches: StoredBatch[] = [];
+  #batches: StoredBatch[] = [];
   readonly #epochs: { epoch: number; endOffset: bigint }[] = [];
   readonly #onAppend: (addedBytes: number) => void;
   #producers = new ProducerState();
   #startOffset = 0n;
   #endOffset = 0n;
   #sizeBytes = 0;
+  #heldHighWatermark: bigint | undefined;
 
   /** Creates an empty log that calls `onAppend` with the growth of `sizeBytes`. */
   constructor(onAppend: (addedBytes: number) => void = () => {}) {
@@ -37,23 +38,36 @@ export class PartitionLog {
     return this.#producers;
   }
 
+  /** @internal */
+  get batches(): readonly StoredBatch[] {
+    return this.#batches;
+  }
+
   /** The log start offset. */
   get startOffset(): bigint {
     return this.#startOffset;
   }
 
-  /** The offset of the next record. It is also the high watermark. */
+  /** The offset of the next record. */
   get endOffset(): bigint {
     return this.#endOffset;
   }
 
+  /** The offset at which consumers stop. It lags only while there are too few in-sync replicas. */
+  get highWatermark(): bigint {
+    const held = this.#heldHighWatermark ?? this.#endOffset;
+    return held < this.#endOffset ? held : this.#endOffset;
+  }
+
   /** The offset at which `read_committed` consumers stop: the start of the oldest open transaction. */
   get lastStableOffset(): bigint {
-    const offset = this.producers.firstUnstableOffset ?? this.#endOffset;
+    const { highWatermark } = this;
+    const unstable = this.producers.firstUnstableOffset ?? highWatermark;
+    const offset = unstable < highWatermark ? unstable : highWatermark;
     return offset > this.#startOffset ? offset : this.#startOffset;
   }
 
-  /** The approximate memory that the batches use, which counts towards `retentionBytes`. */
+  /** The approximate memory that the batches use, which counts towards `maxLogBytes`. */
   get sizeBytes(): number {
     return this.#sizeBytes;
   }
@@ -68,10 +82,19 @@ export class PartitionLog {
   }
 
   /**
+   * Stops the high watermark at its current offset, or lets it follow the end of the log again.
+   *
+   * @internal
+   */
+  holdHighWatermark(isHeld: boolean): void {
+    this.#heldHighWatermark = isHeld ? this.highWatermark : undefined;
+  }
+
+  /**
    * Appends a copy of one record batch and returns its base offset. A duplicate batch from an
    * idempotent producer is not appended again.
    *
-   * @throws {FakeBrokerError} If a broker would reject the batch.
+   * @throws {FakeBrokerError} If the batch is corrupt or out of sequence. Its records are not checked.
    */
   append(records: Uint8Array | null, leaderEpoch = 0): bigint {
     const batch = parseBatch(records);
@@ -170,13 +193,18 @@ export class PartitionLog {
   }
 
   /**
-   * Deletes the older half of the batches, rounded up.
+   * Replaces the batches that have these base offsets. `null` removes one.
    *
    * @internal
    */
-  deleteOlderHalf(): void {
-    const index = Math.ceil(this.#batches.length / 2);
-    this.deleteBefore(this.#batches[index]?.baseOffset ?? this.#endOffset);
+  replaceBatches(replacements: ReadonlyMap<bigint, Uint8Array | null>): void {
+    const sizeBefore = this.#sizeBytes;
+    this.#batches = this.#batches.flatMap((stored) => {
+      const bytes = replacements.get(stored.baseOffset);
+      return bytes === undefined ? stored : [...readBatches(bytes)];
+    });
+    this.#sizeBytes = this.#batches.reduce((sum, batch) => sum + getSize(batch), 0);
+    this.#onAppend(this.#sizeBytes - sizeBefore);
   }
 
   /**
@@ -218,19 +246,19 @@ export class PartitionLog {
   }
 
   /**
-   * Returns the first record with this timestamp or a later one, or -1 for both fields. A
-   * compressed batch is not decompressed, so the result is then the first record of the batch.
+   * Returns the first record with this timestamp or a later one, or -1 for both fields.
+   *
+   * @throws {FakeBrokerError} If it is in a zstd batch, and the runtime has no zstd.
+   * @internal
    */
-  findByTimestamp(timestamp: bigint): { offset: bigint; timestamp: bigint } {
+  findByTimestamp(
+    timestamp: bigint,
+    reader: BatchReader = new BatchReader(),
+  ): { offset: bigint; timestamp: bigint } {
     for (const { bytes, maxTimestamp } of this.#batches) {
       if (maxTimestamp < timestamp) continue;
       const [batch] = readBatches(bytes);
-      const { codec, baseOffset, baseTimestamp } = batch!;
-      if (codec !== "none") {
-        const offset = baseOffset > this.#startOffset ? baseOffset : this.#startOffset;
-        return { offset, timestamp: baseTimestamp };
-      }
-      const record = readRecords(batch!, { replaceInvalidUtf8: true })
+      const record = reader.read(batch!).records
         .find((record) => record.timestamp >= timestamp && record.offset >= this.#startOffset);
       // A producer can send a timestamp delta that overflows. In Java, the sum wraps around.
       if (record) return { offset: record.offset, timestamp: BigInt.asIntN(64, record.timestamp) };
@@ -238,11 +266,15 @@ export class PartitionLog {
     return { offset: -1n, timestamp: -1n };
   }
 
-  /** Returns the first record that has the largest timestamp (KIP-734), or -1 for both fields. */
-  findMaxTimestamp(): { offset: bigint; timestamp: bigint } {
+  /**
+   * Returns the first record that has the largest timestamp (KIP-734), or -1 for both fields.
+   *
+   * @internal
+   */
+  findMaxTimestamp(reader?: BatchReader): { offset: bigint; timestamp: bigint } {
     let max = -1n;
     for (const { maxTimestamp } of this.#batches) if (maxTimestamp > max) max = maxTimestamp;
-    return this.findByTimestamp(max);
+    return this.findByTimestamp(max, reader);
   }
 
   /** Returns the index of the first batch that ends at or after `offset`. */
@@ -258,21 +290,15 @@ export class PartitionLog {
   }
 }
 
-/**
- * Returns the only batch in `records`, or the error code of a Produce response. The records of a
- * compressed batch are not checked, so that every codec is accepted.
- */
+/** Returns the only batch in `records` without reading its records, or an error code. */
 export function parseBatch(records: Uint8Array | null): Batch | number {
-  let errorCode: number = ErrorCode.CORRUPT_MESSAGE;
   try {
     const [batch, second] = readBatches(records);
-    errorCode = ErrorCode.INVALID_RECORD;
-    if (second || batch?.magic !== 2 || batch.lastOffset < batch.baseOffset) return errorCode;
-    if (batch.codec === "none") readRecords(batch, { replaceInvalidUtf8: true });
-    return batch;
+    const isValid = !second && batch?.magic === 2 && batch.lastOffset >= batch.baseOffset;
+    return isValid ? batch : ErrorCode.INVALID_RECORD;
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    return errorCode;
+    return ErrorCode.CORRUPT_MESSAGE;
   }
 }
 

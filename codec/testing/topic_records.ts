@@ -14,8 +14,12 @@ import type { LogRecord, RecordInit } from "../protocol/records/batch.ts";
 import { encodePlainBatch } from "../protocol/records/encode_batch.ts";
 import { readFetchedRecords } from "../protocol/records/fetched_records.ts";
 import type { OpenBatchOptions } from "../protocol/records/options.ts";
+import { parseBatch } from "../protocol/records/read_batches.ts";
 import { isBytes } from "../protocol/wire/mod.ts";
+import { BatchReader } from "./batch_codec.ts";
 import type { FakePartition, FakeTopic } from "./cluster_state.ts";
+import type { FakeConfigValues } from "./configs/config_store.ts";
+import { validateBatch } from "./log_validator.ts";
 
 /** A record for `FakeCluster.appendRecords()`. Strings are encoded as UTF-8. */
 export interface FakeRecordInit {
@@ -62,6 +66,7 @@ const RECORD_CHECKS: Checks<FakeRecordInit> = {
 /** Appends one batch to each partition that has records. */
 export function appendRecords(
   { name, partitions }: FakeTopic,
+  configs: FakeConfigValues,
   records: readonly (string | FakeRecordInit)[],
 ): void {
   if (!Array.isArray(records)) throwOnErrors([invalidOption("records", "an array", records, true)]);
@@ -82,11 +87,16 @@ export function appendRecords(
         .map(([key, value]) => ({ key, value: toBytes(value) })),
     });
   }
-  // Encoding can fail, so it comes before the first append.
-  const batches = [...byPartition].map(([partition, records]) => ({
-    partition,
-    bytes: encodePlainBatch({ records }),
-  }));
+  // Encoding and validation can fail, so they come before the first append.
+  const batches = [...byPartition].map(([partition, records]) => {
+    const partitionName = `${name}-${partition.index}`;
+    const target = { partitionName, configs, nowMs: BigInt(Date.now()) };
+    const batch = parseBatch(encodePlainBatch({ records }), 0, { crc: "skip" });
+    const result = validateBatch(batch, target, new BatchReader());
+    if (!("errorCode" in result)) return { partition, bytes: result.bytes };
+    const reason = result.recordErrors?.[0]?.batchIndexErrorMessage ?? result.errorMessage;
+    throw new RangeError(`Cannot append to ${partitionName}: ${reason}`);
+  });
   for (const { partition, bytes } of batches) partition.log.append(bytes, partition.leaderEpoch);
 }
 

@@ -9,6 +9,7 @@ import { adminScenarios } from "./conformance/admin.ts";
 import { classicGroupScenarios } from "./conformance/classic_groups.ts";
 import { clusterScenarios } from "./conformance/cluster.ts";
 import { findDifferences, findUnexpectedErrors, record } from "./conformance/compare.ts";
+import { configScenarios } from "./conformance/configs.ts";
 import { consumerGroupScenarios } from "./conformance/consumer_groups.ts";
 import { coordinatorScenarios } from "./conformance/coordinators.ts";
 import { isKnown, KNOWN_DIFFERENCES } from "./conformance/known_differences.ts";
@@ -18,6 +19,7 @@ import { replicaScenarios } from "./conformance/replicas.ts";
 import { saslScenarios } from "./conformance/sasl.ts";
 import { listVersions, type Scenarios } from "./conformance/side.ts";
 import { startOneBroker, startThreeBrokers, type Targets } from "./conformance/targets.ts";
+import { followerScenarios, topicConfigScenarios } from "./conformance/topic_configs.ts";
 import { topicScenarios } from "./conformance/topics.ts";
 import { transactionScenarios } from "./conformance/transactions.ts";
 import { RawClient } from "./raw_client.ts";
@@ -25,7 +27,9 @@ import { RawClient } from "./raw_client.ts";
 const SCENARIOS = Object.entries({
   ...clusterScenarios,
   ...topicScenarios,
+  ...configScenarios,
   ...recordScenarios,
+  ...topicConfigScenarios,
   ...classicGroupScenarios,
   ...consumerGroupScenarios,
   ...transactionScenarios,
@@ -37,6 +41,7 @@ const SCENARIOS = Object.entries({
 
 const THREE_BROKER_SCENARIOS = Object.entries({
   ...coordinatorScenarios,
+  ...followerScenarios,
   ...replicaScenarios,
 });
 

@@ -5,6 +5,7 @@ import { AlterConfigs } from "../../codec/protocol/messages/alter-configs.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, FakeCluster, type FakeConfigs } from "../../codec/testing/mod.ts";
 import { call } from "./requests.ts";
 
@@ -162,8 +163,14 @@ describe("IncrementalAlterConfigs on a fake broker", () => {
     const broker = createBroker();
     const set = (length: number, value: string) =>
       alter(broker, [BROKER, "1"], Array.from({ length }, (_, i) => [`key${i}`, value]));
+    const fill = (i: number) =>
+      alter(broker, [CLIENT_METRICS, `m${i}`], [["match", "a".repeat(30_000)]]);
     expect([set(15_000, "a"), set(2000, "a"), set(300, "a".repeat(30_000)), set(300, "a")])
       .toEqual([POLICY_VIOLATION, POLICY_VIOLATION, POLICY_VIOLATION, NONE]);
+    expect([...new Set(Array.from({ length: 300 }, (_, i) => fill(i)))]).toEqual([
+      NONE,
+      POLICY_VIOLATION,
+    ]);
   });
 });
 
@@ -185,6 +192,14 @@ describe("CreateTopics on a fake broker", () => {
     const cluster = new FakeCluster({ brokers: 3, defaultConfigs });
     create(cluster.broker(1), "new");
     expect(cluster.topic("new")!.partitions.map(({ replicas }) => replicas.length)).toEqual([2, 2]);
+  });
+  it("limits the number of topics that one request creates", () => {
+    const broker = new FakeBroker({ configs: { "auto.create.topics.enable": "true" } });
+    const fields = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
+    const topics = Array.from({ length: 2001 }, (_, i) => ({ name: `t${i}`, ...fields }));
+    expect(call(broker, CreateTopics, { topics }).topics[0]!.errorCode).toBe(POLICY_VIOLATION);
+    call(broker, Metadata, { topics, allowAutoTopicCreation: true });
+    expect(broker.cluster.topics.length).toBe(100);
   });
   it("rejects a name that differs from another only in dots and underscores", () => {
     const broker = createBroker();

@@ -176,11 +176,11 @@ describe("A small request that asks for a lot", () => {
     const broker = new FakeBroker({ topics: [{ name: "a" }] });
     const value = new Uint8Array(1_000_000);
     const batch = encodePlainBatch({ records: [{ timestamp: 1n, value }] });
-    broker.cluster.topic("a")!.partitions[0]!.log.append(batch);
-    const partitions = Array(100).fill({ partition: 0, fetchOffset: 0n, partitionMaxBytes: 2e6 });
+    for (let i = 0; i < 60; i++) broker.cluster.topic("a")!.partitions[0]!.log.append(batch);
+    const partitions = Array(100).fill({ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1e8 });
     const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "a", partitions }] };
     const { responses } = call(broker, Fetch, request, 12);
     expect(responses[0]!.partitions.reduce((sum, { records }) => sum + records!.length, 0))
-      .toBe(57_671_680 - 57_671_680 % batch.length);
+      .toBe(57_671_680);
   });
 });

@@ -54,12 +54,11 @@ describe("FakeBroker DeleteRecords", () => {
   it("advances the log start offset up to the high watermark", () => {
     const broker = new FakeBroker({ topics: [{ name: "orders" }] });
     for (let i = 0; i < 3; i++) broker.cluster.topic("orders")!.partitions[0]!.log.append(BATCH);
-    const partitions = [1n, 0n, 4n, -2n, -1n].map((offset) => ({ partitionIndex: 0, offset }));
-    const { topics } = call(broker, DeleteRecords, {
-      timeoutMs: 1,
-      topics: [{ name: "orders", partitions }],
+    const results = [1n, 0n, 4n, -2n, -1n].map((offset) => {
+      const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, offset }] }];
+      return call(broker, DeleteRecords, { timeoutMs: 1, topics }).topics[0]!.partitions[0]!;
     });
-    expect(topics[0]!.partitions.map(({ errorCode, lowWatermark }) => [errorCode, lowWatermark]))
+    expect(results.map(({ errorCode, lowWatermark }) => [errorCode, lowWatermark]))
       .toEqual([[0, 1n], [0, 1n], [1, -1n], [1, -1n], [0, 3n]]);
   });
 });
@@ -76,23 +75,5 @@ describe("FakeBroker OffsetForLeaderEpoch", () => {
     });
     expect(topics[0]!.partitions.map(({ leaderEpoch, endOffset }) => `${leaderEpoch}@${endOffset}`))
       .toEqual(["-1@-1", "0@0", "1@2", "1@2", "3@3", "4@3", "-1@-1"]);
-  });
-});
-
-describe("FakeCluster with retentionBytes", () => {
-  it("deletes the oldest records of the largest partition", () => {
-    const topics = [{ name: "quiet" }, { name: "busy" }];
-    const cluster = new FakeCluster({ brokers: 1, topics, retentionBytes: 50_000 });
-    const [quiet, busy] = cluster.topics.map(({ partitions }) => partitions[0]!.log);
-    quiet!.append(BATCH);
-    for (let i = 0; i < 200; i++) {
-      busy!.append(BATCH);
-      expect(quiet!.sizeBytes + busy!.sizeBytes).toBeLessThanOrEqual(50_000);
-    }
-    expect([quiet!.startOffset, busy!.endOffset]).toEqual([0n, 200n]);
-    expect(busy!.sizeBytes).toBeGreaterThan(20_000);
-    expect(busy!.read(busy!.startOffset).length).toBe(
-      Number(200n - busy!.startOffset) * BATCH.length,
-    );
   });
 });

@@ -338,8 +338,9 @@ describe("FakeBroker Fetch", () => {
         partitionMaxBytes: 1,
         currentLeaderEpoch,
       }];
-      const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "orders", partitions }] };
-      const { errorCode, currentLeader } = call(broker, Fetch, request, 12).responses[0]!
+      const { topicId } = broker.cluster.topic("orders")!;
+      const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topicId, partitions }] };
+      const { errorCode, currentLeader } = call(broker, Fetch, request, 16).responses[0]!
         .partitions[0]!;
       return [errorCode, currentLeader.leaderEpoch];
     });
@@ -376,7 +377,7 @@ describe("A FakeBroker that is not the partition leader", () => {
     expect(old.responses[0]!.partitionResponses[0]!.errorCode).toBe(6);
     expect(old.nodeEndpoints).toEqual([]);
   });
-  it("rejects Fetch and includes the leader from v12 and its endpoint from v16 (KIP-951)", () => {
+  it("rejects Fetch and includes the leader and its endpoint from v16 (KIP-951)", () => {
     const partitions = [{ partition: 1, fetchOffset: 0n, partitionMaxBytes: 1 }];
     const respond = (topic: object, version: number) =>
       call(
@@ -393,7 +394,7 @@ describe("A FakeBroker that is not the partition leader", () => {
       const { errorCode, currentLeader } = responses[0]!.partitions[0]!;
       return [errorCode, currentLeader.leaderId, nodeEndpoints.length];
     });
-    expect(leaders).toEqual([[6, -1, 0], [6, 2, 0], [6, 2, 0], [6, 2, 1]]);
+    expect(leaders).toEqual([[6, -1, 0], [6, -1, 0], [6, -1, 0], [6, 2, 1]]);
     expect(respond({ topicId }, 18).nodeEndpoints).toEqual(redirect.nodeEndpoints);
   });
 });
@@ -435,11 +436,11 @@ describe("FakeBroker ListOffsets", () => {
       expect(topics[0]!.partitions[0]).toMatchObject({ errorCode: 0, offset, timestamp: found });
     });
   }
-  it("returns the first offset of a compressed batch", async () => {
+  it("finds a record inside a compressed batch", async () => {
     const log = new PartitionLog();
     const records = [{ timestamp: 1n }, { timestamp: 9n }];
     log.append(await encodeBatch({ codec: "gzip", records }));
-    expect(log.findByTimestamp(5n)).toEqual({ offset: 0n, timestamp: 1n });
+    expect(log.findByTimestamp(5n)).toEqual({ offset: 1n, timestamp: 9n });
   });
   it("finds no maximum timestamp in an empty log", () => {
     expect(new PartitionLog().findMaxTimestamp()).toEqual({ offset: -1n, timestamp: -1n });

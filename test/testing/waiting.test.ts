@@ -28,7 +28,12 @@ async function startFetch(prepare?: (broker: FakeBroker) => void) {
     clock,
   });
   const { topicId, partitions: [partition] } = cluster.topic("orders")!;
-  const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1000 }];
+  const partitions = [{
+    partition: 0,
+    currentLeaderEpoch: 0,
+    fetchOffset: 0n,
+    partitionMaxBytes: 1000,
+  }];
   const fetched = client.call(Fetch, {
     maxWaitMs: 500,
     minBytes: 1,
@@ -55,7 +60,7 @@ describe("A Fetch that waits for records", () => {
   it("fails as soon as the leader moves", async () => {
     const { cluster, clock, fetched } = await startFetch();
     cluster.setLeader("orders", 0, 2);
-    expect(await clock.run(fetched)).toMatchObject({ atMs: 100, errorCode: 6 });
+    expect(await clock.run(fetched)).toMatchObject({ atMs: 100, errorCode: 74 });
   });
   it("holds up later requests on its connection", async () => {
     const { clock, client } = await startFetch();

@@ -53,6 +53,9 @@ const UNSUPPORTED = new Map<string, string | undefined>([
   ["delegation.token.secret.key", undefined],
   ["listener.security.protocol.map", "sasl"],
   ["listeners", "port"],
+  ["max.connections", undefined],
+  ["max.connections.per.ip", undefined],
+  ["max.connections.per.ip.overrides", undefined],
   ["node.id", "nodeId"],
   ["principal.builder.class", undefined],
   ["process.roles", undefined],
@@ -60,11 +63,13 @@ const UNSUPPORTED = new Map<string, string | undefined>([
   ["sasl.enabled.mechanisms", "sasl"],
   ["sasl.jaas.config", "sasl"],
   ["sasl.server.callback.handler.class", "sasl"],
+  ["socket.request.max.bytes", "socketRequestMaxBytes"],
   ["ssl.client.auth", undefined],
   ["transaction.two.phase.commit.enable", undefined],
 ]);
 
 const STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+const RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
 const INTEGER_BITS: Partial<Record<ConfigDefinition["type"], number>> = {
   SHORT: 16,
@@ -143,6 +148,9 @@ export function findUnsupported(definition: ConfigDefinition, value: string): st
   const { name, defaultValue } = definition;
   if (name === "authorizer.class.name" && !["", STANDARD_AUTHORIZER].includes(value.trim())) {
     return `The only ${name} that the fake cluster implements is ${STANDARD_AUTHORIZER}.`;
+  }
+  if (name === "replica.selector.class" && value.trim() !== RACK_AWARE_SELECTOR) {
+    return `The fake cluster has no replica selector other than ${RACK_AWARE_SELECTOR}.`;
   }
   if (!UNSUPPORTED.has(name) || formatValue(definition, value) === defaultValue) return undefined;
   const option = UNSUPPORTED.get(name);

@@ -47,6 +47,9 @@ export function describeConfigs(
       ...own.has(name) ? [{ name, value, source: SOURCES.get(resourceType)! }] : [],
       ...brokerName === undefined ? [] : listSynonyms(store, brokerName, node.nodeId),
     ];
+    if (resourceType === GROUP && brokerName === undefined) {
+      synonyms.push({ name, value: definition.defaultValue, source: ConfigSource.DEFAULT_CONFIG });
+    }
     const configSource = synonyms[0]?.source ?? ConfigSource.DEFAULT_CONFIG;
     return { name, value, ...flags, configSource, configType: ConfigType[type], synonyms };
   });

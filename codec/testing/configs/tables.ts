@@ -67,7 +67,7 @@ streams.session.timeout.ms int(1..) =45000 <group.streams.session.timeout.ms
 `;
 
 export const CLIENT_METRICS_CONFIGS = `
-interval.ms int(100..3600000) =300000
+interval.ms int =300000
 match list =
 metrics list =
 `;

@@ -52,17 +52,23 @@ export function createLeaveRecords(
 
 /** Returns the records that make a broker lead eligible offline partitions and rejoin the ISRs. */
 export function createRejoinRecords(cluster: LoggedClusterState, brokerId: number): Uint8Array[] {
-  function elect(partition: FakePartition) {
+  function elect(partition: FakePartition, topic: string) {
     if (partition.leaderId >= 0) return undefined;
     const { eligibleLeaderReplicas: elr, lastKnownElr } = partition;
     const elected = { isr: [brokerId], leader: brokerId, lastKnownElr: [] };
     if (elr.includes(brokerId)) return { ...elected, eligibleLeaderReplicas: [] };
+    const isUncleanAllowed = partition.replicas.includes(brokerId) &&
+      cluster.configs.topic(topic).getBoolean("unclean.leader.election.enable");
+    if (isUncleanAllowed) {
+      return { ...elected, eligibleLeaderReplicas: [], leaderRecoveryState: RECOVERING };
+    }
     if (elr.length > 0 || !lastKnownElr.includes(brokerId)) return undefined;
     return { ...elected, leaderRecoveryState: RECOVERING };
   }
   // All replicas of a fake partition share one log, so a follower catches up immediately.
-  const isrChanges = changePartitions(cluster, (partition) => {
-    const { leader: leaderId = partition.leaderId, isr = partition.isr } = elect(partition) ?? {};
+  const isrChanges = changePartitions(cluster, (partition, topic) => {
+    const { leader: leaderId = partition.leaderId, isr = partition.isr } =
+      elect(partition, topic) ?? {};
     const joining = partition.replicas.filter((id) =>
       !isr.includes(id) &&
       (id === brokerId ||
@@ -77,11 +83,14 @@ export function createRejoinRecords(cluster: LoggedClusterState, brokerId: numbe
 
 function changePartitions(
   cluster: LoggedClusterState,
-  getChange: (partition: FakePartition) => Partial<PartitionChangeRecord> | undefined,
+  getChange: (
+    partition: FakePartition,
+    topic: string,
+  ) => Partial<PartitionChangeRecord> | undefined,
 ): Uint8Array[] {
-  return cluster.topics.flatMap(({ topicId, partitions }) =>
+  return cluster.topics.flatMap(({ name, topicId, partitions }) =>
     partitions.flatMap((partition) => {
-      const change = getChange(partition);
+      const change = getChange(partition, name);
       return change ? [encodePartitionChange(topicId, partition.index, change)] : [];
     })
   );

@@ -13,10 +13,12 @@ const FIRST_BATCH_VERSION = 4;
 export const addPartitionsToTxnHandler: ApiHandler = defineHandler(
   AddPartitionsToTxnServer,
   (request, context) => {
+    // Every partition in a transaction gets a marker, which needs memory.
+    const isFull = !context.cluster.hasFreeSpace();
     if (context.apiVersion >= FIRST_BATCH_VERSION) {
       const resultsByTransaction = request.transactions.map((transaction) => ({
         transactionalId: transaction.transactionalId,
-        topicResults: addPartitions(transaction, context),
+        topicResults: addPartitions(transaction, context, isFull),
       }));
       return { throttleTimeMs: 0, resultsByTransaction };
     }
@@ -27,7 +29,10 @@ export const addPartitionsToTxnHandler: ApiHandler = defineHandler(
       topics: request.v3AndBelowTopics,
       verifyOnly: false,
     };
-    return { throttleTimeMs: 0, resultsByTopicV3AndBelow: addPartitions(transaction, context) };
+    return {
+      throttleTimeMs: 0,
+      resultsByTopicV3AndBelow: addPartitions(transaction, context, isFull),
+    };
   },
 );
 
@@ -35,6 +40,7 @@ export const addPartitionsToTxnHandler: ApiHandler = defineHandler(
 function addPartitions(
   request: AddPartitionsToTxnRequest["transactions"][number],
   context: RequestContext,
+  isFull: boolean,
 ) {
   const { apiVersion, cluster, nowMs } = context;
   const find = (name: string, index: number) => cluster.topic(name)?.partitions[index];
@@ -44,7 +50,11 @@ function addPartitions(
   let errorCode = validateTransactionalId(context, request.transactionalId);
   if (!all.every((partition) => partition !== undefined)) {
     errorCode = ErrorCode.OPERATION_NOT_ATTEMPTED;
-  } else if (!request.verifyOnly) errorCode ??= cluster.transactions.add(request, all, nowMs);
+  } else if (!request.verifyOnly) {
+    errorCode ??= isFull
+      ? ErrorCode.POLICY_VIOLATION
+      : cluster.transactions.add(request, all, nowMs);
+  }
 
   return request.topics.map(({ name, partitions }) => ({
     name,

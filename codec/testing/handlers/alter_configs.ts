@@ -31,6 +31,7 @@ const MAX_CHANGES = 10_000;
 const MAX_VALUE_BYTES = 32_767;
 /** These bound the fake's time and memory. Kafka accepts any number of unknown broker configs. */
 const MAX_CONFIGS_PER_RESOURCE = 1000;
+const MAX_REQUEST_CHARACTERS = 1 << 20;
 const MAX_STORED_CHARACTERS = 8 << 20;
 const LOG_LEVELS = ["DEBUG", "ERROR", "FATAL", "INFO", "TRACE", "WARN"];
 
@@ -64,13 +65,11 @@ function alterResources(
   const store = context.cluster.configs;
   const getKey = (resource: Resource) => `${resource.resourceType}/${resource.resourceName}`;
   const byKey = groupBy(resources, getKey);
-  const changes = resources.reduce((sum, { configs }) => sum + Math.max(configs.length, 1), 0);
+  const sizeError = validateRequestSize(resources);
 
   function alter(resource: Resource): ApiError | undefined {
     const { resourceType, resourceName } = resource;
-    if (changes > MAX_CHANGES) {
-      return fail(POLICY_VIOLATION, "Unable to perform excessively large batch operation.");
-    }
+    if (sizeError) return sizeError;
     if (byKey.get(getKey(resource))!.length > 1) {
       return fail(INVALID_REQUEST, "Each resource must appear at most once.");
     }
@@ -95,6 +94,20 @@ function alterResources(
     resourceName: resource.resourceName,
   }));
   return { throttleTimeMs: 0, responses };
+}
+
+/** Returns the error for a request that sets too many configs. */
+export function validateRequestSize(
+  resources: readonly Pick<Resource, "configs">[],
+): ApiError | undefined {
+  let changes = 0;
+  let characters = 0;
+  for (const { configs } of resources) {
+    changes += Math.max(configs.length, 1);
+    for (const { name, value } of configs) characters += name.length + (value?.length ?? 0);
+  }
+  if (changes <= MAX_CHANGES && characters <= MAX_REQUEST_CHARACTERS) return undefined;
+  return fail(POLICY_VIOLATION, "Unable to perform excessively large batch operation.");
 }
 
 function validateResource(
@@ -237,13 +250,18 @@ function validateConfig(
   }
   const problem = findValueProblem(definition, value);
   if (problem) return fail(INVALID_CONFIG, problem);
+  const isInRange = (min: number, max: number) => Number(value) >= min && Number(value) <= max;
+  if (resourceType === CLIENT_METRICS && name === "interval.ms" && !isInRange(100, 3_600_000)) {
+    const reason = "interval must be between 100 and 3600000 (1 hour)";
+    return fail(INVALID_REQUEST, `Invalid value ${value} for ${name}, ${reason}`);
+  }
   if (resourceType !== GROUP) return undefined;
   // The broker limits a config such as consumer.session.timeout.ms from both sides.
   const [min, max] = ["min", "max"]
     .map((side) => `group.${name.replace(".", `.${side}.`)}`)
     .filter((limit) => getDefinitions(BROKER).has(limit))
     .map((limit) => cluster.configs.broker(node.nodeId).getNumber(limit));
-  if (max === undefined || Number(value) >= min! && Number(value) <= max) return undefined;
+  if (max === undefined || isInRange(min!, max)) return undefined;
   return fail(INVALID_CONFIG, `${name} must be in the range ${min} to ${max} inclusive.`);
 }
 

@@ -10,7 +10,7 @@ import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts"
 import { describeConfigs } from "../configs/describe.ts";
 import { truncate } from "../groups/group.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
-import { validateDynamicConfigs } from "./alter_configs.ts";
+import { validateDynamicConfigs, validateRequestSize } from "./alter_configs.ts";
 import {
   DUPLICATE_TOPIC,
   MAX_PARTITIONS_PER_REQUEST,
@@ -21,6 +21,7 @@ import {
 /** Requests the broker's `num.partitions` or `default.replication.factor`. */
 const USE_DEFAULT = -1;
 const FIRST_CONFIGS_VERSION = 5;
+const MAX_TOPICS_PER_REQUEST = 2000;
 const METADATA_TOPIC = "__cluster_metadata";
 
 type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number };
@@ -30,11 +31,12 @@ export const createTopicsHandler: ApiHandler = defineHandler(
   (request, context) => {
     const { apiVersion, cluster, node } = context;
     const defaults = getTopicDefaults(context);
+    const sizeError = validateRequestSize(request.topics);
     const requested = [...groupBy(request.topics, ({ name }) => name).values()].map((entries) => ({
       topic: toNewTopic(entries[0]!, defaults),
       requestError: entries.length > 1
         ? DUPLICATE_TOPIC
-        : validateNewConfigs(context, entries[0]!) ?? validateReplicas(entries[0]!),
+        : sizeError ?? validateNewConfigs(context, entries[0]!) ?? validateReplicas(entries[0]!),
     }));
     const total = requested.reduce((sum, { topic }) => sum + Math.max(topic.partitions, 1), 0);
     // No topic has the empty name, so these are the defaults.
@@ -43,7 +45,7 @@ export const createTopicsHandler: ApiHandler = defineHandler(
       : describeConfigs(cluster.configs, ConfigResourceType.TOPIC, "", node);
     const topics = requested.map(({ topic, requestError }) => {
       const { name, partitions, replicationFactor } = topic;
-      const error = total > MAX_PARTITIONS_PER_REQUEST
+      const error = total > MAX_PARTITIONS_PER_REQUEST || requested.length > MAX_TOPICS_PER_REQUEST
         ? TOO_MANY_PARTITIONS
         : requestError ?? validateTopic(cluster, topic);
       if (error) return { name, topicId: ZERO_UUID, configs: [], ...error };

@@ -1,26 +1,40 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { DeleteRecordsServer } from "../../protocol/messages/delete-records.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
+import type { PartitionLog } from "../partition_log.ts";
 import { findLeaderPartition } from "./shared.ts";
 
 const HIGH_WATERMARK = -1n;
 
 export const deleteRecordsHandler: ApiHandler = defineHandler(
   DeleteRecordsServer,
-  (request, context) => ({
-    throttleTimeMs: 0,
-    topics: request.topics.map(({ name, partitions }) => ({
+  (request, context) => {
+    const logs = new Set<PartitionLog>();
+    const topics = request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, offset }) => {
-        const { errorCode, partition } = findLeaderPartition(context, { name }, partitionIndex);
-        if (!partition) return { partitionIndex, errorCode, lowWatermark: -1n };
+        const fail = (errorCode: number) => ({ partitionIndex, errorCode, lowWatermark: -1n });
+        const { errorCode, partition, topic } = findLeaderPartition(
+          context,
+          { name },
+          partitionIndex,
+        );
+        if (!partition) return fail(errorCode);
+        if (topic!.isInternal) return fail(ErrorCode.INVALID_TOPIC_EXCEPTION);
         const { log } = partition;
-        if (offset < HIGH_WATERMARK || offset > log.endOffset) {
-          return { partitionIndex, errorCode: ErrorCode.OFFSET_OUT_OF_RANGE, lowWatermark: -1n };
+        if (logs.has(log)) return fail(ErrorCode.INVALID_REQUEST);
+        logs.add(log);
+        const configs = context.cluster.configs.topic(name, context.node.nodeId);
+        if (configs.getString("cleanup.policy") === "compact") {
+          return fail(ErrorCode.POLICY_VIOLATION);
         }
-        log.deleteBefore(offset === HIGH_WATERMARK ? log.endOffset : offset);
+        if (offset < HIGH_WATERMARK || offset > log.highWatermark) {
+          return fail(ErrorCode.OFFSET_OUT_OF_RANGE);
+        }
+        log.deleteBefore(offset === HIGH_WATERMARK ? log.highWatermark : offset);
         return { partitionIndex, errorCode, lowWatermark: log.startOffset };
       }),
-    })),
-  }),
+    }));
+    return { throttleTimeMs: 0, topics };
+  },
 );

@@ -7,10 +7,18 @@ import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { UNKNOWN_TOPIC_MESSAGE } from "./shared.ts";
 
+const FIRST_DELETION_DISABLED_VERSION = 3;
+
 export const deleteTopicsHandler: ApiHandler = defineHandler(
   DeleteTopicsServer,
-  (request, { cluster }) => ({
+  (request, { apiVersion, cluster, node }) => ({
     responses: getTopicsToDelete(request).map(({ name, topicId }) => {
+      if (!cluster.configs.broker(node.nodeId).getBoolean("delete.topic.enable")) {
+        const errorCode = apiVersion < FIRST_DELETION_DISABLED_VERSION
+          ? ErrorCode.INVALID_REQUEST
+          : ErrorCode.TOPIC_DELETION_DISABLED;
+        return { name, topicId, errorCode, errorMessage: null };
+      }
       const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
       if (!topic) {
         const [errorCode, errorMessage] = name === null

@@ -16,10 +16,9 @@ import {
   getLeaderEndpoints,
 } from "./shared.ts";
 
-const FIRST_CURRENT_LEADER_VERSION = 12;
-const FIRST_NODE_ENDPOINTS_VERSION = 16;
-/** The default of `fetch.max.bytes` on the broker. */
-const FETCH_MAX_BYTES = 57_671_680;
+const FIRST_FOLLOWER_VERSION = 11;
+/** Version 12 already has the field, but brokers send leader hints only from this one (KIP-951). */
+const FIRST_CURRENT_LEADER_VERSION = 16;
 
 /** Behaves like a broker whose fetch session cache is full (KIP-227), so clients send full requests. */
 export const fetchHandler: ApiHandler = defineHandler(FetchServer, (request, context) => {
@@ -35,7 +34,9 @@ function fetch(
 ): FetchResponseInit | null {
   const { apiVersion, cluster } = context;
   const isReadCommitted = request.isolationLevel === IsolationLevel.READ_COMMITTED;
-  const maxTotalBytes = Math.min(request.maxBytes, FETCH_MAX_BYTES);
+  const configs = cluster.configs.broker(context.node.nodeId);
+  const maxTotalBytes = Math.min(request.maxBytes, configs.getNumber("fetch.max.bytes"));
+  const isRackAware = configs.getString("replica.selector.class") !== null;
   const logs = new Set<PartitionLog>();
   let totalBytes = 0;
   const responses = request.topics.map(({ topic, topicId, partitions }) => ({
@@ -49,6 +50,7 @@ function fetch(
         key,
         index,
         currentLeaderEpoch,
+        apiVersion >= FIRST_FOLLOWER_VERSION,
       );
       if (!partition) {
         const hint = currentLeader && apiVersion >= FIRST_CURRENT_LEADER_VERSION &&
@@ -56,6 +58,7 @@ function fetch(
         return { ...createPartitionError(index, errorCode), ...hint };
       }
       const { log } = partition;
+      const isRepeated = logs.has(log);
       logs.add(log);
       const divergingEpoch = findDivergingEpoch(partition, requested);
       const isPastEnd = divergingEpoch ? divergingEpoch.epoch < 0 : fetchOffset > log.endOffset;
@@ -65,16 +68,18 @@ function fetch(
       const found = {
         partitionIndex: index,
         errorCode,
-        highWatermark: log.endOffset,
+        highWatermark: log.highWatermark,
         lastStableOffset: log.lastStableOffset,
         logStartOffset: log.startOffset,
       };
-      if (divergingEpoch) {
-        return { ...found, divergingEpoch, abortedTransactions: null, records: new Uint8Array(0) };
-      }
+      const empty = { ...found, abortedTransactions: null, records: new Uint8Array(0) };
+      if (divergingEpoch) return { ...empty, divergingEpoch };
+      const follower = isRackAware ? findFollowerInRack(context, partition, request) : undefined;
+      if (follower !== undefined) return { ...empty, preferredReadReplica: follower };
+      if (isRepeated) return empty;
       // The first batch is always complete, so that the consumer can make progress (KIP-74).
       const maxBytes = Math.min(maxTotalBytes - totalBytes, partitionMaxBytes);
-      const endOffset = isReadCommitted ? log.lastStableOffset : log.endOffset;
+      const endOffset = isReadCommitted ? log.lastStableOffset : log.highWatermark;
       const records = log.read(fetchOffset, { maxBytes, minOneBatch: totalBytes === 0, endOffset });
       totalBytes += records.length;
       return {
@@ -86,15 +91,26 @@ function fetch(
   }));
 
   const partitions = responses.flatMap((response) => response.partitions);
-  const hasError = partitions.some((it) => it.errorCode !== ErrorCode.NONE || it.divergingEpoch);
+  const isUrgent = partitions.some((it) =>
+    it.errorCode !== ErrorCode.NONE || it.divergingEpoch || it.preferredReadReplica !== undefined
+  );
   const wantsMore = partitions.length > 0 && totalBytes < Math.min(request.minBytes, maxTotalBytes);
-  if (wantsMore && !hasError && context.nowMs < deadlineMs) {
+  if (wantsMore && !isUrgent && context.nowMs < deadlineMs) {
     // When a transaction times out, its marker is appended and the last stable offset advances.
     const retryMs = Math.min(deadlineMs, cluster.transactions.deadlineMs);
     return context.wait(() => fetch(request, context, deadlineMs), retryMs, logs);
   }
-  const hasEndpoints = apiVersion >= FIRST_NODE_ENDPOINTS_VERSION;
-  return { responses, nodeEndpoints: hasEndpoints ? getLeaderEndpoints(context, partitions) : [] };
+  return { responses, nodeEndpoints: getLeaderEndpoints(context, partitions) };
+}
+
+/** Returns the follower to which a leader with `RackAwareReplicaSelector` redirects a consumer. */
+function findFollowerInRack(
+  { cluster, node }: RequestContext,
+  { leaderId, isr }: FakePartition,
+  { rackId }: FetchRequest,
+): number | undefined {
+  if (leaderId !== node.nodeId || rackId === "" || rackId === node.rack) return undefined;
+  return isr.find((id) => cluster.nodes.get(id)?.rack === rackId);
 }
 
 /** Returns where the log ends in the client's last epoch, if the client has read beyond that. */

@@ -5,6 +5,7 @@ import {
   type ListOffsetsRequest,
   ListOffsetsServer,
 } from "../../protocol/messages/list-offsets.ts";
+import { BatchReader } from "../batch_codec.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import type { PartitionLog } from "../partition_log.ts";
 import { findLeaderPartition } from "./shared.ts";
@@ -23,8 +24,9 @@ const NOT_FOUND = { offset: -1n, timestamp: -1n };
 
 export const listOffsetsHandler: ApiHandler = defineHandler(
   ListOffsetsServer,
-  (request, context) => ({
-    topics: mergeTopics(request).map(({ name, partitions, isRepeated }) => ({
+  (request, context) => {
+    const reader = new BatchReader();
+    const topics = mergeTopics(request).map(({ name, partitions, isRepeated }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, currentLeaderEpoch, timestamp }) => {
         if (timestamp < 0n && context.apiVersion < (FIRST_VERSIONS.get(timestamp) ?? Infinity)) {
@@ -40,7 +42,8 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
           return { partitionIndex, errorCode: ErrorCode.INVALID_REQUEST };
         }
         if (!partition) return { partitionIndex, errorCode };
-        const result = findOffset(partition.log, timestamp, request.isolationLevel);
+        if (reader.isExhausted) return { partitionIndex, errorCode: ErrorCode.REQUEST_TIMED_OUT };
+        const result = findOffset(partition.log, timestamp, request.isolationLevel, reader);
         const hasEpoch = context.apiVersion >= FIRST_LEADER_EPOCH_VERSION && result.offset >= 0n;
         // The latest offset has the current epoch, even if it is the last stable offset.
         const recordEpoch = timestamp === OffsetSpec.LATEST
@@ -49,8 +52,9 @@ export const listOffsetsHandler: ApiHandler = defineHandler(
         const leaderEpoch = hasEpoch ? recordEpoch ?? partition.leaderEpoch : -1;
         return { partitionIndex, errorCode, ...result, leaderEpoch };
       }),
-    })),
-  }),
+    }));
+    return { topics };
+  },
 );
 
 /** Lists each topic and partition once, as Kafka does. A lookup can take milliseconds. */
@@ -66,15 +70,18 @@ function findOffset(
   log: PartitionLog,
   timestamp: bigint,
   isolationLevel: number,
+  reader: BatchReader,
 ): { offset: bigint; timestamp: bigint } {
   const isReadCommitted = isolationLevel === IsolationLevel.READ_COMMITTED;
-  const endOffset = isReadCommitted ? log.lastStableOffset : log.endOffset;
+  const endOffset = isReadCommitted ? log.lastStableOffset : log.highWatermark;
   if (timestamp === OffsetSpec.LATEST) return { offset: endOffset, timestamp: -1n };
   if (timestamp === OffsetSpec.EARLIEST || timestamp === OffsetSpec.EARLIEST_LOCAL) {
     return { offset: log.startOffset, timestamp: -1n };
   }
   // The other negative timestamps refer to tiered storage, which the fake does not have.
   if (timestamp < 0n && timestamp !== OffsetSpec.MAX_TIMESTAMP) return NOT_FOUND;
-  const found = timestamp < 0n ? log.findMaxTimestamp() : log.findByTimestamp(timestamp);
+  const found = timestamp < 0n
+    ? log.findMaxTimestamp(reader)
+    : log.findByTimestamp(timestamp, reader);
   return found.offset < endOffset ? found : NOT_FOUND;
 }

@@ -27,7 +27,7 @@ export const describeLogDirsHandler: ApiHandler = defineHandler(
       0,
     );
     const totalBytes = BigInt(
-      Math.floor(Math.min(cluster.retentionBytes, Number.MAX_SAFE_INTEGER)),
+      Math.floor(Math.min(cluster.maxLogBytes, Number.MAX_SAFE_INTEGER)),
     );
     const results = logDirs.map((logDir) => ({
       errorCode: ErrorCode.NONE,

@@ -7,9 +7,16 @@ import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
 import type { FakeTopic } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { autoCreateTopic } from "./create_topics.ts";
-import { ALL_CLUSTER_OPERATIONS, ALL_TOPIC_OPERATIONS, validateTopicName } from "./shared.ts";
+import {
+  ALL_CLUSTER_OPERATIONS,
+  ALL_TOPIC_OPERATIONS,
+  MAX_PARTITIONS_PER_REQUEST,
+  validateTopicName,
+} from "./shared.ts";
 
 const FIRST_TOPIC_ID_VERSION = 12;
+/** Clients retry after UNKNOWN_TOPIC_OR_PARTITION, and their next request creates more. */
+const MAX_CREATED_TOPICS = 100;
 
 export const metadataHandler: ApiHandler = defineHandler(
   MetadataServer,
@@ -35,13 +42,17 @@ export const metadataHandler: ApiHandler = defineHandler(
     // Like Kafka, report each topic once, so that a small request cannot cause a huge response.
     const unique = requested &&
       new Map(requested.map((it) => [it.name ?? it.topicId, it])).values();
+    const partitionsPerTopic = cluster.configs.broker(context.node.nodeId).getNumber(
+      "num.partitions",
+    );
+    let creations = Math.min(MAX_CREATED_TOPICS, MAX_PARTITIONS_PER_REQUEST / partitionsPerTopic);
     const topics = unique && [...unique].map(({ name, topicId }) => {
       const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
       if (topic) return describe(topic);
       const unknown = { name, isInternal: false, partitions: [] };
       if (name === null) return { ...unknown, errorCode: ErrorCode.UNKNOWN_TOPIC_ID, topicId };
       const errorCode = validateTopicName(name)?.errorCode ??
-        (request.allowAutoTopicCreation
+        (request.allowAutoTopicCreation && creations-- > 0
           ? autoCreateTopic(context, name)
           : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
       return { ...unknown, errorCode, topicId: ZERO_UUID, ...operations };

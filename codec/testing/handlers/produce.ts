@@ -7,23 +7,34 @@ import {
   ProduceServer,
 } from "../../protocol/messages/produce.ts";
 import type { Batch } from "../../protocol/records/batch.ts";
+import { BATCH_LIMITS_MESSAGE, BatchReader } from "../batch_codec.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { validateBatch } from "../log_validator.ts";
 import { parseBatch } from "../partition_log.ts";
-import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
+import {
+  findLeaderPartition,
+  FIRST_TOPIC_ID_VERSION,
+  getLeaderEndpoints,
+  isUnderMinIsr,
+} from "./shared.ts";
 import { expireProducers, validateTransactionalWrite } from "./transactions.ts";
 
 const FIRST_ZSTD_VERSION = 7;
 const FIRST_CURRENT_LEADER_VERSION = 10;
 const TRANSACTION_VERSIONS = { abortable: 11, v2: 12 };
+const FULL_MESSAGE = "The fake cluster is full. Raise its `maxLogBytes`, or set retention.bytes.";
 
 export const produceHandler: ApiHandler = defineHandler(
   ProduceServer,
   (request, context) => {
     const { acks, topicData } = request;
+    const limits = { reader: new BatchReader(), isFull: !context.cluster.hasFreeSpace() };
     const responses = topicData.map((topic) => ({
       name: topic.name,
       topicId: topic.topicId,
-      partitionResponses: topic.partitionData.map((data) => append(request, topic, data, context)),
+      partitionResponses: topic.partitionData.map((data) =>
+        append(request, topic, data, context, limits)
+      ),
     }));
     const partitions = responses.flatMap(({ partitionResponses }) => partitionResponses);
     if (acks !== 0) return { responses, nodeEndpoints: getLeaderEndpoints(context, partitions) };
@@ -39,6 +50,7 @@ function append(
   { name, topicId }: ProduceRequestTopicProduceData,
   { index, records }: ProduceRequestPartitionProduceData,
   context: RequestContext,
+  { reader, isFull }: { reader: BatchReader; isFull: boolean },
 ): ProduceResponsePartitionProduceResponseInit {
   const { apiVersion } = context;
   const fail = (errorCode: number, logStartOffset = -1n) => ({
@@ -49,20 +61,21 @@ function append(
   });
   if (acks < -1 || acks > 1) return fail(ErrorCode.INVALID_REQUIRED_ACKS);
   const key = apiVersion >= FIRST_TOPIC_ID_VERSION ? { topicId } : { name };
-  const { errorCode, partition, currentLeader } = findLeaderPartition(context, key, index);
-  if (!partition) {
+  const { errorCode, partition, topic, currentLeader } = findLeaderPartition(context, key, index);
+  if (!partition || !topic) {
     const hint = currentLeader && apiVersion >= FIRST_CURRENT_LEADER_VERSION && { currentLeader };
     return { ...fail(errorCode), ...hint };
   }
-  const topicName = "name" in key ? name : context.cluster.topicById(topicId)!.name;
-  if (
-    records &&
-    records.length >
-      context.cluster.configs.topic(topicName, context.node.nodeId).getNumber("max.message.bytes")
-  ) {
-    return fail(ErrorCode.MESSAGE_TOO_LARGE);
-  }
   const { log, leaderEpoch } = partition;
+  if (topic.isInternal) return fail(ErrorCode.INVALID_TOPIC_EXCEPTION);
+  if (isFull) return { ...fail(ErrorCode.POLICY_VIOLATION), errorMessage: FULL_MESSAGE };
+  if (reader.isExhausted) {
+    return { ...fail(ErrorCode.REQUEST_TIMED_OUT), errorMessage: BATCH_LIMITS_MESSAGE };
+  }
+  const configs = context.cluster.configs.topic(topic.name, context.node.nodeId);
+  const size = records?.length ?? 0;
+  if (size > configs.getNumber("max.message.bytes")) return fail(ErrorCode.MESSAGE_TOO_LARGE);
+  if (size > configs.getNumber("segment.bytes")) return fail(ErrorCode.RECORD_LIST_TOO_LARGE);
   const batch = parseBatch(records);
   if (typeof batch === "number") return fail(batch);
   if (batch.codec === "zstd" && apiVersion < FIRST_ZSTD_VERSION) {
@@ -93,7 +106,16 @@ function append(
   if (isUnknown && batch.baseSequence !== 0 && isBeforeKafka25(context)) {
     return fail(ErrorCode.UNKNOWN_PRODUCER_ID, log.startOffset);
   }
-  return { index, ...log.tryAppend(batch, leaderEpoch), logStartOffset: log.startOffset };
+  if (acks === -1 && isUnderMinIsr(context, topic.name, partition)) {
+    return fail(ErrorCode.NOT_ENOUGH_REPLICAS, log.startOffset);
+  }
+  const target = { partitionName: `${topic.name}-${index}`, configs, nowMs: BigInt(Date.now()) };
+  const valid = validateBatch(batch, target, reader);
+  if ("errorCode" in valid) return { ...fail(valid.errorCode, log.startOffset), ...valid };
+  const appended = log.tryAppend(valid, leaderEpoch);
+  const hasAppendTime = valid.timestampType === "logAppend" && appended.baseOffset >= 0n;
+  const logAppendTimeMs = hasAppendTime ? valid.maxTimestamp : -1n;
+  return { index, logAppendTimeMs, ...appended, logStartOffset: log.startOffset };
 }
 
 /** Returns whether the broker lacks Produce v8 (Kafka 2.4) or InitProducerId v3 (2.5, KIP-360). */

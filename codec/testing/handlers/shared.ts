@@ -2,7 +2,13 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
-import type { ApiError, ClusterState, FakeNode, FakePartition } from "../cluster_state.ts";
+import type {
+  ApiError,
+  ClusterState,
+  FakeNode,
+  FakePartition,
+  FakeTopic,
+} from "../cluster_state.ts";
 import { truncate } from "../groups/group.ts";
 import type { RequestContext } from "../handler.ts";
 
@@ -42,10 +48,11 @@ export const SUCCESS: { readonly errorCode: number; readonly errorMessage: null 
 /** Kafka's message for UNKNOWN_TOPIC_OR_PARTITION. */
 export const UNKNOWN_TOPIC_MESSAGE = "This server does not host this topic-partition.";
 
-/** Has `partition` on success. Has `currentLeader` if the client's metadata is stale (KIP-951). */
+/** Has `partition` and `topic` on success. Has `currentLeader` if the client's metadata is stale (KIP-951). */
 export interface PartitionLookup {
   readonly errorCode: number;
   readonly partition?: FakePartition;
+  readonly topic?: FakeTopic;
   readonly currentLeader?: { readonly leaderId: number; readonly leaderEpoch: number };
 }
 
@@ -53,17 +60,22 @@ export interface PartitionLookup {
  * Finds a partition and checks that this broker is its leader.
  *
  * @param currentLeaderEpoch The client's leader epoch, or -1 to skip that check (KIP-320).
+ * @param allowFollower Accepts any replica of the partition (KIP-392).
  */
 export function findLeaderPartition(
-  { cluster, node }: RequestContext,
+  context: RequestContext,
   key: { readonly name: string } | { readonly topicId: string },
   index: number,
   currentLeaderEpoch = -1,
+  allowFollower = false,
 ): PartitionLookup {
+  const { cluster, node: { nodeId } } = context;
   const topic = "name" in key ? cluster.topic(key.name) : cluster.topicById(key.topicId);
   if (!topic && "topicId" in key) return { errorCode: ErrorCode.UNKNOWN_TOPIC_ID };
   const partition = topic?.partitions[index];
   if (!partition) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION };
+  // Only requests can observe the high watermark, so this is early enough to update it.
+  partition.log.holdHighWatermark(isUnderMinIsr(context, topic.name, partition));
   const { leaderId, leaderEpoch } = partition;
   const currentLeader = { leaderId, leaderEpoch };
   if (currentLeaderEpoch >= 0 && currentLeaderEpoch !== leaderEpoch) {
@@ -71,9 +83,19 @@ export function findLeaderPartition(
       ? { errorCode: ErrorCode.FENCED_LEADER_EPOCH, currentLeader }
       : { errorCode: ErrorCode.UNKNOWN_LEADER_EPOCH };
   }
-  return leaderId === node.nodeId
-    ? { errorCode: ErrorCode.NONE, partition }
+  return leaderId === nodeId || allowFollower && partition.replicas.includes(nodeId)
+    ? { errorCode: ErrorCode.NONE, partition, topic }
     : { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, currentLeader };
+}
+
+/** Returns whether the ISR is below `min.insync.replicas`, which Kafka caps at the replica count. */
+export function isUnderMinIsr(
+  { cluster }: RequestContext,
+  topic: string,
+  { isr, replicas }: FakePartition,
+): boolean {
+  return isr.length < replicas.length &&
+    isr.length < cluster.configs.topic(topic).getNumber("min.insync.replicas");
 }
 
 /** Returns the latest epoch of a partition up to `leaderEpoch` and its end offset, or -1 for both. */

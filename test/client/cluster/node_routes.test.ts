@@ -22,6 +22,13 @@ const FETCH = {
   api: Fetch,
   message: { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] },
 };
+/** From version 11, a follower serves a consumer too. */
+const LEADER_FETCH = { ...FETCH, api: { ...Fetch, maxVersion: 10 } };
+/** Moves the only replica, so that no other broker serves a Fetch. */
+function moveReplica(h: ClusterHarness, nodeId: number): ClusterHarness {
+  Object.assign(h.fake.topic("t")!.partitions[0]!, { replicas: [nodeId], isr: [nodeId] });
+  return h.setLeader(nodeId);
+}
 const getLeader = (h: ClusterHarness) => h.view.partitionsOf("t")[0]!.leaderId;
 
 describe("Leader hints (KIP-951)", () => {
@@ -35,7 +42,7 @@ describe("Leader hints (KIP-951)", () => {
       const h = startCluster().connect(1);
       const { generation } = h.view;
       h.addBroker(3);
-      h.finish(h.setLeader(3).call({ node: 1 }, request));
+      h.finish(moveReplica(h, 3).call({ node: 1 }, request));
       expect([getLeader(h), h.nodeIds, h.view.generation]).toEqual([3, [1, 2, 3], generation]);
       expect(h.timeline("nodesChanged", "topicsChanged", "callCompleted").slice(-3))
         .toEqual(["nodesChanged", "topicsChanged", "callCompleted"]);
@@ -66,7 +73,7 @@ describe("Leader hints (KIP-951)", () => {
   }
 
   it("redirect calls with a leader route without a backoff or a refresh", () => {
-    const h = startCluster().connect(1, 2).setLeader(2);
+    const h = moveReplica(startCluster().connect(1, 2), 2);
     h.patchMetadata(() => ({ brokers: [] }));
     const ids = range(3).map(() => h.call(LEADER, FETCH));
     expect(ids.map((id) => h.servedBy(id, 20))).toEqual([2, 2, 2]);
@@ -89,7 +96,7 @@ describe("A node route", () => {
     const sendMany = (brokerId: number) => {
       h.kill(1, "normal").listener(1).broker = h.broker(brokerId);
       h.run(200);
-      for (const _ of range(20)) h.connect(1).run(150).finish(h.call({ node: 1 }, FETCH));
+      for (const _ of range(20)) h.connect(1).run(150).finish(h.call({ node: 1 }, LEADER_FETCH));
       return h.events("misrouteSuspected").length;
     };
     expect([sendMany(2), sendMany(1), sendMany(2)]).toEqual([1, 1, 2]);

@@ -145,7 +145,7 @@ describe("Cluster retries after an error code", () => {
   it("a partition's error leads to a retry although the top-level error code is 0", () => {
     const h = startCluster(
       {},
-      [1, 2].map((nodeId) => ({ nodeId, versions: { Fetch: { max: 12 } } })),
+      [1, 2].map((nodeId) => ({ nodeId, versions: { Fetch: { max: 10 } } })),
     );
     const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1_000 }];
     const message = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] };

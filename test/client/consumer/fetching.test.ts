@@ -1,4 +1,5 @@
 import { describe, expect } from "vitest";
+import { decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import { FetchServer } from "../../../codec/protocol/messages/fetch.ts";
 import { ListOffsetsServer } from "../../../codec/protocol/messages/list-offsets.ts";
@@ -567,18 +568,15 @@ describe('a reader with until: "end"', () => {
 
 describe("compressed batches", () => {
   scenario("are not decompressed much beyond fetchMaxBytes", async (t) => {
-    const stored: Uint8Array[] = [];
     const producer = await t.connectProducer({
-      compressionType: "gzip",
-      // This turns each batch of 200 kB into one byte.
-      compressors: { gzip: (bytes) => Uint8Array.of(stored.push(bytes) - 1) },
+      compressionType: "lz4", // Each batch of 200 kB shrinks to about 1 kB.
       batchSize: 1_000_000,
     });
     const value = new Uint8Array(10_000);
     await Promise.all(range(0, 400).map((i) => producer.send({ ...P0, partition: i % 20, value })));
     let decompressed = 0;
-    const gzip = (block: Uint8Array) => (decompressed++, stored[block[0]!]!);
-    const options = { fetchMaxBytes: 300_000, decompressors: { gzip } };
+    const lz4 = (block: Uint8Array) => (decompressed++, decompressLz4(block));
+    const options = { fetchMaxBytes: 300_000, decompressors: { lz4 } };
     const reader = await t.start(options, () => t.sleep(200));
     await t.until(() => reader.records.length >= 30);
     expect(decompressed).toBeLessThanOrEqual(4);

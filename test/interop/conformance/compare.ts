@@ -114,6 +114,8 @@ function normalize({ exchanges, prefix, target }: Side): unknown[] {
     if (field.endsWith(".port") && target.ports.includes(value as number)) {
       return `<port of broker ${target.ports.indexOf(value as number) + 1}>`;
     }
+    if (field.endsWith(".logAppendTimeMs") && isRecent(value as bigint)) return "<now>";
+    if (field.endsWith(".batchIndexErrorMessage")) return `${value}`.replace(/\[.*\]$/, "<range>");
     if (typeof value === "string") return value.replace(MEMBER_UUID, (id) => alias("member", id));
     if (value instanceof Uint8Array) {
       if (field === "Fetch.responses.partitions.records") return visit(field, decodeBatches(value));
@@ -153,6 +155,10 @@ function decodeBatches(bytes: Uint8Array): object {
     return { ...header, baseTimestamp: null, maxTimestamp: null, markers };
   });
   return { length: bytes.length, batches };
+}
+
+function isRecent(timestamp: bigint): boolean {
+  return Math.abs(Number(timestamp) - Date.now()) < 600_000;
 }
 
 /** Removes the nonce, the salt and the signature. */

@@ -1,4 +1,3 @@
-import { ConfigType } from "../../../codec/protocol/enums.ts";
 import type { Difference } from "./compare.ts";
 
 export interface KnownDifference {
@@ -51,29 +50,6 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     fields: ["ConsumerGroupHeartbeat.heartbeatIntervalMs"],
     fake: 100,
     guide: "send a heartbeat every 100 ms",
-  },
-  {
-    fields: ["CreateTopics.topics.configs"],
-    fake: undefined,
-    guide: "Only the configs that were set are reported",
-  },
-  {
-    fields: ["DescribeConfigs.results.configs.configType"],
-    fake: ConfigType.STRING,
-    guide: "their type defaults to string",
-  },
-  {
-    fields: [
-      "IncrementalAlterConfigs.responses.errorCode",
-      "IncrementalAlterConfigs.responses.errorMessage",
-    ],
-    scenario: "handles an unknown config",
-    guide: "Configs are not validated",
-  },
-  {
-    fields: ["IncrementalAlterConfigs.responses.errorMessage"],
-    scenario: "alters and describes configs in every version",
-    guide: "IncrementalAlterConfigs has other error messages",
   },
   {
     fields: ["CreateTopics.topics.errorMessage"],

@@ -1,12 +1,7 @@
 // Scenarios that show the deliberate differences. Each needs an entry in known_differences.ts.
 
-import {
-  ConfigOperation,
-  ConfigResourceType,
-  IsolationLevel,
-} from "../../../codec/protocol/enums.ts";
+import { IsolationLevel } from "../../../codec/protocol/enums.ts";
 import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
-import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
 import { Producer } from "./helpers/producer.ts";
 import type { Scenarios } from "./side.ts";
 import { createBatch, Topic } from "./helpers/topic.ts";
@@ -30,18 +25,6 @@ export const limitationScenarios: Scenarios = {
     const topic = { name: side.name("topic"), numPartitions: 1, replicationFactor: 1 };
     const topics = [{ ...topic, assignments: [], configs: [] }];
     await side.call(CreateTopics, { topics, validateOnly: true });
-  },
-
-  async "handles an unknown config"(side) {
-    const topic = await Topic.create(side);
-    const configs = [{ name: "unknown", configOperation: ConfigOperation.SET, value: "1" }];
-    const resources = [{
-      resourceType: ConfigResourceType.TOPIC,
-      resourceName: topic.name,
-      configs,
-    }];
-    const response = side.call(IncrementalAlterConfigs, { resources, validateOnly: false });
-    await side.fails("INVALID_CONFIG", response);
   },
 
   async "commits offsets for a repeated topic"(side) {

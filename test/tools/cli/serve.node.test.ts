@@ -4,6 +4,7 @@ import { connect } from "node:net";
 import process from "node:process";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connectBroker } from "../../../mod.ts";
+import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { startCluster } from "../../../codec/testing/mod.ts";
 import { eventually } from "../../interop/eventually.ts";
@@ -67,13 +68,17 @@ describe("kafka-wire serve", () => {
   });
 
   it("logs requests and responses, and masks passwords", async () => {
-    const { printed, ports, stop } = await serve("--log", "--user", "alice:top:secret");
+    const config = ["--config", "ssl.key.password=secret"];
+    const { printed, ports, stop } = await serve("--log", "--user", "alice:top:secret", ...config);
     const sasl = { mechanism: "PLAIN", username: "alice", password: "top:secret" } as const;
     const client = await connectBroker({ host, port: ports[0]!, tls: false, sasl });
     await client.call(Metadata, { topics: [{ name: "orders" }] });
+    const broker = { resourceType: 4, resourceName: "1", configurationKeys: ["ssl.key.password"] };
+    await client.call(DescribeConfigs, { resources: [broker], includeSynonyms: true });
     await client.close();
     expect(await stop()).toBe(0);
 
+    expect(printed.out).toContain("c1 ← DescribeConfigs");
     expect(printed.out).toMatch(/c1 → SaslAuthenticate v\d.*«\d+ bytes»/);
     expect(printed.out).toMatch(/c1 → Metadata v\d+ .* orders.*\n.* c1 ← Metadata v\d+ .* ms /);
     expect(printed.out + printed.err).not.toContain("secret");

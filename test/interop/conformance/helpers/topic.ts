@@ -56,13 +56,19 @@ export class Topic {
   readonly #side: Side;
 
   /** Creates a topic and waits until the broker serves it. */
-  static async create(side: Side, numPartitions = 1, suffix = "topic"): Promise<Topic> {
+  static async create(
+    side: Side,
+    numPartitions = 1,
+    suffix = "topic",
+    extraConfigs: Readonly<Record<string, string>> = {},
+  ): Promise<Topic> {
     const name = side.name(suffix);
     // The records have old timestamps. Kafka must not delete them, or start a new segment for a
     // transaction marker, because a fetch stops at the end of a segment.
     const configs = [
       { name: "retention.ms", value: "-1" },
       { name: "segment.ms", value: `${Number.MAX_SAFE_INTEGER}` },
+      ...Object.entries(extraConfigs).map(([name, value]) => ({ name, value })),
     ];
     const topics = [{ name, numPartitions, replicationFactor: 1, assignments: [], configs }];
     const response = await side.call(CreateTopics, { topics });

@@ -1,0 +1,199 @@
+// Scenarios for the effects of topic configs on records.
+
+import { gzipSync } from "node:zlib";
+import { expect } from "vitest";
+import { OffsetSpec } from "../../../codec/protocol/enums.ts";
+import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
+import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
+import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import { Produce } from "../../../codec/protocol/messages/produce.ts";
+import {
+  type BatchInit,
+  encodeBatch,
+  openBatch,
+  readBatches,
+} from "../../../codec/protocol/records/mod.ts";
+import { eventually } from "../eventually.ts";
+import { createBatch, FIRST_TIMESTAMP, Topic } from "./helpers/topic.ts";
+import { listVersions, type Scenarios, type Side } from "./side.ts";
+
+const CODECS = ["none", "gzip", "snappy", "lz4"] as const;
+const KEY = Uint8Array.of(1);
+
+function encode(codec: BatchInit["codec"] & string, ...records: object[]): Promise<Uint8Array> {
+  return encodeBatch({
+    codec,
+    records: records.map((it) => ({ timestamp: FIRST_TIMESTAMP, ...it })),
+  });
+}
+
+/** Returns the batches of partition 0. The response is not recorded, since its bytes can differ. */
+async function readLog(side: Side, { topicId }: Topic) {
+  const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 100_000 }];
+  const request = { maxWaitMs: 0, minBytes: 1, topics: [{ topicId, partitions }] };
+  const { responses } = await side.probe(Fetch, request);
+  return [...readBatches(responses[0]!.partitions[0]!.records)];
+}
+
+export const topicConfigScenarios: Scenarios = {
+  async "requires keys in a compacted topic in every version"(side) {
+    const topic = await Topic.create(side, 1, "topic", { "cleanup.policy": "compact" });
+    for (const version of listVersions(Produce)) {
+      if (version < 3) continue;
+      await side.fails("INVALID_RECORD", topic.produce(createBatch(5), {}, version));
+    }
+    for (const codec of CODECS) {
+      await side.fails("INVALID_RECORD", topic.produce(await encode(codec, { key: KEY }, {})));
+      await topic.produce(await encode(codec, { key: KEY }));
+    }
+    await side.fails("POLICY_VIOLATION", topic.deleteRecords(1n));
+  },
+
+  async "limits timestamps"(side) {
+    const before = `${Math.ceil((Date.now() - Number(FIRST_TIMESTAMP)) / 1e10 + 1) * 1e10}`;
+    const topic = await Topic.create(side, 1, "topic", {
+      "message.timestamp.before.max.ms": before,
+    });
+    for (const codec of CODECS) {
+      for (const timestamp of [1n, 4_000_000_000_000n]) {
+        await side.fails(
+          "INVALID_TIMESTAMP",
+          topic.produce(await encode(codec, {}, { timestamp })),
+        );
+      }
+      await topic.produce(await encode(codec, { timestamp: -1n }, {}));
+    }
+    await topic.produce(createBatch(2, { maxTimestamp: 5n }));
+    await topic.fetch();
+  },
+
+  async "sets the log append time"(side) {
+    const topic = await Topic.create(side, 1, "topic", {
+      "message.timestamp.type": "LogAppendTime",
+    });
+    for (const codec of CODECS) {
+      await topic.produce(await encode(codec, { timestamp: 4_000_000_000_000n }));
+    }
+    const batches = await readLog(side, topic);
+    expect(batches.map(({ timestampType }) => timestampType)).toEqual(Array(4).fill("logAppend"));
+    const [record] = await openBatch(batches[1]!);
+    expect(Math.abs(Number(record!.timestamp) - Date.now())).toBeLessThan(600_000);
+    const stamped = createBatch(1, { timestampType: "logAppend", maxTimestamp: FIRST_TIMESTAMP });
+    await side.fails("INVALID_TIMESTAMP", topic.produce(stamped));
+  },
+
+  async "recompresses batches"(side) {
+    for (const codec of CODECS) {
+      const configs = { "compression.type": codec === "none" ? "uncompressed" : codec };
+      const topic = await Topic.create(side, 1, codec, configs);
+      for (const source of CODECS) await topic.produce(await encode(source, { value: KEY }));
+      const batches = await readLog(side, topic);
+      expect(batches.map((batch) => batch.codec)).toEqual(Array(4).fill(codec));
+      for (const batch of batches) expect(await openBatch(batch)).toMatchObject([{ value: KEY }]);
+    }
+  },
+
+  async "limits the size of batches and records"(side) {
+    const create = (suffix: string, configs: Record<string, string>) =>
+      Topic.create(side, 1, suffix, configs);
+    const value = new Uint8Array(5000);
+    const small = await create("small", {
+      "max.message.bytes": "1000",
+      "compression.type": "uncompressed",
+    });
+    await side.fails("MESSAGE_TOO_LARGE", small.produce(await encode("none", { value })));
+    await side.fails("MESSAGE_TOO_LARGE", small.produce(await encode("lz4", { value })));
+    const huge = await encode("none", { value: new Uint8Array(2_000_000) });
+    await (await create("large", { "max.message.bytes": "5000000" })).produce(huge);
+    const segments = await create("segments", {
+      "max.message.bytes": "5000000",
+      "segment.bytes": "1048576",
+    });
+    await side.fails("RECORD_LIST_TOO_LARGE", segments.produce(huge));
+    const capped = await create("capped", { "max.decompressed.message.bytes": "1000" });
+    await side.fails("INVALID_RECORD", capped.produce(await encode("lz4", { value })));
+    await capped.produce(await encode("none", { value }));
+  },
+
+  async "looks inside compressed batches"(side) {
+    const topic = await Topic.create(side);
+    const records = [30n, 10n, 50n, 40n].map((ms) => ({ timestamp: FIRST_TIMESTAMP + ms }));
+    await topic.produce(await encode("gzip", ...records));
+    await topic.listOffset(FIRST_TIMESTAMP + 35n);
+    await topic.listOffset(OffsetSpec.MAX_TIMESTAMP);
+    const corrupt = (compress: (bytes: Uint8Array) => Uint8Array) =>
+      encodeBatch({ codec: "gzip", records }, { compressors: { gzip: compress } });
+    await side.fails(
+      "INVALID_RECORD",
+      topic.produce(await corrupt((it) => gzipSync(it.slice(0, -3)))),
+    );
+    await side.fails("UNKNOWN_SERVER_ERROR", topic.produce(await corrupt((it) => it)));
+  },
+
+  async "rejects writes to an internal topic"(side) {
+    const topics = [{
+      name: "__consumer_offsets",
+      numPartitions: 3,
+      replicationFactor: 1,
+      assignments: [],
+      configs: [],
+    }];
+    await side.probe(CreateTopics, { topics });
+    const topic = new Topic(side, "__consumer_offsets", "AAAAAAAAAAAAAAAAAAAAAA");
+    await side.fails("INVALID_TOPIC_EXCEPTION", topic.produce(createBatch(), {}, 12));
+  },
+};
+
+/** Creates a topic whose partition has the replicas 1 and 2, and returns it for each broker. */
+async function createReplicated(side: Side, minIsr: number): Promise<Topic[]> {
+  const name = side.name("topic");
+  const configs = [{ name: "retention.ms", value: "-1" }, {
+    name: "min.insync.replicas",
+    value: `${minIsr}`,
+  }];
+  const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
+  const topics = [{ name, numPartitions: -1, replicationFactor: -1, assignments, configs }];
+  const { topicId } = (await side.call(CreateTopics, { topics })).topics[0]!;
+  for (const nodeId of [1, 2, 3]) await waitForIsr(side.broker(nodeId), name, 2);
+  const perBroker = [1, 2, 3].map((nodeId) => new Topic(side.broker(nodeId), name, topicId));
+  await perBroker[0]!.waitForPartitions(1);
+  return perBroker;
+}
+
+function waitForIsr(side: Side, name: string, size: number): Promise<void> {
+  return eventually(async () => {
+    const { topics } = await side.probe(Metadata, { topics: [{ name }] });
+    expect(topics[0]!.partitions[0]?.isrNodes.length).toBe(size);
+  });
+}
+
+/** For three brokers. */
+export const followerScenarios: Scenarios = {
+  async "serves consumers from a follower in every version"(side) {
+    const [leader, follower, other] = await createReplicated(side, 3);
+    await leader!.produce(createBatch(2));
+    await eventually(async () => expect((await readLog(side.broker(2), follower!)).length).toBe(1));
+    for (const version of listVersions(Fetch)) {
+      await side.fails(version < 11 ? "NOT_LEADER_OR_FOLLOWER" : [], follower!.fetch({}, version));
+      await side.fails("NOT_LEADER_OR_FOLLOWER", other!.fetch({}, version));
+    }
+    await side.fails("OFFSET_OUT_OF_RANGE", follower!.fetch({ fetchOffset: 3n }));
+  },
+
+  async "enforces min.insync.replicas"(side) {
+    const topic = (await createReplicated(side, 2))[0]!;
+    await topic.produce(createBatch());
+    await side.target.stop(2);
+    try {
+      await waitForIsr(side, topic.name, 1);
+      await side.fails("NOT_ENOUGH_REPLICAS", topic.produce(createBatch()));
+      await topic.produce(createBatch(), { acks: 1 });
+      await topic.fetch();
+      await topic.listOffset(OffsetSpec.LATEST);
+    } finally {
+      await side.target.start(2);
+    }
+    await waitForIsr(side, topic.name, 2);
+    await eventually(async () => expect((await readLog(side, topic)).length).toBe(2));
+  },
+};
