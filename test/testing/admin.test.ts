@@ -73,6 +73,15 @@ describe("A reassignment on the fake cluster", () => {
     }]);
   });
 
+  it("is rejected if it has too many partitions", () => {
+    const partitions = Array(10_001).fill({ partitionIndex: 0, replicas: [1] });
+    const request = { topics: [{ name: "orders", partitions }] };
+    const broker = new FakeBroker({ topics: [{ name: "orders" }] });
+    expect(call(broker, AlterPartitionReassignments, request).errorCode).toBe(
+      ErrorCode.POLICY_VIOLATION,
+    );
+  });
+
   it("and a preferred election work without a controller", () => {
     const cluster = new FakeCluster({
       brokers: 2,

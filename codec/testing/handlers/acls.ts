@@ -14,12 +14,15 @@ import {
 import { DescribeAclsServer } from "../../protocol/messages/describe-acls.ts";
 import type { ApiError } from "../cluster_state.ts";
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
-import { appliesTo, CLUSTER_NAME, findAccess, parseIpv4Range } from "../security/access.ts";
+import { CLUSTER_NAME, findAccess, parseIpv4Range } from "../security/access.ts";
 import { type Acl, validateCapacity } from "../security/security_store.ts";
 import { invalidRequest, SUCCESS } from "./shared.ts";
 
-/** Kafka's limit on the ACLs that one request deletes. The fake also applies it to the filters. */
+/** Kafka's limit on the ACLs that one request deletes. */
 const MAX_DELETIONS = 10_000;
+/** The fake compares each filter with every ACL. */
+const MAX_FILTERS = 1000;
+const TOO_MANY_FILTERS = invalidRequest(`The fake cluster is limited to ${MAX_FILTERS} filters.`);
 const NO_AUTHORIZER = {
   errorCode: ErrorCode.SECURITY_DISABLED,
   errorMessage: "No Authorizer is configured.",
@@ -76,10 +79,12 @@ export const deleteAclsHandler: ApiHandler = defineHandler(
     if (filters.some(hasZeroCode)) return closeConnection(context);
     const stored = context.cluster.security.acls;
     const acls = [...stored.values()];
-    let count = filters.length;
+    let count = 0;
     const filterResults = filters.map((filter) => {
       const error = findAccess(context) ? validateFilter(filter) : NO_AUTHORIZER;
-      if (error) return { ...error, matchingAcls: [] };
+      if (error || filters.length > MAX_FILTERS) {
+        return { ...error ?? TOO_MANY_FILTERS, matchingAcls: [] };
+      }
       const found = count > MAX_DELETIONS ? [] : acls.filter((acl) => matches(acl, filter));
       if ((count += found.length) > MAX_DELETIONS) {
         const message =
@@ -115,6 +120,13 @@ function validateAcl(acl: Acl): { errorCode: number; errorMessage: string | null
   return invalidRequest(
     `Invalid CIDR notation '${host}': the fake cluster supports only IPv4 ranges`,
   );
+}
+
+/** Returns whether the pattern of an ACL covers the resource with this name. */
+function appliesTo({ patternType, resourceName }: Acl, name: string): boolean {
+  return patternType === AclPatternType.PREFIXED
+    ? name.slice(0, resourceName.length) === resourceName
+    : resourceName === name || resourceName === "*";
 }
 
 function matches(acl: Acl, filter: Filter): boolean {

@@ -16,7 +16,13 @@ import {
   isReassigning,
   validateReplicas,
 } from "../reassignment.ts";
-import { createError, selectPartitions, SUCCESS } from "./shared.ts";
+import {
+  createError,
+  MAX_PARTITIONS_PER_REQUEST,
+  selectPartitions,
+  SUCCESS,
+  TOO_MANY_PARTITIONS,
+} from "./shared.ts";
 
 interface Failure {
   readonly errorCode: number;
@@ -25,18 +31,18 @@ interface Failure {
 
 export const alterPartitionReassignmentsHandler: ApiHandler = defineHandler(
   AlterPartitionReassignmentsServer,
-  ({ topics, allowReplicationFactorChange }, { cluster }) => ({
-    throttleTimeMs: 0,
-    allowReplicationFactorChange,
-    ...SUCCESS,
-    responses: topics.map(({ name, partitions }) => ({
+  ({ topics, allowReplicationFactorChange }, { cluster }) => {
+    const count = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
+    const error = count > MAX_PARTITIONS_PER_REQUEST ? TOO_MANY_PARTITIONS : undefined;
+    const responses = topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map((target) => ({
         partitionIndex: target.partitionIndex,
-        ...reassign(cluster, name, target, allowReplicationFactorChange) ?? SUCCESS,
+        ...error ?? reassign(cluster, name, target, allowReplicationFactorChange) ?? SUCCESS,
       })),
-    })),
-  }),
+    }));
+    return { throttleTimeMs: 0, allowReplicationFactorChange, ...error ?? SUCCESS, responses };
+  },
 );
 
 export const listPartitionReassignmentsHandler: ApiHandler = defineHandler(

@@ -21,7 +21,7 @@ export const FIRST_TOPIC_ID_VERSION = 13;
 
 const MAX_TOPIC_NAME_LENGTH = 249;
 
-/** The number of partitions that one CreateTopics or CreatePartitions request can add. */
+/** The number of partitions that one request can add or reassign. */
 export const MAX_PARTITIONS_PER_REQUEST = 10_000;
 export const TOO_MANY_PARTITIONS: ApiError = {
   errorCode: ErrorCode.POLICY_VIOLATION,

@@ -13,6 +13,7 @@ export const CLUSTER_NAME = "kafka-cluster";
 
 const { ALL, ALTER, ALTER_CONFIGS, DELETE, DESCRIBE, DESCRIBE_CONFIGS, READ, WRITE } = AclOperation;
 const { CLUSTER, GROUP, TOPIC, TRANSACTIONAL_ID } = AclResourceType;
+const { LITERAL, PREFIXED } = AclPatternType;
 const ALL_OPERATIONS = -1;
 /** The operation that an ALLOW entry grants besides its own. A DENY entry implies nothing. */
 const IMPLIED_OPERATIONS = new Map<number, number>([
@@ -22,6 +23,13 @@ const IMPLIED_OPERATIONS = new Map<number, number>([
   [ALTER, DESCRIBE],
   [ALTER_CONFIGS, DESCRIBE_CONFIGS],
 ]);
+
+interface Rule {
+  /** One of the ACLs that have the pattern. */
+  readonly acl: Acl;
+  allowed: number;
+  denied: number;
+}
 
 const accessByRequest = new WeakMap<RequestContext, Access | undefined>();
 
@@ -47,10 +55,10 @@ export function findAccess(context: RequestContext): Access | undefined {
 export class Access {
   readonly #isSuperUser: boolean;
   readonly #allowsEveryone: boolean;
-  readonly #acls: readonly Acl[];
-  /** The ACLs that apply to the principal and its host. */
-  readonly #ownAcls: ReadonlySet<Acl>;
-  readonly #operations = new Map<string, number>();
+  /** What the ACLs of each resource pattern allow and deny this principal. */
+  readonly #rules = new Map<string, Rule>();
+  /** Only the prefixes of a name that have these lengths can match a pattern. */
+  readonly #prefixLengths = new Set<number>();
 
   constructor(context: RequestContext) {
     const configs = context.cluster.configs.broker(context.node.nodeId);
@@ -58,13 +66,18 @@ export class Access {
     this.#isSuperUser = configs.getString("super.users")!.split(";")
       .some((user) => user.trim() === principal);
     this.#allowsEveryone = configs.getBoolean("allow.everyone.if.no.acl.found");
-    this.#acls = [...context.cluster.security.acls.values()];
-    this.#ownAcls = new Set(
-      this.#acls.filter((acl) =>
-        (acl.principal === principal || acl.principal === "User:*") &&
-        includesHost(acl.host, context.clientHost)
-      ),
-    );
+    for (const acl of context.cluster.security.acls.values()) {
+      const { resourceType, resourceName, patternType, operation } = acl;
+      const key = toKey(resourceType, patternType, resourceName);
+      const rule = this.#rules.get(key) ?? { acl, allowed: 0, denied: 0 };
+      this.#rules.set(key, rule);
+      if (patternType === PREFIXED) this.#prefixLengths.add(resourceName.length);
+      if (acl.principal !== principal && acl.principal !== "User:*") continue;
+      if (!includesHost(acl.host, context.clientHost)) continue;
+      const bits = operation === ALL ? ALL_OPERATIONS : 1 << operation;
+      if (acl.permissionType === AclPermissionType.DENY) rule.denied |= bits;
+      else rule.allowed |= bits | 1 << (IMPLIED_OPERATIONS.get(operation) ?? operation);
+    }
   }
 
   checkCluster(operation: number): number {
@@ -87,8 +100,8 @@ export class Access {
   /** Returns whether the principal can write to any topic, even one that does not exist. */
   canWriteAnyTopic(): boolean {
     // No topic name has a space, so no literal ACL applies to these examples of a prefix.
-    const examples = [...this.#ownAcls].map(({ resourceName, patternType }) =>
-      patternType === AclPatternType.PREFIXED ? `${resourceName} ` : resourceName
+    const examples = [...this.#rules.values()].map(({ acl }) =>
+      acl.patternType === PREFIXED ? `${acl.resourceName} ` : acl.resourceName
     );
     return [" ", ...examples].some((name) => !this.checkTopic(WRITE, name));
   }
@@ -96,36 +109,25 @@ export class Access {
   /** Returns a bit field in which bit `n` is set if the operation with code `n` is allowed. */
   getOperations(resourceType: number, name: string): number {
     if (this.#isSuperUser) return ALL_OPERATIONS;
-    const key = `${resourceType} ${name}`;
-    if (!this.#operations.has(key)) this.#operations.set(key, this.#evaluate(resourceType, name));
-    return this.#operations.get(key)!;
+    const prefixes = [...this.#prefixLengths].filter((length) => length <= name.length);
+    const rules = [
+      toKey(resourceType, LITERAL, name),
+      toKey(resourceType, LITERAL, "*"),
+      ...prefixes.map((length) => toKey(resourceType, PREFIXED, name.slice(0, length))),
+    ].flatMap((key) => this.#rules.get(key) ?? []);
+    if (rules.length === 0) return this.#allowsEveryone ? ALL_OPERATIONS : 0;
+    const combine = (field: "allowed" | "denied") =>
+      rules.reduce((bits, rule) => bits | rule[field], 0);
+    return combine("allowed") & ~combine("denied");
   }
 
   #check(operation: number, resourceType: number, name: string, errorCode: number): number {
     return this.getOperations(resourceType, name) & 1 << operation ? ErrorCode.NONE : errorCode;
   }
-
-  #evaluate(resourceType: number, name: string): number {
-    const acls = this.#acls.filter((acl) =>
-      acl.resourceType === resourceType && appliesTo(acl, name)
-    );
-    if (acls.length === 0) return this.#allowsEveryone ? ALL_OPERATIONS : 0;
-    let allowed = 0;
-    let denied = 0;
-    for (const { operation, permissionType } of acls.filter((acl) => this.#ownAcls.has(acl))) {
-      const bits = operation === ALL ? ALL_OPERATIONS : 1 << operation;
-      if (permissionType === AclPermissionType.DENY) denied |= bits;
-      else allowed |= bits | 1 << (IMPLIED_OPERATIONS.get(operation) ?? operation);
-    }
-    return allowed & ~denied;
-  }
 }
 
-/** Returns whether the pattern of an ACL covers the resource with this name. */
-export function appliesTo({ patternType, resourceName }: Acl, name: string): boolean {
-  return patternType === AclPatternType.PREFIXED
-    ? name.startsWith(resourceName)
-    : resourceName === name || resourceName === "*";
+function toKey(resourceType: number, patternType: number, name: string): string {
+  return `${resourceType} ${patternType} ${name}`;
 }
 
 /** Parses an IPv4 address with an optional prefix length, such as `10.0.0.0/8`. */
