@@ -226,6 +226,7 @@ export class StaticClusterState implements ClusterState {
   readonly offsets: OffsetStore = new OffsetStore();
   readonly groups: GroupCoordinator = new GroupCoordinator(
     this.offsets,
+    this.configs,
     (groupId) => this.findCoordinator(groupId)?.nodeId,
   );
   readonly coordinatorIds: Map<string, number> = new Map();
@@ -321,7 +322,7 @@ export class StaticClusterState implements ClusterState {
 
   deleteTopic(name: string): boolean {
     this.configs.delete(ConfigResourceType.TOPIC, name);
-    this.offsets.delete((_, { topic }) => topic === name);
+    this.offsets.delete(({ topic }) => topic === name);
     this.changes.notify();
     this.#topicsById.delete(this.topic(name)?.topicId ?? "");
     return this.topic(name) !== undefined && this.#topics.delete(normalizeTopicName(name));
@@ -345,12 +346,13 @@ export class StaticClusterState implements ClusterState {
   }
 
   findCoordinator(key: string): FakeNode | undefined {
-    const live = this.liveNodes;
     let hash = 0; // Java's String.hashCode(), as in Kafka.
     for (let i = 0; i < key.length; i++) hash = Math.imul(hash, 31) + key.charCodeAt(i) | 0;
-    const chosenId = this.coordinatorIds.get(key);
-    return live.find(({ nodeId }) => nodeId === chosenId) ??
-      live[(hash & 0x7fffffff) % live.length];
+    // Fenced brokers are counted, so that a failure moves only the keys of the failed broker.
+    const nodes = [...this.nodes.values()].sort((a, b) => a.nodeId - b.nodeId);
+    const chosen = this.nodes.get(this.coordinatorIds.get(key) ?? -1);
+    return [chosen, ...nodes.slice((hash & 0x7fffffff) % nodes.length), ...nodes]
+      .find((node) => node?.isFenced === false);
   }
 
   protected createPartition(replicas: readonly number[], index: number): FakePartition {

@@ -31,6 +31,7 @@ import {
   type FakeControllerOptions,
 } from "./fake_controller.ts";
 import type { Fault } from "./faults.ts";
+import { type StableGroupOptions, waitForStableGroup } from "./groups/wait_for_stable_group.ts";
 import { applyRetention, compactLog } from "./log_cleaner.ts";
 import { type FakeNodeOptions, pickOptions, validateNodeId } from "./node_options.ts";
 import { appendRecords, type FakeRecord, type FakeRecordInit, readTopic } from "./topic_records.ts";
@@ -399,6 +400,17 @@ export class FakeCluster implements ClusterState {
   setCoordinator(key: string, nodeId: number): void {
     this.coordinatorIds.set(key, this.broker(nodeId).node.nodeId);
     this.changes.notify();
+  }
+
+  /**
+   * Waits until a group has finished rebalancing and every member has been sent its assignment.
+   * The members may not have looked up their offsets yet.
+   *
+   * @throws {FakeBrokerError} After `timeoutMs`, with the state and the members of the group.
+   * @throws {OptionsError} If an option is unknown or invalid.
+   */
+  waitForStableGroup(groupId: string, options: StableGroupOptions = {}): Promise<void> {
+    return waitForStableGroup(this, groupId, options);
   }
 
   /**

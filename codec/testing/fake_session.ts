@@ -7,6 +7,7 @@ import {
 } from "../protocol/frame/frames.ts";
 import { findApi } from "../protocol/frame/headers.ts";
 import { DecodeError } from "../protocol/wire/errors.ts";
+import type { FakeConfigValues } from "./configs/config_store.ts";
 import { Exchange, type ExchangeHost, type ReceivedRequest } from "./exchange.ts";
 import { applyFault, type FakeAction, type Fault, type FaultQueue } from "./faults.ts";
 import type { ApiHandler, RequestContext } from "./handler.ts";
@@ -87,8 +88,6 @@ export interface SessionHost extends ExchangeHost {
   logRequest(request: ReceivedRequest, frameLength: number): void;
 }
 
-/** Kafka's `sasl.server.max.receive.size`, which applies until the client has authenticated. */
-const SASL_MAX_RECEIVE_SIZE = 524_288;
 const SIZE_PREFIX_BYTES = 4;
 
 /** A request that cannot be completed yet. As in Kafka, it holds up the requests after it. */
@@ -103,6 +102,7 @@ export class BrokerSession implements FakeSession {
   closeReason: string | undefined;
   readonly #host: SessionHost;
   readonly #clientHost: string;
+  readonly #configs: FakeConfigValues;
   readonly #sasl: SaslAuthenticator;
   readonly #reader = new FrameReader();
   #isClosed: boolean;
@@ -112,8 +112,9 @@ export class BrokerSession implements FakeSession {
   constructor(host: SessionHost, clientHost: string) {
     this.#host = { ...host, logClose: (reason) => host.logClose(this.closeReason = reason) };
     this.#clientHost = clientHost;
-    const { changes, security } = host.broker.cluster;
-    this.#sasl = new SaslAuthenticator(host.sasl, security, () => changes.notify());
+    const { changes, configs, security } = host.broker.cluster;
+    this.#configs = configs.broker(host.broker.node.nodeId);
+    this.#sasl = new SaslAuthenticator(host.sasl, this.#configs, security, () => changes.notify());
     this.opening = host.faults.takeConnectFault() ?? "open";
     this.#isClosed = this.opening !== "open";
   }
@@ -138,6 +139,7 @@ export class BrokerSession implements FakeSession {
 
   resume(nowMs: number): readonly FakeAction[] {
     const actions: FakeAction[] = [];
+    this.#sasl.nowMs = nowMs;
     const { changes } = this.#host.broker.cluster;
     try {
       while (!this.#isClosed) {
@@ -195,7 +197,9 @@ export class BrokerSession implements FakeSession {
 
   /** Returns `undefined` if no complete frame has arrived. */
   #handleNextFrame(nowMs: number): FakeAction[] | undefined {
-    const saslLimit = this.#sasl.isAuthenticated ? Infinity : SASL_MAX_RECEIVE_SIZE;
+    const saslLimit = this.#sasl.isAuthenticated
+      ? Infinity
+      : this.#configs.getNumber("sasl.server.max.receive.size");
     this.#reader.maxSize = Math.min(this.#host.maxRequestBytes, saslLimit);
     const frame = this.#reader.next();
     if (!frame) return undefined;

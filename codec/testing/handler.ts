@@ -40,6 +40,8 @@ export interface RequestContext<Req = never, Res = unknown> {
     readonly sessionLifetimeMs: number;
     /** Whether the client has authenticated or the broker does not require it. */
     readonly isAuthenticated: boolean;
+    /** Whether the client can start an authentication or a re-authentication now. */
+    readonly canAuthenticate: boolean;
     /** The authenticated user, or `null`. */
     readonly principal: string | null;
     /**

@@ -37,6 +37,7 @@ export type { FakeSession } from "./fake_session.ts";
 export type { FaultTarget } from "./fault_target.ts";
 export type { FakeAction, Fault } from "./faults.ts";
 export type { CommittedOffset, OffsetStore } from "./groups/offset_store.ts";
+export type { StableGroupOptions } from "./groups/wait_for_stable_group.ts";
 export type { RequestContext } from "./handler.ts";
 export { memoryDial } from "./memory.ts";
 export type { FakeNodeOptions } from "./node_options.ts";

@@ -3,7 +3,6 @@ import {
   aFunction,
   anInteger,
   anObject,
-  aNumber,
   aRecordOf,
   aString,
   type Check,
@@ -31,7 +30,7 @@ export interface FakeNodeOptions {
   readonly pod?: string | null;
   /** The broker's static configs, as in `server.properties`. They override `defaultConfigs`. */
   readonly configs?: FakeConfigs;
-  /** Requires clients to authenticate with SASL. */
+  /** Requires clients to authenticate with SASL. Sessions expire with `connections.max.reauth.ms`. */
   readonly sasl?: {
     /** Enables PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512 with these passwords, keyed by user name. */
     readonly users?: Readonly<Record<string, string>>;
@@ -50,11 +49,6 @@ export interface FakeNodeOptions {
           | Promise<{ token?: Uint8Array; principal?: string; error?: string }>
       >
     >;
-    /**
-     * The session lifetime to report (`connections.max.reauth.ms`, KIP-368). A value above 0
-     * allows re-authentication, but the fake never expires a session. Default 0.
-     */
-    readonly sessionLifetimeMs?: number;
   };
   /**
    * Overrides the version ranges of Kafka 4.4, keyed by API name. `null` disables an API. For
@@ -98,7 +92,6 @@ export const NODE_CHECKS: Checks<FakeNodeOptions> = {
     ...anObject({
       users: { ...aRecordOf(aString), secret: true },
       mechanisms: aRecordOf(aFunction),
-      sessionLifetimeMs: aNumber(0),
     }),
     secret: true,
   },

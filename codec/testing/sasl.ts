@@ -1,4 +1,5 @@
 import { ApiKey } from "../protocol/catalog/constants.ts";
+import type { FakeConfigValues } from "./configs/config_store.ts";
 import type { RequestContext, SaslResult, SaslServer } from "./handler.ts";
 import type { FakeNodeOptions } from "./node_options.ts";
 import { startScramServer } from "./scram_server.ts";
@@ -9,24 +10,36 @@ type SaslState = RequestContext["sasl"];
 /** How long a Kafka 4.4 broker was observed to wait before it reports a failed authentication. */
 export const FAILED_AUTHENTICATION_DELAY_MS = 300;
 
+const MIN_REAUTHENTICATION_INTERVAL_MS = 1000;
+
 /** The SASL state of one connection, modelled on Kafka's `SaslServerAuthenticator`. */
 export class SaslAuthenticator implements SaslState {
   readonly mechanisms: readonly string[];
   readonly sessionLifetimeMs: number;
   readonly users: SaslState["users"];
   principal: string | null = null;
+  /** The time of the current request, which the session sets. */
+  nowMs = 0;
   readonly #factories: ReadonlyMap<string, () => SaslServer>;
   readonly #onRoundEnd: () => void;
   #stage: "handshake" | "authenticate" | "complete";
   #server: SaslServer | undefined;
   /** The outcome of an asynchronous round, until `evaluate()` has returned it. */
   #round: SaslResult | "pending" | undefined;
+  readonly #usedMechanisms = new Set<string>();
+  #expiryMs = Infinity;
+  #lastReauthenticationMs = -Infinity;
   #rawTokens = false;
   #hasSentApiVersions = false;
 
-  constructor(options: FakeNodeOptions["sasl"], security: SecurityStore, onRoundEnd: () => void) {
+  constructor(
+    options: FakeNodeOptions["sasl"],
+    configs: FakeConfigValues,
+    security: SecurityStore,
+    onRoundEnd: () => void,
+  ) {
     this.#onRoundEnd = onRoundEnd;
-    const { users, mechanisms, sessionLifetimeMs = 0 } = options ?? {};
+    const { users, mechanisms } = options ?? {};
     this.users = users ?? {};
     const startScram = (mechanism: string) =>
       startScramServer(mechanism, (user) => security.findCredential(user, mechanism, this.users));
@@ -37,12 +50,19 @@ export class SaslAuthenticator implements SaslState {
     };
     this.#factories = new Map(Object.entries({ ...builtIn, ...mechanisms }));
     this.mechanisms = [...this.#factories.keys()];
-    this.sessionLifetimeMs = sessionLifetimeMs;
+    this.sessionLifetimeMs = Math.max(0, configs.getNumber("connections.max.reauth.ms"));
     this.#stage = options ? "handshake" : "complete";
   }
 
   get isAuthenticated(): boolean {
     return this.#stage === "complete" || this.principal !== null;
+  }
+
+  get canAuthenticate(): boolean {
+    if (this.principal === null) return this.#stage !== "complete";
+    // Re-authentication is allowed only if sessions have a limited lifetime (KIP-368).
+    return this.sessionLifetimeMs > 0 &&
+      this.nowMs - this.#lastReauthenticationMs >= MIN_REAUTHENTICATION_INTERVAL_MS;
   }
 
   /** Whether the next frame is a SASL token without a request header. */
@@ -53,6 +73,8 @@ export class SaslAuthenticator implements SaslState {
   start(mechanism: string, rawTokens: boolean): boolean {
     const createServer = this.#factories.get(mechanism);
     if (!createServer) return false;
+    if (this.principal !== null) this.#lastReauthenticationMs = this.nowMs;
+    this.#usedMechanisms.add(mechanism);
     this.#server = createServer();
     this.#rawTokens = rawTokens;
     this.#stage = "authenticate";
@@ -70,6 +92,7 @@ export class SaslAuthenticator implements SaslState {
       return { error: `Cannot change principals during re-authentication from ${users}` };
     }
     this.principal = result.principal;
+    this.#expiryMs = this.nowMs + (this.sessionLifetimeMs || Infinity);
     this.#stage = "complete";
     return result;
   }
@@ -84,8 +107,14 @@ export class SaslAuthenticator implements SaslState {
    * closes the connection, after an ILLEGAL_SASL_STATE response if `sendsError` is set.
    */
   checkRequest(apiKey: number, name: string): { reason: string; sendsError: boolean } | undefined {
-    if (this.#stage === "complete") return undefined;
     const isHandshake = apiKey === ApiKey.SaslHandshake;
+    if (this.#stage === "complete") {
+      if (this.nowMs <= this.#expiryMs || isHandshake && this.canAuthenticate) return undefined;
+      return { reason: `The SASL session expired before a ${name} request`, sendsError: false };
+    }
+    if (this.#usedMechanisms.size > 1) {
+      return { reason: "Cannot change the mechanism during re-authentication", sendsError: false };
+    }
     const isApiVersions = apiKey === ApiKey.ApiVersions;
     if (this.#stage === "handshake") {
       if (isHandshake || isApiVersions && !this.#hasSentApiVersions) return undefined;

@@ -12,8 +12,10 @@ import { findDifferences, findUnexpectedErrors, record } from "./conformance/com
 import { configScenarios } from "./conformance/configs.ts";
 import { consumerGroupScenarios } from "./conformance/consumer_groups.ts";
 import { coordinatorScenarios } from "./conformance/coordinators.ts";
+import { groupMigrationScenarios } from "./conformance/group_migration.ts";
 import { isKnown, KNOWN_DIFFERENCES } from "./conformance/known_differences.ts";
 import { limitationScenarios } from "./conformance/limitations.ts";
+import { offsetScenarios } from "./conformance/offsets.ts";
 import { recordScenarios } from "./conformance/records.ts";
 import { replicaScenarios } from "./conformance/replicas.ts";
 import { saslScenarios } from "./conformance/sasl.ts";
@@ -32,6 +34,8 @@ const SCENARIOS = Object.entries({
   ...topicConfigScenarios,
   ...classicGroupScenarios,
   ...consumerGroupScenarios,
+  ...groupMigrationScenarios,
+  ...offsetScenarios,
   ...transactionScenarios,
   ...saslScenarios,
   ...limitationScenarios,

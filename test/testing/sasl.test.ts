@@ -195,7 +195,7 @@ describe("FakeBroker without SASL", () => {
 });
 
 describe("FakeBroker re-authentication", () => {
-  const expiring = { sasl: { ...sasl, sessionLifetimeMs: 3000 } };
+  const expiring = { sasl, configs: { "connections.max.reauth.ms": "3000" } };
   it("returns ILLEGAL_SASL_STATE and stays open if sessions do not expire", () => {
     const session = authenticated();
     expect(call(session, SaslHandshake, { mechanism: "PLAIN" })).toEqual({
@@ -210,6 +210,18 @@ describe("FakeBroker re-authentication", () => {
     const { sessionLifetimeMs } = call(session, SaslAuthenticate, { authBytes: ALICE });
     expect(sessionLifetimeMs).toBe(3000n);
     expect(call(session, Metadata, { topics: [] }).brokers.length).toBe(1);
+  });
+  it("must happen before the first request after the session has expired", () => {
+    const metadata = encodeRequestFrame(Metadata, { correlationId: 1 }, { topics: [] }, 12);
+    const [late, renewed] = [authenticated(expiring), authenticated(expiring)];
+    expect(late.receive(metadata, 3000)).toMatchObject([{ type: "send" }]);
+    expect(late.receive(metadata, 3001)).toEqual(closed);
+    expect(late.closeReason).toBe("The SASL session expired before a Metadata request");
+
+    const header = { correlationId: 1 };
+    renewed.receive(encodeRequestFrame(SaslHandshake, header, { mechanism: "PLAIN" }, 1), 9000);
+    renewed.receive(encodeRequestFrame(SaslAuthenticate, header, { authBytes: ALICE }, 2), 9000);
+    expect(renewed.receive(metadata, 12_000)).toMatchObject([{ type: "send" }]);
   });
   it("closes the connection if the user changes", () => {
     const broker = new FakeBroker(expiring);

@@ -225,13 +225,13 @@ delete.topic.enable boolean =true
 early.start.listeners list
 fetch.max.bytes int(1024..) =57671680
 fetch.purgatory.purge.interval.requests int =1000
-group.consumer.assignors list =uniform,range
+group.consumer.assignors list(uniform|range) =uniform,range
 group.consumer.heartbeat.interval.ms int(1..) =5000
 group.consumer.max.assignment.interval.ms int(0..) =15000
 group.consumer.max.heartbeat.interval.ms int(1..) =15000
 group.consumer.max.session.timeout.ms int(1..) =60000
 group.consumer.max.size int(1..) =2147483647
-group.consumer.migration.policy string =bidirectional
+group.consumer.migration.policy string(disabled|upgrade|downgrade|bidirectional) =bidirectional
 group.consumer.min.assignment.interval.ms int(0..) =0
 group.consumer.min.heartbeat.interval.ms int(1..) =5000
 group.consumer.min.session.timeout.ms int(1..) =45000

@@ -1,6 +1,7 @@
 // The server-side assignors of KIP-848 groups.
 
 import { assignRange } from "../../client/toolkit/assignors.ts";
+import type { WorkBudget } from "./work_budget.ts";
 
 /** What a group needs to know about a topic of the cluster. */
 export interface Topic {
@@ -25,20 +26,22 @@ export interface Subscriber {
 }
 
 /** Returns the new target assignment of each subscriber, in the same order. */
-type Assignor = (subscribers: readonly Subscriber[]) => Set<PartitionKey>[];
-
-export const DEFAULT_ASSIGNOR = "uniform";
+type Assignor = (subscribers: readonly Subscriber[], budget: WorkBudget) => Set<PartitionKey>[];
 
 export const ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
-  [DEFAULT_ASSIGNOR, assignUniformly],
+  ["uniform", assignUniformly],
   ["range", assignRanges],
 ]);
 
 /** Balances the number of partitions, and leaves each with its current owner if possible. */
-function assignUniformly(subscribers: readonly Subscriber[]): Set<PartitionKey>[] {
+function assignUniformly(
+  subscribers: readonly Subscriber[],
+  budget: WorkBudget,
+): Set<PartitionKey>[] {
   const members = subscribers.map((member) => ({ ...member, next: new Set<PartitionKey>() }));
   const partitions = [...listTopics(subscribers)].flatMap((topic) => {
     const candidates = members.filter(({ topics }) => topics.has(topic));
+    budget.spend(topic.partitions.length * candidates.length);
     return topic.partitions.map(({ index }) => {
       const key = toPartitionKey(topic.topicId, index);
       const owner = candidates.find(({ target }) => target.has(key));
@@ -54,6 +57,7 @@ function assignUniformly(subscribers: readonly Subscriber[]): Set<PartitionKey>[
     hasMoved = false;
     for (const partition of queue) {
       const { key, candidates, owner } = partition;
+      budget.spend(1 + candidates.length / 4);
       const smallest = candidates.reduce((a, b) => b.next.size < a.next.size ? b : a);
       if (owner && owner.next.size <= smallest.next.size + 1) continue;
       owner?.next.delete(key);

@@ -20,16 +20,21 @@ import type {
 import { randomUuid, toStandardUuid } from "../../protocol/uuids.ts";
 import {
   type Caller,
+  type ClassicMember,
   type Committer,
   CONSUMER_PROTOCOL_TYPE,
   describeClient,
+  findCommonProtocols,
   findMostCommon,
-  MAX_GROUP_SIZE,
+  getMaxSize,
+  type Identity,
+  measure,
+  type Migration,
   truncate,
 } from "./group.ts";
 
 /** The first JoinGroup version in which a new member must first request an ID (KIP-394). */
-const FIRST_MEMBER_ID_REQUIRED_VERSION = 4;
+export const FIRST_MEMBER_ID_REQUIRED_VERSION = 4;
 /** The first JoinGroup version in which a leader can skip the assignment (KIP-814). */
 const FIRST_SKIP_ASSIGNMENT_VERSION = 9;
 const NO_BYTES = new Uint8Array(0);
@@ -39,19 +44,8 @@ export interface Deferred<Res> {
   response?: Res;
 }
 
-interface Identity {
-  readonly memberId: string;
-  readonly groupInstanceId: string | null;
-}
-
-interface Member extends Identity {
-  readonly client: ReturnType<typeof describeClient>;
-  /** The metadata of each protocol, in order of preference. */
-  protocols: ReadonlyMap<string, Uint8Array>;
-  sessionTimeoutMs: number;
-  rebalanceTimeoutMs: number;
+interface Member extends ClassicMember {
   lastHeartbeatMs: number;
-  assignment: Uint8Array;
   /** Whether the member has sent SyncGroup in this generation. */
   hasSynced: boolean;
   join?: Deferred<JoinGroupResponseInit> | undefined;
@@ -73,12 +67,32 @@ export class ClassicGroup {
   #protocolName: string | null = null;
   #leaderId = "";
   readonly #members = new Map<string, Member>();
+  /** The IDs of the static members, keyed by instance ID. */
+  readonly #staticIds = new Map<string, string>();
   /** The IDs that were sent with MEMBER_ID_REQUIRED and not yet used, with their expiry times. */
   readonly #pendingIds = new Map<string, number>();
   /** When members that have not sent JoinGroup or SyncGroup, depending on the phase, are removed. */
   #phaseDeadlineMs = Infinity;
   /** The group after its last complete rebalance, which is all that Kafka stores. */
   #stored = this.#copy();
+  /** Set while the first rebalance waits for more members (KIP-134). */
+  #initialDelay: { delayMs: number; lastDeadlineMs: number; memberCount: number } | undefined;
+
+  /** Returns the group that replaces a KIP-848 group when only classic members are left. */
+  static fromMigration({ generationId, members }: Migration, nowMs: number): ClassicGroup {
+    const group = new ClassicGroup();
+    for (const member of members) {
+      group.#put({ ...member, lastHeartbeatMs: nowMs, hasSynced: true });
+    }
+    group.#state = "Stable";
+    group.#generationId = generationId;
+    group.#protocolType = CONSUMER_PROTOCOL_TYPE;
+    group.#protocolName = group.#selectProtocol();
+    group.#leaderId = members[0]!.memberId;
+    group.#stored = group.#copy();
+    group.#rebalance(nowMs);
+    return group;
+  }
 
   get state(): string {
     return this.#state;
@@ -86,6 +100,25 @@ export class ClassicGroup {
 
   get protocolType(): string {
     return this.#protocolType;
+  }
+
+  get members(): readonly ClassicMember[] {
+    return [...this.#members.values()];
+  }
+
+  /** Whether every member has received its assignment, and no other is about to join. */
+  get isSettled(): boolean {
+    return this.#state === "Stable" && this.#pendingIds.size === 0 &&
+      [...this.#members.values()].every(({ hasSynced }) => hasSynced);
+  }
+
+  get sizeBytes(): number {
+    return [...this.#members.values(), ...this.#stored.members].reduce(
+      (total, { groupInstanceId, client, protocols, assignment }) =>
+        total + measure([groupInstanceId, client.clientId, assignment]) +
+        measure(protocols.keys()) + measure(protocols.values()),
+      measure([this.#protocolType, ...this.#pendingIds.keys()]),
+    );
   }
 
   /** The time of the next timeout, or `Infinity`. */
@@ -102,6 +135,7 @@ export class ClassicGroup {
       }
       const isPhaseOver = this.#phaseDeadlineMs <= dueMs;
       const isJoinOver = isPhaseOver && this.#state === "PreparingRebalance";
+      if (isPhaseOver && this.#extendInitialDelay(dueMs)) continue;
       if (isPhaseOver) this.#phaseDeadlineMs = Infinity;
       const expired = [...this.#members.values()].filter((member) => {
         // A static member keeps its place until its session expires (KIP-345).
@@ -118,17 +152,26 @@ export class ClassicGroup {
 
   /** Restores the stored group with new sessions, as a new coordinator does. */
   reload(nowMs: number): void {
-    for (const member of this.#members.values()) this.#remove(member, ErrorCode.NOT_COORDINATOR);
+    this.removeMembers(ErrorCode.NOT_COORDINATOR);
     const { generationId, protocolName, leaderId, members } = this.#stored;
-    for (const member of members) {
-      this.#members.set(member.memberId, { ...member, lastHeartbeatMs: nowMs });
-    }
+    for (const member of members) this.#put({ ...member, lastHeartbeatMs: nowMs });
     this.#state = members.length > 0 ? "Stable" : "Empty";
     this.#generationId = generationId;
     this.#protocolName = protocolName;
     this.#leaderId = leaderId;
     this.#pendingIds.clear();
     this.#phaseDeadlineMs = Infinity;
+    this.#initialDelay = undefined;
+  }
+
+  /** Removes all members, and fails their waiting requests with `errorCode`. */
+  removeMembers(errorCode: number): void {
+    for (const member of this.#members.values()) this.#remove(member, errorCode);
+  }
+
+  /** Returns the members for a KIP-848 group. */
+  toMigration(): Migration {
+    return { generationId: this.#generationId, members: this.members };
   }
 
   join(request: JoinGroupRequest, caller: Caller): Deferred<JoinGroupResponseInit> {
@@ -205,16 +248,18 @@ export class ClassicGroup {
     return ErrorCode.NONE;
   }
 
-  /** Returns whether a member subscribes to the topic, or may do so. */
-  isSubscribedTo(topic: string): boolean {
-    if (this.#protocolType !== CONSUMER_PROTOCOL_TYPE) return false;
-    return [...this.#members.values()].some((member) => {
-      try {
-        return decodeSubscription(this.#getMetadata(member)).topics.includes(topic);
-      } catch {
-        return true;
-      }
-    });
+  /** Returns those of `topics` that a member subscribes to, or may do so. */
+  filterSubscribed(topics: readonly string[]): string[] {
+    if (this.#protocolType !== CONSUMER_PROTOCOL_TYPE) return [];
+    try {
+      const subscribed = new Set([...this.#members.values()].flatMap((member) => {
+        // Kafka reads every version as version 0, so it does not notice if later fields are missing.
+        return decodeSubscription(this.#getMetadata(member).slice().fill(0, 0, 2)).topics;
+      }));
+      return topics.filter((topic) => subscribed.has(topic));
+    } catch {
+      return [...topics];
+    }
   }
 
   describe(): Omit<DescribeGroupsResponseDescribedGroupInit, "groupId" | "errorCode"> {
@@ -236,7 +281,8 @@ export class ClassicGroup {
   #joinWithoutId(request: JoinGroupRequest, caller: Caller): Deferred<JoinGroupResponseInit> {
     const { groupInstanceId, sessionTimeoutMs } = request;
     const previous = this.#findStaticMember(groupInstanceId);
-    if (!previous && this.#members.size + this.#pendingIds.size >= MAX_GROUP_SIZE) {
+    const size = this.#members.size + this.#pendingIds.size;
+    if (!previous && size >= getMaxSize(caller, "group.max.size")) {
       return { response: createJoinError(ErrorCode.GROUP_MAX_SIZE_REACHED, "") };
     }
     const prefix = truncate(groupInstanceId ?? caller.clientId ?? "");
@@ -274,15 +320,25 @@ export class ClassicGroup {
       hasSynced: true,
     };
     this.#protocolType = request.protocolType;
-    this.#members.set(memberId, member);
+    this.#put(member);
     return member;
   }
 
+  #put(member: Member): void {
+    this.#members.set(member.memberId, member);
+    if (member.groupInstanceId !== null) {
+      this.#staticIds.set(member.groupInstanceId, member.memberId);
+    }
+  }
+
   /** Removes a member, and fails its waiting requests with `errorCode`. */
-  #remove({ memberId, join, sync }: Member, errorCode: number): void {
+  #remove({ memberId, groupInstanceId, join, sync }: Member, errorCode: number): void {
     const isUnknown = errorCode === ErrorCode.UNKNOWN_MEMBER_ID;
     if (join) join.response = createJoinError(errorCode, isUnknown ? "" : memberId);
     if (sync) sync.response = createSyncError(errorCode);
+    if (this.#findStaticMember(groupInstanceId)?.memberId === memberId) {
+      this.#staticIds.delete(groupInstanceId!);
+    }
     this.#members.delete(memberId);
   }
 
@@ -293,12 +349,35 @@ export class ClassicGroup {
   ): Deferred<JoinGroupResponseInit> {
     Object.assign(member, readSettings(request, caller));
     const deferred = member.join ??= {};
-    this.#rebalance(caller.nowMs);
+    const { cluster, node, nowMs } = caller;
+    const delayMs = this.#state === "Empty"
+      ? cluster.configs.broker(node.nodeId).getNumber("group.initial.rebalance.delay.ms")
+      : 0;
+    if (delayMs > 0) {
+      const lastDeadlineMs = nowMs + member.rebalanceTimeoutMs;
+      this.#initialDelay = { delayMs, lastDeadlineMs, memberCount: 1 };
+      this.#state = "PreparingRebalance";
+      this.#phaseDeadlineMs = nowMs + delayMs;
+    }
+    this.#rebalance(nowMs);
     return deferred;
+  }
+
+  /** Repeats the initial delay if members have joined during it, and otherwise ends it. */
+  #extendInitialDelay(nowMs: number): boolean {
+    const delay = this.#initialDelay;
+    this.#initialDelay = undefined;
+    if (!delay || this.#members.size <= delay.memberCount || nowMs >= delay.lastDeadlineMs) {
+      return false;
+    }
+    this.#initialDelay = { ...delay, memberCount: this.#members.size };
+    this.#phaseDeadlineMs = Math.min(nowMs + delay.delayMs, delay.lastDeadlineMs);
+    return true;
   }
 
   /** Starts the join phase if necessary, and completes it if there is no member to wait for. */
   #rebalance(nowMs: number): void {
+    if (this.#initialDelay) return;
     const wasEmpty = this.#state === "Empty";
     if (this.#state !== "PreparingRebalance") {
       if (this.#state === "CompletingRebalance") this.#assign([]);
@@ -341,7 +420,7 @@ export class ClassicGroup {
 
   #assign(assignments: SyncGroupRequest["assignments"]): void {
     const byId = new Map(assignments.map(({ memberId, assignment }) => [memberId, assignment]));
-    for (const [id, member] of this.#members) member.assignment = byId.get(id) ?? NO_BYTES;
+    for (const [id, member] of this.#members) member.assignment = byId.get(id)?.slice() ?? NO_BYTES;
   }
 
   /** Responds to the waiting SyncGroup requests. */
@@ -385,17 +464,15 @@ export class ClassicGroup {
     const isValidType = this.#state === "Empty"
       ? protocolType !== ""
       : protocolType === this.#protocolType;
-    return isValidType && protocols.some(({ name }) => this.#isSupportedByAll(name));
-  }
-
-  #isSupportedByAll(protocolName: string): boolean {
-    return [...this.#members.values()].every(({ protocols }) => protocols.has(protocolName));
+    const common = findCommonProtocols(this.members);
+    return isValidType && protocols.some(({ name }) => common?.has(name) ?? true);
   }
 
   /** Each member votes for the first of its protocols that all members support. */
   #selectProtocol(): string | null {
-    const votes = [...this.#members.values()]
-      .map(({ protocols }) => [...protocols.keys()].find((name) => this.#isSupportedByAll(name)));
+    const common = findCommonProtocols(this.members);
+    const votes = this.members
+      .map(({ protocols }) => [...protocols.keys()].find((name) => common!.has(name)));
     return findMostCommon(votes) ?? null;
   }
 
@@ -404,8 +481,8 @@ export class ClassicGroup {
   }
 
   #findStaticMember(instanceId: string | null): Member | undefined {
-    if (instanceId === null) return undefined;
-    return [...this.#members.values()].find((member) => member.groupInstanceId === instanceId);
+    const memberId = instanceId === null ? undefined : this.#staticIds.get(instanceId);
+    return this.#members.get(memberId ?? "");
   }
 
   #validateMember({ memberId, groupInstanceId }: Identity): number {
@@ -435,10 +512,14 @@ export function createSyncError(errorCode: number): SyncGroupResponseInit {
 }
 
 /** Returns the properties of a member that each JoinGroup request replaces. */
-function readSettings(request: JoinGroupRequest, { apiVersion, nowMs }: Caller) {
+export function readSettings(
+  request: JoinGroupRequest,
+  { apiVersion, nowMs }: Caller,
+): Pick<Member, "protocols" | "sessionTimeoutMs" | "rebalanceTimeoutMs" | "lastHeartbeatMs"> {
   const { protocols, sessionTimeoutMs } = request;
   return {
-    protocols: new Map(protocols.map(({ name, metadata }) => [name, metadata])),
+    // The metadata is copied, because a view would keep the whole request in memory.
+    protocols: new Map(protocols.map(({ name, metadata }) => [name, metadata.slice()])),
     sessionTimeoutMs,
     rebalanceTimeoutMs: apiVersion === 0 ? sessionTimeoutMs : request.rebalanceTimeoutMs,
     lastHeartbeatMs: nowMs,

@@ -1,6 +1,8 @@
 // What classic groups and KIP-848 groups have in common.
 
 import { groupBy } from "../../protocol/group_by.ts";
+import type { ConfigStore } from "../configs/config_store.ts";
+import type { Topic } from "./assignors.ts";
 
 /** Identifies the client that sent a request, and when. A `RequestContext` is one. */
 export interface Caller {
@@ -8,6 +10,35 @@ export interface Caller {
   readonly clientId: string | null;
   readonly clientHost: string;
   readonly nowMs: number;
+  readonly node: { readonly nodeId: number };
+  readonly cluster: {
+    readonly configs: ConfigStore;
+    readonly topics: readonly Topic[];
+    topic(name: string): Topic | undefined;
+    topicById(topicId: string): Topic | undefined;
+  };
+}
+
+/** Identifies a member in the requests of the classic protocol. */
+export interface Identity {
+  readonly memberId: string;
+  readonly groupInstanceId: string | null;
+}
+
+/** What a group knows about a member that uses the classic protocol. */
+export interface ClassicMember extends Identity {
+  readonly client: ReturnType<typeof describeClient>;
+  /** The metadata of each protocol, in order of preference. */
+  protocols: ReadonlyMap<string, Uint8Array>;
+  sessionTimeoutMs: number;
+  rebalanceTimeoutMs: number;
+  assignment: Uint8Array;
+}
+
+/** A group of classic members, as it moves from one type of group to the other. */
+export interface Migration {
+  readonly generationId: number;
+  readonly members: readonly ClassicMember[];
 }
 
 /** Identifies the sender of an OffsetCommit or TxnOffsetCommit request. */
@@ -26,8 +57,34 @@ export interface Committer {
 /** The protocol type of groups whose members are consumers, as opposed to Connect workers. */
 export const CONSUMER_PROTOCOL_TYPE = "consumer";
 
-/** Kafka's `group.max.size` is unlimited by default, but here every request scans the members. */
-export const MAX_GROUP_SIZE = 1000;
+/** Kafka's groups are unlimited by default, but here every request scans the members. */
+const MAX_GROUP_SIZE = 1000;
+
+/** The approximate memory for an object or a map entry, apart from its strings and bytes. */
+export const ENTRY_BYTES = 200;
+
+/** Returns the number of members that a group can have. */
+export function getMaxSize(
+  { cluster, node }: Caller,
+  config: "group.max.size" | "group.consumer.max.size",
+): number {
+  return Math.min(MAX_GROUP_SIZE, cluster.configs.broker(node.nodeId).getNumber(config));
+}
+
+/** Returns the approximate memory for some strings and byte arrays, and the entries that hold them. */
+export function measure(values: Iterable<string | Uint8Array | null>): number {
+  let total = 0;
+  for (const value of values) total += ENTRY_BYTES + (value?.length ?? 0);
+  return total;
+}
+
+/** Returns the names of the protocols that all members support, or `undefined` without members. */
+export function findCommonProtocols(
+  members: readonly Pick<ClassicMember, "protocols">[],
+): ReadonlySet<string> | undefined {
+  const isCommon = (name: string) => members.every(({ protocols }) => protocols.has(name));
+  return members[0] && new Set([...members[0].protocols.keys()].filter(isCommon));
+}
 
 /** Returns the client ID and host of a member as the describe APIs report them. */
 export function describeClient(caller: Caller): { clientId: string; clientHost: string } {

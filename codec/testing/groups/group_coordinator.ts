@@ -1,16 +1,29 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { ConfigStore, FakeConfigValues } from "../configs/config_store.ts";
 import { ClassicGroup } from "./classic_group.ts";
 import type { ConsumerGroup } from "./consumer_group.ts";
 import type { Committer } from "./group.ts";
 import type { OffsetStore } from "./offset_store.ts";
 
-/** Kafka forgets empty groups and their offsets after a week. The fake limits their number instead. */
+/** Beyond either limit, the least recently used empty groups are deleted before they expire. */
 const MAX_GROUPS = 10_000;
+const MAX_SIZE_MIB = 256;
+const MINUTE_MS = 60_000;
 /** The first versions of OffsetCommit and TxnOffsetCommit that have the errors of KIP-848. */
 const FIRST_NEW_ERRORS_VERSION = 9;
 const FIRST_NEW_ERRORS_TXN_VERSION = 6;
 
 export type Group = ClassicGroup | ConsumerGroup;
+
+interface Entry {
+  group: Group;
+  /** The coordinator at the last lookup. */
+  coordinatorId: number | undefined;
+  /** The time of the last lookup that found members, or of the last commit. */
+  lastActiveMs: number;
+  /** The memory for the group and its offsets, when it was last measured. */
+  sizeBytes: number;
+}
 
 /**
  * The groups of a cluster, which all brokers share. There are no timers: whenever a group is looked
@@ -20,64 +33,117 @@ export type Group = ClassicGroup | ConsumerGroup;
  */
 export class GroupCoordinator {
   readonly #offsets: OffsetStore;
+  readonly #configs: ConfigStore;
   readonly #findCoordinatorId: (groupId: string) => number | undefined;
-  readonly #groups = new Map<string, Group>();
-  /** The coordinator of each group at its last lookup. */
-  readonly #coordinatorIds = new WeakMap<Group, number | undefined>();
+  readonly #entries = new Map<string, Entry>();
   /** The group IDs, least recently used first. */
   readonly #usage = new Set<string>();
+  #sizeBytes = 0;
+  /** The group of the last request that could add data, which has not been measured since. */
+  #growingId = "";
 
-  constructor(offsets: OffsetStore, findCoordinatorId: (groupId: string) => number | undefined) {
+  constructor(
+    offsets: OffsetStore,
+    configs: ConfigStore,
+    findCoordinatorId: (groupId: string) => number | undefined,
+  ) {
     this.#offsets = offsets;
+    this.#configs = configs;
     this.#findCoordinatorId = findCoordinatorId;
   }
 
   get groupIds(): string[] {
-    return [...this.#groups.keys()];
+    return [...this.#entries.keys()];
+  }
+
+  /** Returns a group as the last request left it. */
+  peek(groupId: string): Group | undefined {
+    return this.#entries.get(groupId)?.group;
   }
 
   get(groupId: string, nowMs: number): Group | undefined {
-    const group = this.#groups.get(groupId);
-    if (!group) return undefined;
+    const entry = this.#entries.get(groupId);
+    if (!entry) return undefined;
     const coordinatorId = this.#findCoordinatorId(groupId);
-    if (coordinatorId !== this.#coordinatorIds.get(group)) group.reload(nowMs);
-    this.#coordinatorIds.set(group, coordinatorId);
-    group.advance(nowMs);
+    const configs = this.#configs.broker(coordinatorId);
+    if (coordinatorId !== entry.coordinatorId) entry.group.reload(nowMs);
+    entry.coordinatorId = coordinatorId;
+    entry.group.advance(nowMs);
+    if (entry.group.state !== "Empty") entry.lastActiveMs = nowMs;
+    else if (
+      nowMs - entry.lastActiveMs >= configs.getNumber("offsets.retention.minutes") * MINUTE_MS
+    ) return void this.delete(groupId);
+    const migration = entry.group.type === "consumer" && entry.group.findDowngrade();
+    if (migration && allowsMigration(configs, "downgrade")) {
+      entry.group = ClassicGroup.fromMigration(migration, nowMs);
+    }
     if (this.#usage.delete(groupId)) this.#usage.add(groupId);
-    return group;
+    return entry.group;
   }
 
-  /** Adds a group, or replaces an empty group that used the other protocol. */
+  /** Adds a group, or replaces one that used the other protocol. */
   set(groupId: string, group: Group, nowMs: number): void {
-    for (const id of this.#usage) {
-      if (this.#groups.size < MAX_GROUPS || this.#groups.has(groupId)) break;
-      const oldest = this.#groups.get(id)!;
-      oldest.advance(nowMs);
-      if (oldest.state === "Empty") this.delete(id);
-    }
+    const coordinatorId = this.#findCoordinatorId(groupId);
+    const { sizeBytes = 0 } = this.#entries.get(groupId) ?? {};
     this.#usage.add(groupId);
-    this.#groups.set(groupId, group);
-    this.#coordinatorIds.set(group, this.#findCoordinatorId(groupId));
+    this.#entries.set(groupId, { group, coordinatorId, lastActiveMs: nowMs, sizeBytes });
   }
 
   /** Deletes a group and its offsets. */
   delete(groupId: string): void {
-    this.#offsets.delete((id) => id === groupId);
+    this.#offsets.delete(() => true, groupId);
+    this.#sizeBytes -= this.#entries.get(groupId)?.sizeBytes ?? 0;
     this.#usage.delete(groupId);
-    this.#groups.delete(groupId);
+    this.#entries.delete(groupId);
+  }
+
+  /**
+   * Makes room before a request that can create a group or add data to it.
+   *
+   * @throws {RangeError} If the groups that are in use take too much memory.
+   */
+  reserve(groupId: string, nowMs: number): void {
+    this.#measure(this.#growingId);
+    this.#growingId = groupId;
+    const isTooLarge = () => this.#sizeBytes > MAX_SIZE_MIB << 20;
+    for (const id of this.#usage) {
+      if (!isTooLarge() && (this.#entries.size < MAX_GROUPS || this.#entries.has(groupId))) return;
+      const { group } = this.#entries.get(id)!;
+      group.advance(nowMs);
+      if (group.state === "Empty" && id !== groupId) this.delete(id);
+      else if (isTooLarge()) this.#measure(id);
+    }
+    if (!isTooLarge()) return;
+    throw new RangeError(`The groups and offsets of the fake cluster exceed ${MAX_SIZE_MIB} MiB.`);
   }
 
   /** Returns the error code for a commit. Creates the group if the sender is not a member. */
   validateCommit(committer: Committer, nowMs: number): number {
     const { groupId, generationId, isTransactional, apiVersion } = committer;
-    if (generationId < 0 && !this.#groups.has(groupId)) {
-      this.set(groupId, new ClassicGroup(), nowMs);
-    }
-    const errorCode = this.get(groupId, nowMs)?.validateCommit(committer, nowMs) ??
-      ErrorCode.GROUP_ID_NOT_FOUND;
+    this.reserve(groupId, nowMs);
+    const group = this.get(groupId, nowMs) ?? (generationId < 0 ? new ClassicGroup() : undefined);
+    const errorCode = group?.validateCommit(committer, nowMs) ?? ErrorCode.GROUP_ID_NOT_FOUND;
+    if (group && !errorCode) this.set(groupId, group, nowMs);
     const isNewError = errorCode === ErrorCode.GROUP_ID_NOT_FOUND ||
       errorCode === ErrorCode.STALE_MEMBER_EPOCH;
     const firstVersion = isTransactional ? FIRST_NEW_ERRORS_TXN_VERSION : FIRST_NEW_ERRORS_VERSION;
     return isNewError && apiVersion < firstVersion ? ErrorCode.ILLEGAL_GENERATION : errorCode;
   }
+
+  #measure(groupId: string): void {
+    const entry = this.#entries.get(groupId);
+    if (!entry) return;
+    this.#sizeBytes -= entry.sizeBytes;
+    entry.sizeBytes = groupId.length + entry.group.sizeBytes + this.#offsets.measure(groupId);
+    this.#sizeBytes += entry.sizeBytes;
+  }
+}
+
+/** Returns whether a group with members can change from or to the classic protocol. */
+export function allowsMigration(
+  brokerConfigs: FakeConfigValues,
+  direction: "upgrade" | "downgrade",
+): boolean {
+  const policy = brokerConfigs.getString("group.consumer.migration.policy");
+  return policy === direction || policy === "bidirectional";
 }

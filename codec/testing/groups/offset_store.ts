@@ -1,3 +1,5 @@
+import { ENTRY_BYTES } from "./group.ts";
+
 /** An offset that a group has committed for one partition. */
 export interface CommittedOffset {
   /** The topic name. */
@@ -14,68 +16,91 @@ export interface CommittedOffset {
 
 /** A commit, with its position in what would be the `__consumer_offsets` log. */
 interface Entry {
-  readonly groupId: string;
   readonly committed: CommittedOffset;
   readonly position: number;
 }
 
+/** Stands in for the producer ID of the offsets that are committed. */
+const COMMITTED = undefined;
+/** A topic name has at most 249 characters, but a request can look up a much longer one. */
+const MAX_KEY_LENGTH = 250;
+
 /** The committed offsets of all groups, and the offsets that open transactions have staged. */
 export class OffsetStore {
-  readonly #committed = new Map<string, Entry>();
-  readonly #pendingByProducer = new Map<bigint, Map<string, Entry>>();
+  /** Keyed by group ID, then by producer ID, then by partition. */
+  readonly #groups = new Map<string, Map<bigint | typeof COMMITTED, Map<string, Entry>>>();
   #nextPosition = 0;
 
   /** Returns a group's committed offset for a partition. */
   get(groupId: string, topic: string, partition: number): CommittedOffset | undefined {
-    return this.#committed.get(toKey(groupId, topic, partition))?.committed;
+    return this.#groups.get(groupId)?.get(COMMITTED)?.get(toKey(topic, partition))?.committed;
   }
 
   /** Returns all the committed offsets of a group. */
   list(groupId: string): CommittedOffset[] {
-    return [...this.#committed.values()]
-      .filter((entry) => entry.groupId === groupId)
-      .map((entry) => entry.committed);
+    const entries = this.#groups.get(groupId)?.get(COMMITTED)?.values() ?? [];
+    return [...entries].map((entry) => entry.committed);
   }
 
   /** Stores an offset. With a `producerId`, it is pending until that producer's transaction ends. */
   commit(groupId: string, committed: CommittedOffset, producerId?: bigint): void {
-    let entries = this.#committed;
-    if (producerId !== undefined) {
-      entries = this.#pendingByProducer.get(producerId) ?? new Map();
-      this.#pendingByProducer.set(producerId, entries);
-    }
-    const key = toKey(groupId, committed.topic, committed.partition);
-    entries.set(key, { groupId, committed, position: this.#nextPosition++ });
+    const group = this.#groups.get(groupId) ?? new Map().set(COMMITTED, new Map());
+    const entries = group.get(producerId) ?? new Map();
+    entries.set(toKey(committed.topic, committed.partition), {
+      committed,
+      position: this.#nextPosition++,
+    });
+    this.#groups.set(groupId, group.set(producerId, entries));
   }
 
   /** Commits or discards the pending offsets of a producer. */
   endTransaction(producerId: bigint, isCommitted: boolean): void {
-    const pending = this.#pendingByProducer.get(producerId);
-    this.#pendingByProducer.delete(producerId);
-    if (!pending || !isCommitted) return;
-    for (const [key, entry] of pending) {
-      // An offset that was committed while the transaction was open is newer, so it stays.
-      const isNewest = entry.position > (this.#committed.get(key)?.position ?? -1);
-      if (isNewest) this.#committed.set(key, entry);
+    for (const group of this.#groups.values()) {
+      const pending = group.get(producerId);
+      group.delete(producerId);
+      if (!pending || !isCommitted) continue;
+      const committed = group.get(COMMITTED)!;
+      for (const [key, entry] of pending) {
+        // An offset that was committed while the transaction was open is newer, so it stays.
+        if (entry.position > (committed.get(key)?.position ?? -1)) committed.set(key, entry);
+      }
     }
   }
 
   /** Returns whether an open transaction has an offset for this group and partition (KIP-447). */
   isPending(groupId: string, topic: string, partition: number): boolean {
-    const key = toKey(groupId, topic, partition);
-    return [...this.#pendingByProducer.values()].some((pending) => pending.has(key));
+    const key = toKey(topic, partition);
+    return [...this.#groups.get(groupId) ?? []]
+      .some(([producerId, entries]) => producerId !== COMMITTED && entries.has(key));
   }
 
-  /** Deletes the committed and pending offsets that match. */
-  delete(matches: (groupId: string, committed: CommittedOffset) => boolean): void {
-    for (const entries of [this.#committed, ...this.#pendingByProducer.values()]) {
-      for (const [key, { groupId, committed }] of entries) {
-        if (matches(groupId, committed)) entries.delete(key);
+  /** Deletes the committed and pending offsets that match, of one group or by default of all. */
+  delete(matches: (committed: CommittedOffset) => boolean, groupId?: string): void {
+    for (const id of groupId === undefined ? this.#groups.keys() : [groupId]) {
+      const lists = [...this.#groups.get(id)?.values() ?? []];
+      for (const entries of lists) {
+        for (const [key, { committed }] of entries) if (matches(committed)) entries.delete(key);
+      }
+      if (lists.every(({ size }) => size === 0)) this.#groups.delete(id);
+    }
+  }
+
+  /**
+   * Returns the approximate memory for the offsets of a group, in bytes.
+   *
+   * @internal
+   */
+  measure(groupId: string): number {
+    let total = 0;
+    for (const entries of this.#groups.get(groupId)?.values() ?? []) {
+      for (const [key, { committed }] of entries) {
+        total += ENTRY_BYTES + key.length + committed.metadata.length;
       }
     }
+    return total;
   }
 }
 
-function toKey(groupId: string, topic: string, partition: number): string {
-  return JSON.stringify([groupId, topic, partition]);
+function toKey(topic: string, partition: number): string {
+  return `${partition}:${topic.slice(0, MAX_KEY_LENGTH)}`;
 }

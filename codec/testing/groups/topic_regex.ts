@@ -2,6 +2,11 @@
 // a pattern such as `(a*)*b` would block the process. This module builds a nondeterministic
 // automaton instead (Thompson's construction), and uses RegExp only to test single characters.
 
+import { ENTRY_BYTES } from "./group.ts";
+import type { WorkBudget } from "./work_budget.ts";
+
+/** The limit of RE2. */
+const MAX_REPEAT_COUNT = 1000;
 const MAX_PATTERN_LENGTH = 2000;
 const MAX_STATES = 10_000;
 const TOKEN = /\[(?:\\.|[^\]\\])+\]|\\.|\((?:\?:|\?P?<\w+>)?|(?:[*+?]|\{\d+(?:,\d*)?\})\??|./gs;
@@ -18,25 +23,39 @@ interface State {
 /** Creates the states of a subexpression, given the state that follows it, and returns the first. */
 type Fragment = (next: State) => State;
 
-/**
- * Returns a function that tests whether a whole topic name matches `pattern`.
- *
- * @throws {SyntaxError} If the pattern is invalid, too large, or uses unsupported RE2 syntax.
- */
-export function compileTopicRegex(pattern: string): (topic: string) => boolean {
-  if (pattern.length > MAX_PATTERN_LENGTH) throw new SyntaxError("expression too large");
-  const end: State = { next: [] };
-  const start = new Parser(pattern).parse()(end);
-  // The results are cached, because every heartbeat tests every topic.
-  const results = new Map<string, boolean>();
-  return (topic) => {
-    if (!results.has(topic)) results.set(topic, findFinalStates(start, topic).has(end));
-    return results.get(topic)!;
-  };
+/** The regular expression of a subscription. */
+export class TopicRegex {
+  readonly pattern: string;
+  readonly #start: State;
+  readonly #end: State = { next: [] };
+  readonly #stateCount: number;
+  /** The results are cached, because every heartbeat tests every topic. */
+  readonly #results = new Map<string, boolean>();
+
+  /** @throws {SyntaxError} If the pattern is invalid, too large, or uses unsupported RE2 syntax. */
+  constructor(pattern: string) {
+    if (pattern.length > MAX_PATTERN_LENGTH) throw new SyntaxError("expression too large");
+    const parser = new Parser(pattern);
+    this.pattern = pattern;
+    this.#start = parser.parse()(this.#end);
+    this.#stateCount = parser.stateCount;
+  }
+
+  get sizeBytes(): number {
+    return ENTRY_BYTES * (this.#stateCount + this.#results.size);
+  }
+
+  /** Returns whether the pattern matches a whole topic name. */
+  matches(topic: string, budget: WorkBudget): boolean {
+    const result = this.#results.get(topic) ??
+      findFinalStates(this.#start, topic, budget).has(this.#end);
+    this.#results.set(topic, result);
+    return result;
+  }
 }
 
 /** Returns the states in which the automaton can be after it has consumed `text`. */
-function findFinalStates(start: State, text: string): Set<State> {
+function findFinalStates(start: State, text: string, budget: WorkBudget): Set<State> {
   let states = new Set([start]);
   for (let i = 0;; i++) {
     const following = new Set<State>();
@@ -48,7 +67,8 @@ function findFinalStates(start: State, text: string): Set<State> {
       if (!isConsumed && !isSkipped) continue;
       for (const state of next) (isConsumed ? following : states).add(state);
     }
-    if (i === text.length) return states;
+    budget.spend(3 * states.size);
+    if (i === text.length || states.size === 0) return states;
     states = following;
   }
 }
@@ -57,7 +77,7 @@ class Parser {
   /** The remaining tokens, last first. */
   readonly #tokens: string[];
   readonly #flags: string;
-  #stateCount = 0;
+  stateCount = 0;
 
   constructor(pattern: string) {
     this.#flags = pattern.startsWith("(?i)") ? "i" : "";
@@ -101,7 +121,9 @@ class Parser {
     const [operator, from, comma, to] = match;
     const min = Number(from ?? (operator === "+" ? 1 : 0));
     const max = operator === "?" ? 1 : from && !comma ? min : Number(to || Infinity);
-    if (min > max) throw new SyntaxError("invalid repeat count");
+    if (min > max || Math.max(min, Number(to ?? 0)) > MAX_REPEAT_COUNT) {
+      throw new SyntaxError("invalid repeat count");
+    }
     return (next) => {
       let first = this.#createState([next]);
       if (max === Infinity) first.next.push(atom(first));
@@ -112,7 +134,7 @@ class Parser {
   }
 
   #createState(next: State[], condition?: State["condition"]): State {
-    if (++this.#stateCount > MAX_STATES) throw new SyntaxError("expression too large");
+    if (++this.stateCount > MAX_STATES) throw new SyntaxError("expression too large");
     return condition ? { condition, next } : { next };
   }
 }

@@ -1,7 +1,12 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ConsumerGroupDescribeServer } from "../../protocol/messages/consumer-group-describe.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
-import { ALL_GROUP_OPERATIONS, createNotFoundMessage, findGroup } from "./shared_groups.ts";
+import {
+  ALL_GROUP_OPERATIONS,
+  createNotFoundMessage,
+  findGroup,
+  isConsumerProtocolEnabled,
+} from "./shared_groups.ts";
 
 const NO_DETAILS = {
   groupState: "",
@@ -18,6 +23,9 @@ export const consumerGroupDescribeHandler: ApiHandler = defineHandler(
     // Kafka reports invalid IDs first.
     groups: [...new Set(request.groupIds)].sort((a, b) => Number(!b) - Number(!a)).map(
       (groupId) => {
+        if (!isConsumerProtocolEnabled(context)) {
+          return { groupId, errorCode: ErrorCode.UNSUPPORTED_VERSION, ...NO_DETAILS };
+        }
         const { errorCode, group } = findGroup(context, groupId);
         if (errorCode) return { groupId, errorCode, ...NO_DETAILS };
         if (group?.type !== "consumer") {
@@ -27,7 +35,7 @@ export const consumerGroupDescribeHandler: ApiHandler = defineHandler(
         return {
           groupId,
           errorCode,
-          ...group.describe(context.cluster.topics),
+          ...group.describe(context),
           ...request.includeAuthorizedOperations && { authorizedOperations: ALL_GROUP_OPERATIONS },
         };
       },

@@ -4,21 +4,27 @@ import {
   type ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatServer,
 } from "../../protocol/messages/consumer-group-heartbeat.ts";
-import { ASSIGNORS } from "../groups/assignors.ts";
 import { ConsumerGroup, createHeartbeatError } from "../groups/consumer_group.ts";
+import { CONSUMER_PROTOCOL_TYPE } from "../groups/group.ts";
+import { allowsMigration } from "../groups/group_coordinator.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { findAccess } from "../security/access.ts";
-import { createNotFoundMessage, findGroup } from "./shared_groups.ts";
+import { createNotFoundMessage, findGroup, isConsumerProtocolEnabled } from "./shared_groups.ts";
 
 export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
   ConsumerGroupHeartbeatServer,
   (request, context) => {
     const { groupId, memberEpoch, serverAssignor } = request;
-    const { cluster } = context;
+    const { cluster, node, nowMs } = context;
+    const configs = cluster.configs.broker(node.nodeId);
+    const assignors = configs.getList("group.consumer.assignors");
+    if (!isConsumerProtocolEnabled(context)) {
+      return createHeartbeatError(ErrorCode.UNSUPPORTED_VERSION, null);
+    }
     const problem = validateRequest(request, context.apiVersion);
     if (problem) return createHeartbeatError(ErrorCode.INVALID_REQUEST, problem);
-    if (serverAssignor !== null && !ASSIGNORS.has(serverAssignor)) {
-      const names = [...ASSIGNORS.keys()].join(", ");
+    if (serverAssignor !== null && !assignors.includes(serverAssignor)) {
+      const names = assignors.join(", ");
       return createHeartbeatError(
         ErrorCode.UNSUPPORTED_ASSIGNOR,
         `ServerAssignor ${serverAssignor} is not supported. Supported assignors: ${names}.`,
@@ -28,9 +34,8 @@ export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
     if (errorCode) return createHeartbeatError(errorCode, null);
     const access = findAccess(context);
     const canDescribe = (topic: string) => !access?.checkTopic(AclOperation.DESCRIBE, topic);
-    if (group?.type === "consumer") {
-      return group.heartbeat(request, context, cluster.topics, canDescribe);
-    }
+    if (memberEpoch >= 0) cluster.groups.reserve(groupId, nowMs);
+    if (group?.type === "consumer") return group.consumerHeartbeat(request, context, canDescribe);
 
     if (memberEpoch !== MemberEpoch.JOIN_GROUP) {
       const message = group || memberEpoch < 0
@@ -38,16 +43,22 @@ export const consumerGroupHeartbeatHandler: ApiHandler = defineHandler(
         : `Consumer group ${groupId} not found.`;
       return createHeartbeatError(ErrorCode.GROUP_ID_NOT_FOUND, message);
     }
-    if (group && group.state !== "Empty") {
-      // This is Kafka's response with `group.consumer.migration.policy=disabled`.
-      return createHeartbeatError(
-        ErrorCode.GROUP_ID_NOT_FOUND,
-        `Cannot upgrade classic group ${groupId} to consumer group because online upgrade is disabled.`,
-      );
-    }
     const created = new ConsumerGroup(groupId);
-    const response = created.heartbeat(request, context, cluster.topics, canDescribe);
-    if (!response.errorCode) cluster.groups.set(groupId, created, context.nowMs);
+    if (group && group.state !== "Empty") {
+      const obstacle = !allowsMigration(configs, "upgrade")
+        ? "online upgrade is disabled"
+        : group.protocolType !== CONSUMER_PROTOCOL_TYPE
+        ? "the group does not use the consumer embedded protocol"
+        : created.upgrade(group.toMigration(), context);
+      const message = `Cannot upgrade classic group ${groupId} to consumer group because`;
+      if (obstacle) {
+        return createHeartbeatError(ErrorCode.GROUP_ID_NOT_FOUND, `${message} ${obstacle}.`);
+      }
+    }
+    const response = created.consumerHeartbeat(request, context, canDescribe);
+    if (response.errorCode) return response;
+    group?.removeMembers(ErrorCode.REBALANCE_IN_PROGRESS);
+    cluster.groups.set(groupId, created, nowMs);
     return response;
   },
 );

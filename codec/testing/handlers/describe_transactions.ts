@@ -5,7 +5,8 @@ import { groupBy } from "../../protocol/group_by.ts";
 import { DescribeProducersServer } from "../../protocol/messages/describe-producers.ts";
 import { DescribeTransactionsServer } from "../../protocol/messages/describe-transactions.ts";
 import { ListTransactionsServer } from "../../protocol/messages/list-transactions.ts";
-import { compileTopicRegex } from "../groups/topic_regex.ts";
+import { TopicRegex } from "../groups/topic_regex.ts";
+import { WorkBudget } from "../groups/work_budget.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { UNKNOWN_TOPIC_MESSAGE, validateTopicName } from "./shared.ts";
 import { expireProducers, validateTransactionalId } from "./transactions.ts";
@@ -34,9 +35,10 @@ export const NO_TRANSACTION = {
 export const listTransactionsHandler: ApiHandler = defineHandler(
   ListTransactionsServer,
   ({ stateFilters, producerIdFilters, durationFilter, transactionalIdPattern }, context) => {
-    let matches: (transactionalId: string) => boolean;
+    const budget = new WorkBudget();
+    let regex: TopicRegex | undefined;
     try {
-      matches = transactionalIdPattern ? compileTopicRegex(transactionalIdPattern) : () => true;
+      if (transactionalIdPattern) regex = new TopicRegex(transactionalIdPattern);
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
       const errorCode = ErrorCode.INVALID_REGULAR_EXPRESSION;
@@ -48,7 +50,7 @@ export const listTransactionsHandler: ApiHandler = defineHandler(
         (states.size === 0 || states.has(state)) &&
         (producerIds.size === 0 || producerIds.has(producer.producerId)) &&
         (durationFilter < 0n || context.nowMs - (start?.nowMs ?? -Infinity) > durationFilter) &&
-        !validateTransactionalId(context, id) && matches(id)
+        !validateTransactionalId(context, id) && (regex?.matches(id, budget) ?? true)
       )
       .map(([transactionalId, { state, producer: { producerId } }]) => ({
         transactionalId,

@@ -1,8 +1,8 @@
 import { HeartbeatServer } from "../../protocol/messages/heartbeat.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
-import { findClassicGroup } from "./shared_groups.ts";
+import { findMemberGroup } from "./shared_groups.ts";
 
 export const heartbeatHandler: ApiHandler = defineHandler(HeartbeatServer, (request, context) => {
-  const { errorCode, group } = findClassicGroup(context, request.groupId);
+  const { errorCode, group } = findMemberGroup(context, request.groupId);
   return { errorCode: group?.heartbeat(request, context.nowMs) ?? errorCode };
 });

@@ -4,9 +4,6 @@ import { ClassicGroup, createJoinError } from "../groups/classic_group.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
 import { awaitResponse, findGroup } from "./shared_groups.ts";
 
-/** Kafka's `group.min.session.timeout.ms` and `group.max.session.timeout.ms`. */
-const MIN_SESSION_TIMEOUT_MS = 6000;
-const MAX_SESSION_TIMEOUT_MS = 1_800_000;
 /** The first version in which the protocol name can be null (KIP-559). */
 const FIRST_NULL_PROTOCOL_VERSION = 7;
 
@@ -17,16 +14,19 @@ export const joinGroupHandler: ApiHandler = defineHandler(JoinGroupServer, (requ
   const fail = (errorCode: number) => respond(createJoinError(errorCode, memberId));
   const { errorCode, group: existing } = findGroup(context, groupId);
   if (errorCode) return fail(errorCode);
-  if (sessionTimeoutMs < MIN_SESSION_TIMEOUT_MS || sessionTimeoutMs > MAX_SESSION_TIMEOUT_MS) {
-    return fail(ErrorCode.INVALID_SESSION_TIMEOUT);
-  }
-  // Kafka would let the member join a KIP-848 group, which the fake does not support.
+  const { cluster, node, nowMs } = context;
+  const configs = cluster.configs.broker(node.nodeId);
+  if (
+    sessionTimeoutMs < configs.getNumber("group.min.session.timeout.ms") ||
+    sessionTimeoutMs > configs.getNumber("group.max.session.timeout.ms")
+  ) return fail(ErrorCode.INVALID_SESSION_TIMEOUT);
+  cluster.groups.reserve(groupId, nowMs);
   if (existing?.type === "consumer" && existing.state !== "Empty") {
-    return fail(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+    return respond(existing.join(request, context));
   }
   const group = existing?.type === "classic" ? existing : new ClassicGroup();
   if (group !== existing && memberId !== "") return fail(ErrorCode.UNKNOWN_MEMBER_ID);
-  context.cluster.groups.set(groupId, group, context.nowMs);
+  cluster.groups.set(groupId, group, nowMs);
   return awaitResponse(context, groupId, group.join(request, context), fail, respond);
 });
 

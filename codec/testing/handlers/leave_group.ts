@@ -1,13 +1,13 @@
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { LeaveGroupServer } from "../../protocol/messages/leave-group.ts";
 import { type ApiHandler, defineHandler } from "../handler.ts";
-import { findClassicGroup } from "./shared_groups.ts";
+import { findMemberGroup } from "./shared_groups.ts";
 
 /** The first version that removes several members at once (KIP-345). */
 const FIRST_BATCH_VERSION = 3;
 
 export const leaveGroupHandler: ApiHandler = defineHandler(LeaveGroupServer, (request, context) => {
-  const { errorCode, group } = findClassicGroup(context, request.groupId);
+  const { errorCode, group } = findMemberGroup(context, request.groupId);
   if (context.apiVersion < FIRST_BATCH_VERSION) {
     const member = { memberId: request.memberId, groupInstanceId: null };
     return { errorCode: group?.leave([member], context.nowMs)[0] ?? errorCode };

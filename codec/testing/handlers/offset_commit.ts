@@ -8,8 +8,8 @@ import type { TxnOffsetCommitRequest } from "../../protocol/messages/txn-offset-
 import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
 import { findGroup, FIRST_OFFSET_TOPIC_ID_VERSION, groupResults } from "./shared_groups.ts";
 
-/** Kafka's `offset.metadata.max.bytes`, which it compares with the number of characters. */
-const MAX_METADATA_LENGTH = 4096;
+/** The bytes of a record in `__consumer_offsets`, apart from its three strings. */
+const RECORD_OVERHEAD_BYTES = 60;
 
 export const offsetCommitHandler: ApiHandler = defineHandler(
   OffsetCommitServer,
@@ -34,7 +34,8 @@ export function commitOffsets(
   const { apiVersion, cluster, nowMs } = context;
   const commits = request.topics.flatMap(({ name, topicId, partitions }) => {
     const topic = usesIds ? cluster.topicById(topicId) : cluster.topic(name);
-    return partitions.map((partition) => ({ key: { name, topicId }, topic, ...partition }));
+    const key = { name, topicId };
+    return partitions.map((partition) => ({ key, topic, ...partition }));
   });
   const partitions = commits.flatMap(({ topic, partitionIndex: partition }) =>
     topic?.partitions[partition] ? { topicId: topic.topicId, partition } : []
@@ -48,11 +49,22 @@ export function commitOffsets(
     apiVersion,
     partitions,
   };
+  const configs = cluster.configs.broker(context.node.nodeId);
+  // Kafka compares this limit with the number of characters.
+  const maxMetadataLength = configs.getNumber("offset.metadata.max.bytes");
+  // The coordinator writes all the offsets in one batch, which must not be too large.
+  let batchBytes = 0;
+  for (const { topic, partitionIndex, committedMetadata } of commits) {
+    const { length } = committedMetadata ?? "";
+    if (!topic?.partitions[partitionIndex] || length > maxMetadataLength) continue;
+    batchBytes += RECORD_OVERHEAD_BYTES + groupId.length + topic.name.length + length;
+  }
   // A request without a valid partition does not reach the coordinator, so it creates no group.
   const groupError = partitions.length === 0
     ? ErrorCode.NONE
     : findGroup(context, groupId, { allowsEmptyId: true }).errorCode || transaction?.validate() ||
-      cluster.groups.validateCommit(committer, nowMs);
+      cluster.groups.validateCommit(committer, nowMs) ||
+      (batchBytes > configs.getNumber("message.max.bytes") ? ErrorCode.UNKNOWN_SERVER_ERROR : 0);
 
   const store = ({ topic, partitionIndex: partition, ...commit }: typeof commits[number]) => {
     if (!topic && usesIds) return ErrorCode.UNKNOWN_TOPIC_ID;
@@ -60,7 +72,7 @@ export function commitOffsets(
     if (groupError) return groupError;
     const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = commit;
     const metadata = commit.committedMetadata ?? "";
-    if (metadata.length > MAX_METADATA_LENGTH) return ErrorCode.OFFSET_METADATA_TOO_LARGE;
+    if (metadata.length > maxMetadataLength) return ErrorCode.OFFSET_METADATA_TOO_LARGE;
     cluster.offsets.commit(groupId, {
       topic: topic.name,
       partition,

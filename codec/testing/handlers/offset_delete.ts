@@ -15,22 +15,20 @@ export const offsetDeleteHandler: ApiHandler = defineHandler(
     if (group.state !== "Empty" && group.protocolType !== CONSUMER_PROTOCOL_TYPE) {
       return fail(ErrorCode.NON_EMPTY_GROUP);
     }
+    const names = [...new Set(topics.map(({ name }) => name))].filter((it) => cluster.topic(it));
+    const subscribed = new Set(group.filterSubscribed(names));
+    const deleted = new Set<string>();
     const results = topics.flatMap(({ name, partitions }) => {
+      const topic = { name };
       const known = cluster.topic(name)?.partitions;
-      const isSubscribed = known && group.isSubscribedTo(name);
-      if (known && !isSubscribed) {
-        const indexes = new Set(partitions.map(({ partitionIndex }) => partitionIndex));
-        cluster.offsets.delete((id, { topic, partition }) =>
-          id === groupId && topic === name && indexes.has(partition) && partition in known
-        );
-      }
-      const outcome = isSubscribed ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE;
-      return partitions.map(({ partitionIndex }) => ({
-        topic: { name },
-        partitionIndex,
-        errorCode: known?.[partitionIndex] ? outcome : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-      }));
+      const outcome = subscribed.has(name) ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE;
+      return partitions.map(({ partitionIndex }) => {
+        const errorCode = known?.[partitionIndex] ? outcome : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+        if (!errorCode) deleted.add(`${name}:${partitionIndex}`);
+        return { topic, partitionIndex, errorCode };
+      });
     });
+    cluster.offsets.delete(({ topic, partition }) => deleted.has(`${topic}:${partition}`), groupId);
     return { throttleTimeMs: 0, errorCode, topics: groupResults(results) };
   },
 );

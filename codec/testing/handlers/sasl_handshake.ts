@@ -7,9 +7,7 @@ export const saslHandshakeHandler: ApiHandler = defineHandler(
   SaslHandshakeServer,
   ({ mechanism }, context) => {
     const { apiVersion, sasl } = context;
-    const { mechanisms, isAuthenticated, sessionLifetimeMs } = sasl;
-    // Re-authentication is allowed only if sessions have a limited lifetime (KIP-368).
-    const canAuthenticate = mechanisms.length > 0 && (!isAuthenticated || sessionLifetimeMs > 0);
+    const { mechanisms, canAuthenticate } = sasl;
     if (!canAuthenticate) return { errorCode: ErrorCode.ILLEGAL_SASL_STATE, mechanisms: [] };
     if (sasl.start(mechanism, apiVersion === 0)) return { errorCode: ErrorCode.NONE, mechanisms };
     context.close(`Unsupported SASL mechanism "${mechanism}"`, FAILED_AUTHENTICATION_DELAY_MS);

@@ -2,7 +2,7 @@
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { groupBy } from "../../protocol/group_by.ts";
-import type { ClassicGroup, Deferred } from "../groups/classic_group.ts";
+import type { Deferred } from "../groups/classic_group.ts";
 import { truncate } from "../groups/group.ts";
 import type { Group } from "../groups/group_coordinator.ts";
 import type { RequestContext } from "../handler.ts";
@@ -29,14 +29,19 @@ export function findGroup(
     : { errorCode: ErrorCode.NOT_COORDINATOR };
 }
 
-/** Like `findGroup`, for a request from a member of a classic group. Has `group` on success. */
-export function findClassicGroup(
+/** Like `findGroup`, for a request of the classic protocol from a member. Has `group` on success. */
+export function findMemberGroup(
   context: RequestContext,
   groupId: string,
-): { errorCode: number; group?: ClassicGroup } {
+): { errorCode: number; group?: Group } {
   const { errorCode, group } = findGroup(context, groupId);
-  if (group?.type === "classic") return { errorCode, group };
-  return { errorCode: errorCode || ErrorCode.UNKNOWN_MEMBER_ID };
+  return group ? { errorCode, group } : { errorCode: errorCode || ErrorCode.UNKNOWN_MEMBER_ID };
+}
+
+/** Returns whether `group.coordinator.rebalance.protocols` enables the protocol of KIP-848. */
+export function isConsumerProtocolEnabled({ cluster, node }: RequestContext): boolean {
+  const configs = cluster.configs.broker(node.nodeId);
+  return configs.getList("group.coordinator.rebalance.protocols").includes("consumer");
 }
 
 /**
@@ -53,9 +58,10 @@ export function awaitResponse<Res>(
 ): Res | null {
   const retry = (): Res | null => {
     // The lookup applies timeouts, which can produce the response.
-    const { errorCode, group } = findClassicGroup(context, groupId);
+    const { errorCode, group } = findMemberGroup(context, groupId);
     if (deferred.response) return adapt(deferred.response);
-    return group ? context.wait(retry, group.deadlineMs) : createError(errorCode);
+    if (group?.type === "classic") return context.wait(retry, group.deadlineMs);
+    return createError(errorCode || ErrorCode.UNKNOWN_MEMBER_ID);
   };
   return retry();
 }
@@ -64,13 +70,16 @@ export function awaitResponse<Res>(
  * Orders the results of OffsetCommit or OffsetDelete as Kafka does, which reports the unknown
  * partitions before it passes the others to the coordinator.
  */
-export function groupResults<Topic>(
+export function groupResults<Topic extends { name: string; topicId?: string }>(
   results: readonly { topic: Topic; partitionIndex: number; errorCode: number }[],
 ): (Topic & { partitions: { partitionIndex: number; errorCode: number }[] })[] {
   const isUnknown = ({ errorCode }: { errorCode: number }) =>
     errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION || errorCode === ErrorCode.UNKNOWN_TOPIC_ID;
-  const ordered = [...results.filter(isUnknown), ...results.filter((r) => !isUnknown(r))];
-  return [...groupBy(ordered, ({ topic }) => JSON.stringify(topic)).values()].map((partitions) => ({
+  const unknown = results.filter(isUnknown);
+  const ordered = [...unknown, ...results.filter((r) => !isUnknown(r))];
+  // Kafka merges the entries of a repeated topic only when it combines the two lists.
+  const getKey = ({ topic }: { topic: Topic }) => unknown[0] ? topic.name || topic.topicId : topic;
+  return [...groupBy(ordered, getKey).values()].map((partitions) => ({
     ...partitions[0]!.topic,
     partitions: partitions.map(({ partitionIndex, errorCode }) => ({ partitionIndex, errorCode })),
   }));

@@ -44,7 +44,10 @@ for (const connect of BOTH_CLIENTS) {
     });
 
     it("logs in again on a new connection if only the renewal is rejected", async () => {
-      const site = new Deployment({ sasl: { users, sessionLifetimeMs: 5_000 } });
+      const site = new Deployment({
+        sasl: { users },
+        defaultConfigs: { "connections.max.reauth.ms": "5000" },
+      });
       const client = await site[connect](login("PLAIN"));
       site.kafka.injectFault({ kind: "slow", api: "ListGroups", delayMs: 4_500 });
       const first = client.call(ListGroups, {});
@@ -55,7 +58,10 @@ for (const connect of BOTH_CLIENTS) {
     });
 
     it("counts a session's lifetime from its login, also if the response is read late", async () => {
-      const site = new Deployment({ sasl: { users, sessionLifetimeMs: 5_000 } });
+      const site = new Deployment({
+        sasl: { users },
+        defaultConfigs: { "connections.max.reauth.ms": "5000" },
+      });
       const client = await site[connect](login("PLAIN"));
       await site.clock.run(client.call(ListGroups, {}));
       site.kafka.injectFault({ kind: "slow", api: "SaslAuthenticate", delayMs: 3_000 });
@@ -65,9 +71,15 @@ for (const connect of BOTH_CLIENTS) {
     });
 
     it("sends requests between logins that take longer than their session", async () => {
-      const site = new Deployment({ sasl: { users, sessionLifetimeMs: 1_000 } });
-      const api = "SaslAuthenticate";
-      site.kafka.injectFault({ kind: "slow", api, delayMs: 1_200, times: Infinity });
+      // The broker starts the session at the end of the login, and the client at its beginning.
+      const checkSlowly = () =>
+        new Promise<{ principal: string }>((resolve) =>
+          site.clock.schedule(1_200, () => resolve({ principal: "alice" }))
+        );
+      const site: Deployment = new Deployment({
+        sasl: { mechanisms: { PLAIN: () => checkSlowly } },
+        defaultConfigs: { "connections.max.reauth.ms": "1000" },
+      });
       const client = await site[connect](login("PLAIN"));
       await site.clock.advance(5_000);
       expect((await site.clock.run(client.call(ListGroups, {}))).errorCode).toBe(0);

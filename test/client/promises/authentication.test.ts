@@ -25,7 +25,10 @@ function createWorld(kind: "broker" | "cluster", sessionLifetimeMs = 0) {
     if (text.includes("Bearer valid\x01")) return { principal: "alice" };
     return { token: new TextEncoder().encode(CHALLENGE) };
   };
-  const broker = new FakeBroker({ sasl: { mechanisms: { OAUTHBEARER }, sessionLifetimeMs } });
+  const broker = new FakeBroker({
+    sasl: { mechanisms: { OAUTHBEARER } },
+    configs: { "connections.max.reauth.ms": `${sessionLifetimeMs}` },
+  });
   const { clock, dial } = new Network([broker]);
   const connect = (sasl: Omit<OAuthBearerOptions, "mechanism">, retryConnect = true) => {
     const options = {

@@ -26,7 +26,10 @@ const COMMON = { sent: "no", phase: "sasl", advertised: ADVERTISED, dialled: ADV
 function createSaslNetwork(sessionLifetimeMs = 0) {
   const mechanisms = { TEST: () => () => ({ principal: "alice" }) };
   return createNetwork(
-    new FakeBroker({ sasl: { users: { alice: PASSWORD }, mechanisms, sessionLifetimeMs } }),
+    new FakeBroker({
+      sasl: { users: { alice: PASSWORD }, mechanisms },
+      configs: { "connections.max.reauth.ms": `${sessionLifetimeMs}` },
+    }),
   );
 }
 

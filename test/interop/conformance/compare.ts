@@ -49,6 +49,8 @@ const UNORDERED: Readonly<Record<string, string>> = {
 /** The fields that depend on the machine or on the time. */
 const VARYING_FIELDS = /\.(logDir|totalBytes|usableBytes|transactionStartTimeMs)$/;
 const MEMBER_UUID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
+/** The ID of a classic member that has joined a KIP-848 group. */
+const BASE64_UUID = /^[\w-]{22}$/;
 
 /** Runs a scenario against one side. */
 export async function record(
@@ -116,6 +118,7 @@ function normalize({ exchanges, prefix, target }: Side): unknown[] {
     }
     if (field.endsWith(".logAppendTimeMs") && isRecent(value as bigint)) return "<now>";
     if (field.endsWith(".batchIndexErrorMessage")) return `${value}`.replace(/\[.*\]$/, "<range>");
+    if (field.endsWith(".memberId") && BASE64_UUID.test(`${value}`)) return alias("member", value);
     if (typeof value === "string") return value.replace(MEMBER_UUID, (id) => alias("member", id));
     if (value instanceof Uint8Array) {
       if (field === "Fetch.responses.partitions.records") return visit(field, decodeBatches(value));

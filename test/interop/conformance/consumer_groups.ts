@@ -20,7 +20,7 @@ import { listVersions, type Scenarios, type Side } from "./side.ts";
 import { Topic } from "./helpers/topic.ts";
 
 /** Sends the requests of the members of the scenario's group. */
-class ConsumerGroup {
+export class ConsumerGroup {
   readonly groupId: string;
   readonly #side: Side;
   readonly #topic: Topic;
@@ -67,7 +67,7 @@ class ConsumerGroup {
 }
 
 /** Creates a topic and waits until the group coordinator, which learns of it last, knows it. */
-async function createTopic(side: Side, partitions: number): Promise<Topic> {
+export async function createTopic(side: Side, partitions: number): Promise<Topic> {
   const topic = await Topic.create(side, partitions);
   let attempt = 0;
   await eventually(async () => {
@@ -194,6 +194,8 @@ export const consumerGroupScenarios: Scenarios = {
     await side.fails("INVALID_REQUEST", group.heartbeat("a", MemberEpoch.LEAVE_GROUP_STATIC));
     await side.fails("UNSUPPORTED_ASSIGNOR", group.join("a", { serverAssignor: "other" }));
     await side.fails("INVALID_REGULAR_EXPRESSION", group.join("a", { subscribedTopicRegex: "(" }));
+    const repeated = { subscribedTopicRegex: "(.*){2400}" };
+    await side.fails("INVALID_REGULAR_EXPRESSION", group.join("a", repeated));
     await side.fails("GROUP_ID_NOT_FOUND", group.heartbeat("a", 1));
   },
 

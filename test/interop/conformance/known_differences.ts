@@ -72,16 +72,6 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     scenario: "lists aborted transactions in a short fetch",
     guide: "Fetch lists only the aborted transactions that overlap the returned batches",
   },
-  {
-    fields: ["LeaveGroup.members.errorCode"],
-    scenario: "handles classic requests to a consumer group",
-    guide: "LeaveGroup cannot remove a member of a KIP-848 group",
-  },
-  {
-    fields: ["OffsetCommit.topics", "OffsetCommit.topics.partitions"],
-    scenario: "commits offsets for a repeated topic",
-    guide: "OffsetCommit and OffsetDelete merge the entries of a repeated topic",
-  },
 ];
 
 /** Returns whether an entry covers a difference that a scenario found. */

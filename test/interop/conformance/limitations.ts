@@ -26,9 +26,4 @@ export const limitationScenarios: Scenarios = {
     const topics = [{ ...topic, assignments: [], configs: [] }];
     await side.call(CreateTopics, { topics, validateOnly: true });
   },
-
-  async "commits offsets for a repeated topic"(side) {
-    const topic = await Topic.create(side, 2);
-    await topic.commitOffset(1n, { topics: [0, 1].flatMap((i) => topic.toOffsets(1n, i)) });
-  },
 };

@@ -53,6 +53,21 @@ export const saslScenarios: Scenarios = {
     }
   },
 
+  async "re-authenticates at most once a second, with the same mechanism"(side) {
+    for (const mechanism of ["PLAIN", "SCRAM-SHA-256"]) {
+      const { handshake, authenticate, sendRequest } = await connect(side);
+      await handshake("PLAIN");
+      await authenticate(encodePlain("alice-secret"));
+      await handshake(mechanism);
+      const result = authenticate(encodePlain("alice-secret"));
+      if (mechanism === "PLAIN") {
+        await result;
+        await side.fails("ILLEGAL_SASL_STATE", handshake("PLAIN"));
+        await sendRequest();
+      } else await side.fails("NETWORK_EXCEPTION", result);
+    }
+  },
+
   async "rejects wrong credentials and requests out of order"(side) {
     const plain = await connect(side);
     await plain.handshake("PLAIN");

@@ -18,6 +18,7 @@ const KAFKA_EXTRA = [
   "group.consumer.assignment.interval.ms=0",
   "group.consumer.assignor.offload.enable=false",
   "transaction.abort.timed.out.transaction.cleanup.interval.ms=100",
+  "connections.max.reauth.ms=3600000",
   "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
 ].join("\n");
 
@@ -27,6 +28,7 @@ const FAKE_OPTIONS = {
   defaultConfigs: {
     "auto.create.topics.enable": "false",
     "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "connections.max.reauth.ms": "3600000",
     "super.users": "User:ANONYMOUS;User:admin",
     "allow.everyone.if.no.acl.found": "true",
   },

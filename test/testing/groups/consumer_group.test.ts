@@ -128,14 +128,6 @@ describe("A KIP-848 group", () => {
       Array(3).fill(ErrorCode.STALE_MEMBER_EPOCH),
     );
   });
-  it("changes protocol only while it is empty", () => {
-    const group = new GroupHarness();
-    group.beat("a", 0);
-    expect(group.join()()?.errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
-    group.beat("a", -1);
-    expect(group.join()()?.errorCode).toBe(ErrorCode.NONE);
-    expect(group.beat("a", 0).errorMessage).toContain("online upgrade is disabled");
-  });
   it("is not created by an invalid request", () => {
     const group = new GroupHarness();
     const responses = [

@@ -16,6 +16,14 @@ function setUp() {
   return { cluster, group, move };
 }
 
+it("A broker that stops loses only its own groups", () => {
+  const cluster = new FakeCluster({ brokers: 3 });
+  const find = () => [..."abcdef"].map((key) => cluster.findCoordinator(key)?.nodeId);
+  const before = find();
+  cluster.stop(2);
+  expect(find()).toEqual(before.map((nodeId) => nodeId === 2 ? 3 : nodeId));
+});
+
 describe("FakeCluster.setCoordinator", () => {
   it("applies while the broker is not fenced", () => {
     const { cluster } = setUp();

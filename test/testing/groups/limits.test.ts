@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import { OffsetCommit } from "../../../codec/protocol/messages/offset-commit.ts";
 import { ClassicGroup } from "../../../codec/testing/groups/classic_group.ts";
-import { GroupHarness } from "./harness.ts";
+import { FakeBroker } from "../../../codec/testing/mod.ts";
+import { GroupHarness, topicId } from "./harness.ts";
 
 describe("The group coordinator", () => {
   it("forgets the least recently used empty group when it has 10,000 groups", () => {
@@ -14,6 +16,41 @@ describe("The group coordinator", () => {
     harness.commit({ groupId: "new" });
     expect(groups.groupIds.slice(0, 3)).toEqual(["live", "used", "3"]);
     expect(offsets.list("idle")).toEqual([]);
+  });
+
+  it("deletes empty groups beyond 256 MiB, and then fails", () => {
+    const harness = new GroupHarness();
+    const protocols = [{ name: "range", metadata: new Uint8Array(33 << 20) }];
+    const join = (groupId: string) => harness.join({ groupId, protocols })()?.errorCode;
+    harness.commit({ groupId: "empty" });
+    for (let i = 0; i < 8; i++) expect(join(`${i}`)).toBe(ErrorCode.NONE);
+    expect(() => join("more")).toThrow("exceed 256 MiB");
+    expect(harness.broker.cluster.offsets.list("empty")).toEqual([]);
+    harness.nowMs = 60_000;
+    expect(join("more")).toBe(ErrorCode.NONE);
+  });
+
+  it("rejects a commit that does not fit in a batch of __consumer_offsets", () => {
+    const broker = new FakeBroker({ topics: [{ name: "orders", topicId, partitions: 10_000 }] });
+    const groupId = "g".repeat(32_000);
+    const partitions = Array.from({ length: 10_000 }, (_, partitionIndex) => ({
+      partitionIndex,
+      committedOffset: 1n,
+      committedMetadata: null,
+    }));
+    const request = { groupId, topics: [{ topicId, partitions }] };
+    const { topics } = new GroupHarness(broker).call(OffsetCommit, request);
+    expect(topics[0]?.partitions[9999]?.errorCode).toBe(ErrorCode.UNKNOWN_SERVER_ERROR);
+    expect(broker.cluster.offsets.list(groupId)).toEqual([]);
+  });
+
+  it("fails instead of matching a large regular expression with many topics", () => {
+    const topics = Array.from({ length: 200 }, (_, i) => ({ name: `${i}`.padEnd(249, "x") }));
+    const harness = new GroupHarness(new FakeBroker({ topics }));
+    const subscribe = (groupId: string, subscribedTopicRegex: string) =>
+      harness.beat("a", 0, { groupId, subscribedTopicRegex }).assignment?.topicPartitions;
+    expect(() => subscribe("large", "(.*){1000}")).toThrow("too large for the fake cluster");
+    expect(subscribe("small", ".*")).toHaveLength(200);
   });
 
   it("limits a classic group to 1,000 members, including those that have only an ID", () => {

@@ -37,7 +37,8 @@ export class World {
 
   constructor({ seed, brokers, usesControllers, networkFaults, options, isHealthy }: Scenario) {
     const users = { [CREDENTIALS.username]: CREDENTIALS.password };
-    const sasl = options.sasl && { sasl: { users, sessionLifetimeMs: 2_000 } };
+    const sasl = options.sasl &&
+      { sasl: { users }, defaultConfigs: { "connections.max.reauth.ms": "2000" } };
     const topics = [{ name: "orders", partitions: 4 }, { name: "trades", partitions: 1 }];
     this.#usesControllers = usesControllers;
     this.kafka = new FakeCluster({

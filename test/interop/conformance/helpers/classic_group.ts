@@ -18,6 +18,7 @@ import {
   LeaveGroup,
   type LeaveGroupResponse,
 } from "../../../../codec/protocol/messages/leave-group.ts";
+import { ListGroups } from "../../../../codec/protocol/messages/list-groups.ts";
 import {
   SyncGroup,
   type SyncGroupRequestInit,
@@ -53,7 +54,7 @@ export class ClassicGroup {
       ...fields,
     }, version);
     // Kafka responds to the first member before it has stored the group for others to read.
-    if (!fields.memberId && response.memberId) await this.#waitForState(/^(?!Dead)/);
+    if (!fields.memberId && response.memberId) await this.#waitForState(/./);
     return response;
   }
 
@@ -105,8 +106,8 @@ export class ClassicGroup {
 
   #waitForState(pattern: RegExp): Promise<void> {
     return eventually(async () => {
-      const { groups } = await this.#side.probe(DescribeGroups, { groups: [this.groupId] });
-      expect(groups[0]!.groupState).toMatch(pattern);
+      const { groups } = await this.#side.probe(ListGroups, {});
+      expect(groups.find(({ groupId }) => groupId === this.groupId)?.groupState).toMatch(pattern);
     });
   }
 }

@@ -1,0 +1,20 @@
+/** Takes well under a second. */
+const MAX_STEPS = 10_000_000;
+
+/** Limits the time that one request spends on matching names and assigning partitions. */
+export class WorkBudget {
+  #remaining = MAX_STEPS;
+
+  /**
+   * Accounts for steps that are each about as long as a map lookup.
+   *
+   * @throws {RangeError} If the budget is used up, which closes the client's connection.
+   */
+  spend(steps: number): void {
+    if ((this.#remaining -= steps) >= 0) return;
+    throw new RangeError(
+      "The request is too large for the fake cluster. Use a simpler regular expression, or " +
+        "fewer members, topics or partitions.",
+    );
+  }
+}
