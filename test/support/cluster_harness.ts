@@ -337,8 +337,12 @@ export class ClusterHarness {
 
   /** Runs until the next effect of a type. */
   runUntilNext(type: ClusterEffect["type"], timeoutMs?: number): this {
-    const count = this.effects(type).length;
-    return this.runUntil(() => this.effects(type).length > count, timeoutMs);
+    let checkedCount = this.log.length;
+    return this.runUntil(() => {
+      const added = this.log.slice(checkedCount);
+      checkedCount = this.log.length;
+      return added.some(({ effect }) => effect.type === type);
+    }, timeoutMs);
   }
 
   /** Runs until a call has ended, and returns its event without `seq`. */
