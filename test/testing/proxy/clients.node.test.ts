@@ -62,7 +62,11 @@ describe("through the proxy", () => {
         const sasl = { mechanism, ...alice };
         const connections = new Set<number>();
         const { kafka, proxy, errors } = await start(
-          { tls: SERVER_TLS, sasl: { users: { alice: "secret" } }, defaultConfigs: { "connections.max.reauth.ms": "4000" } },
+          {
+            tls: SERVER_TLS,
+            sasl: { users: { alice: "secret" } },
+            defaultConfigs: { "connections.max.reauth.ms": "4000" },
+          },
           {
             tls,
             ...who === "proxy" && { sasl },
