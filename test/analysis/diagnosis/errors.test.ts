@@ -223,6 +223,14 @@ describeCases("a fatal error code", {
     (s) => createTopic(s.bootstrap(), 1, ErrorCode.SECURITY_DISABLED),
     ERROR,
   ],
+  "is accepted if a client finds that the broker has no configs for clients": [(s) => {
+    const response = {
+      throttleTimeMs: 0,
+      errorCode: ErrorCode.UNSUPPORTED_VERSION,
+      configResources: [],
+    };
+    s.bootstrap().call(1, "ListConfigResources", 1, { resourceTypes: [9] }, response);
+  }],
   "is an error if a consumer's offset stays out of range": [
     (s) => new Consumer(s).fetch(1, 9, 9, { errorCode: ErrorCode.OFFSET_OUT_OF_RANGE }),
     ERROR,

@@ -97,6 +97,8 @@ export class ErrorResponses implements Rule {
       if (getErrorFamily(code).impact === "routine" || AUTHORIZATION_ERRORS.has(code)) continue;
       // This is how versions are negotiated (KIP-511).
       if (apiKey === ApiKey.ApiVersions && code === ErrorCode.UNSUPPORTED_VERSION) continue;
+      // This is how a client finds out that the broker has no dynamic configs for clients.
+      if (apiKey === ApiKey.ListConfigResources && code === ErrorCode.UNSUPPORTED_VERSION) continue;
       // This is how a tool finds out that there is no authorizer.
       if (apiKey === ApiKey.DescribeAcls && code === ErrorCode.SECURITY_DISABLED) continue;
       if (isSizeError(apiKey, code) || isFencingError(response, code)) continue;
