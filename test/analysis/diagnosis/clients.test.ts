@@ -676,3 +676,13 @@ describeCases("a skewed topic", {
     ]),
   ),
 });
+
+describeCases("a client behind a proxy that logs in with its own client ID", {
+  "is named if it keeps reconnecting": [(s) => {
+    for (const time of every(0.25, 40)) {
+      const link = s.connect(time, BROKER, { client: "proxy" });
+      link.clientId = "app";
+      link.produce(time + 0.01).close(time + 0.02, "client");
+    }
+  }, "warning inefficient-client: Client app created a new producer"],
+});

@@ -192,16 +192,17 @@ export interface ProduceOptions {
 
 /** One connection of a scenario. */
 export class Link {
+  /** The client ID of the next request. */
+  clientId: string;
   readonly ends: Record<Side, { address: string; port: number }>;
   readonly #segments: Segment[];
   readonly #logEnds: number[];
-  readonly #clientId: string;
   #correlationId = 0;
 
   constructor(segments: Segment[], logEnds: number[], clientId: string, ends: Link["ends"]) {
     this.#logEnds = logEnds;
     this.#segments = segments;
-    this.#clientId = clientId;
+    this.clientId = clientId;
     this.ends = ends;
   }
 
@@ -262,7 +263,7 @@ export class Link {
     latency: number = LATENCY,
   ): this {
     const api = getApi(name);
-    const header = { correlationId: ++this.#correlationId, clientId: this.#clientId };
+    const header = { correlationId: ++this.#correlationId, clientId: this.clientId };
     this.write(time, "client", encodeRequestFrame(api, header, request, version));
     if (response === undefined || latency === Infinity) return this;
     return this.write(

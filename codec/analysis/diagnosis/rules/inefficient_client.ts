@@ -66,6 +66,8 @@ class Usage {
 export class InefficientClient implements Rule {
   readonly #usages: Table<string, Usage>;
   readonly #byConnection = new WeakMap<Connection, Usage>();
+  /** The first client ID of each connection that has sent only handshakes so far. */
+  readonly #handshaking = new WeakMap<Connection, string>();
   readonly #reused = new WeakSet<Connection>();
 
   constructor({ budget }: Observations) {
@@ -74,7 +76,14 @@ export class InefficientClient implements Rule {
 
   onRequest(connection: Connection, request: Request, event: FrameEvent): void {
     const { host, client } = connection;
-    if (!this.#byConnection.has(connection)) {
+    const earlier = this.#byConnection.get(connection);
+    const isHandshake = HANDSHAKE_APIS.has(request.apiKey);
+    // A proxy that logs in for a client does so with its own client ID.
+    const isHandedOver = !isHandshake && (this.#handshaking.get(connection) ?? client) !== client;
+    if (!isHandshake) this.#handshaking.delete(connection);
+    else if (!earlier) this.#handshaking.set(connection, client);
+    if (isHandedOver) earlier!.open--;
+    if (!earlier || isHandedOver) {
       const key = `${host} ${client.replace(INSTANCE_NUMBER, "")}`;
       const usage = this.#usages.getOrAdd(key, () => new Usage());
       usage.clients.add(client);
