@@ -31,6 +31,8 @@ export class Recorder {
   readonly #onError: (error: unknown) => void;
   #file: CaptureFile | undefined;
   #connectionCount = 0;
+  /** The local address of the latest connection. */
+  #localAddress: string | undefined;
   #hasEnded = false;
 
   /** @param onError Called if the log or the file cannot be written. Recording then stops. */
@@ -57,6 +59,7 @@ export class Recorder {
           throw error;
         });
         const { localAddress = "0.0.0.0", localPort = 0 } = findSocket(socket)!;
+        this.#localAddress = localAddress;
         const recording = this.#open(toEndpoint(localAddress, localPort), target, start);
         signal.addEventListener("abort", () => recording.close(Side.CLIENT, "fin"));
         recordings.set(socket, recording);
@@ -106,7 +109,7 @@ export class Recorder {
   async #recordFailure(target: DialTarget, t: CaptureTime, isRefused: boolean): Promise<void> {
     const { tracker } = this.#log;
     const found = now();
-    const address = await findSourceAddress(target);
+    const address = await findSourceAddress(target, this.#localAddress);
     const port = DYNAMIC_PORTS.first + this.#connectionCount % DYNAMIC_PORTS.count;
     const connection = this.#createConnection(toEndpoint(address, port), target);
     const outcome = isRefused ? "refused" : "unanswered";
@@ -172,16 +175,23 @@ function toEndpoint(address: string, port: number): TcpEndpoint {
   return { address: typeof host === "string" ? address : host.canonical, port };
 }
 
-/** Returns the address from which this machine reaches a target. It sends no packet. */
-async function findSourceAddress({ address, port }: DialTarget): Promise<string> {
+/**
+ * Returns the address from which this machine reaches a target. It sends no packet.
+ *
+ * @param guess Is used if there is no route, and on Deno, which does not report the address.
+ */
+async function findSourceAddress({ address, port }: DialTarget, guess?: string): Promise<string> {
   const isIpv6 = address!.includes(":");
+  const unspecified = isIpv6 ? "::" : "0.0.0.0";
+  const fallback = guess?.includes(":") === isIpv6 ? guess : unspecified;
   const socket = createSocket(isIpv6 ? "udp6" : "udp4");
   try {
     socket.connect(port, address!);
     await once(socket, "connect");
-    return socket.address().address;
+    const source = socket.address().address;
+    return source === unspecified ? fallback : source;
   } catch {
-    return isIpv6 ? "::" : "0.0.0.0"; // There is no route.
+    return fallback;
   } finally {
     socket.close();
   }
