@@ -11,6 +11,7 @@ import { checkHistory } from "../client/history/check.ts";
 import type { HistoryEvent } from "../client/history/history.ts";
 import { Program } from "../support/program.ts";
 import { Cluster } from "./broker.ts";
+import { listScenarios, runScenarios } from "./faults/message_faults.ts";
 import { CommitObserver, describePartitions, readLogs } from "./faults/observer.ts";
 import { formatStalls, type Period } from "./faults/stalls.ts";
 import { Workers } from "./faults/workers.ts";
@@ -239,6 +240,22 @@ describe("a producer, groups and transactional copies on three nodes", () => {
     expect(checkHistory({ events, logs, groups }).slice(0, 20)).toEqual([]);
     expect(aborted.length).toBeGreaterThan(0);
   });
+});
+
+describe("behind a proxy, no record is lost, duplicated or reordered when", () => {
+  const scenarios = listScenarios(hasKip848);
+  let running: ReturnType<typeof runScenarios> | undefined;
+  for (const [i, { name }] of scenarios.entries()) {
+    it(name, async () => {
+      const outcome = (await (running ??= runScenarios(cluster, scenarios)))[i]!;
+      if (outcome.status === "rejected") throw outcome.reason;
+      const { events } = outcome.value;
+      expect(checkHistory(outcome.value).slice(0, 20)).toEqual([]);
+      // The producer of the input retries until it succeeds.
+      const failed = events.filter((it) => it.type === "failed" && /^\d+$/.test(it.id));
+      expect(failed).toEqual([]);
+    });
+  }
 });
 
 it("the test cluster shuts down and its directory is removed", async () => {

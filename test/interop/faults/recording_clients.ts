@@ -1,0 +1,164 @@
+// The clients of the fault tests, which record what they observe for the history checker.
+
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  ClientError,
+  connectConsumer,
+  connectProducer,
+  type Consumer,
+  type ConsumerRecord,
+  type Producer,
+  type RecordMetadata,
+} from "../../../mod.ts";
+import type { Observation, Partition } from "../../client/history/history.ts";
+import type { Note, Workload } from "./workloads.ts";
+
+/** What the clients of one worker or scenario share. */
+export interface Context {
+  readonly options: {
+    readonly bootstrapServers: string;
+    readonly requestTimeoutMs: number;
+    readonly connectTimeoutMs?: number;
+    readonly retryConnect?: boolean;
+  };
+  /** Is part of the names of the clients in the history. */
+  readonly name: string;
+  /** Is part of the transactional IDs. */
+  readonly slot: string;
+  /** The partitions of each topic. */
+  readonly partitions: readonly number[];
+  record(event: Observation | Omit<Note, "atMs">): void;
+  /** Stands for the application's work. */
+  work(client: string, durationMs: number): Promise<void>;
+}
+
+/** Sends records to all partitions of a topic until the signal aborts. */
+export async function produce(context: Context, topic: string, signal: AbortSignal): Promise<void> {
+  const { name, partitions, record } = context;
+  const producer = await connectProducer({ ...context.options, compressionType: "gzip" });
+  recordErrors(context, name, producer);
+  for (let count = 0; !signal.aborted; await sleep(250)) {
+    for (const partition of [...partitions, ...partitions]) {
+      const id = `${count++}`;
+      record({ type: "send", client: name, id });
+      recordResult(context, id, producer.send({ topic, partition, value: id }));
+    }
+  }
+  await producer.close();
+}
+
+/** Runs a member of a group until the signal aborts. */
+export async function consume(
+  context: Context,
+  workload: Workload,
+  signal: AbortSignal,
+): Promise<void> {
+  const { name, slot, record, work } = context;
+  const { name: group, topics, options, copiesTo } = workload;
+  const client = `${group}/${name}`;
+  const listen = (type: "assigned" | "revoked" | "lost") => (partitions: readonly Partition[]) =>
+    record({ type, client, group, partitions });
+  const observe = (type: "delivered" | "finished", it: ConsumerRecord) => {
+    const { topic, partition, offset } = it;
+    record({ type, client, group, topic, partition, offset: Number(offset), id: it.text() });
+  };
+  const consumer = await connectConsumer({
+    ...context.options,
+    groupId: group,
+    topics,
+    enableAutoCommit: copiesTo === undefined,
+    autoCommitIntervalMs: 1_000,
+    ...options,
+    onPartitionsAssigned: listen("assigned"),
+    onPartitionsRevoked: listen("revoked"),
+    onPartitionsLost: listen("lost"),
+    signal,
+  });
+  recordErrors(context, client, consumer);
+  if (copiesTo !== undefined) {
+    return await copy(context, consumer, `${group}-${slot}`, client, copiesTo, observe);
+  }
+  await consumer.forEach(async (it) => {
+    observe("delivered", it);
+    await work(client, 1);
+    observe("finished", it);
+  }, { concurrency: 2 });
+}
+
+/** Copies each batch to two partitions in a transaction, and aborts every tenth on purpose. */
+async function copy(
+  context: Context,
+  consumer: Consumer,
+  transactionalId: string,
+  client: string,
+  topic: string,
+  observe: (type: "delivered" | "finished", record: ConsumerRecord) => void,
+): Promise<void> {
+  const { partitions, record, work } = context;
+  const connect = async () => {
+    const options = { ...context.options, transactionalId, transactionTimeoutMs: 20_000 };
+    const producer = await connectProducer(options);
+    recordErrors(context, `${client}/producer`, producer);
+    return producer;
+  };
+  const onPurpose = new Error("Aborted on purpose.");
+  let producer = await connect();
+  let count = 0;
+  for await (const batch of consumer.batches()) {
+    const transaction = `${client}/${++count}`;
+    for (const it of batch.records) observe("delivered", it);
+    try {
+      await producer.transaction(async (open) => {
+        await Promise.all(batch.records.map((it, i) => {
+          const id = `${transaction}/${i}`;
+          record({ type: "send", client, id, transaction });
+          const partition = (it.partition + i % 2) % partitions.length;
+          return recordResult(
+            context,
+            id,
+            open.send({ topic, partition, value: `${id} ${it.text()}` }),
+          );
+        }));
+        await work(client, 250);
+        if (count % 10 === 0) throw onPurpose;
+        for (const it of batch.records) observe("finished", it);
+      }, { input: batch });
+      record({ type: "transactionEnded", transaction, outcome: "committed" });
+    } catch (error) {
+      const isUnknown = error instanceof ClientError && error.sent === "maybe";
+      record({ type: "transactionEnded", transaction, outcome: isUnknown ? "unknown" : "aborted" });
+      record({ type: "rewound", client });
+      if (error === onPurpose) continue;
+      if (!(error instanceof ClientError)) throw error;
+      record({ type: "note", client, what: "transactionFailed", message: error.message });
+      // The coordinator fences a producer whose transaction has timed out.
+      if (error.reason !== "PRODUCER_FENCED") continue;
+      await producer.close();
+      producer = await connect();
+    }
+  }
+  await producer.close();
+}
+
+async function recordErrors(
+  { record }: Context,
+  client: string,
+  source: Producer | Consumer,
+): Promise<void> {
+  for await (const event of source.events()) {
+    if (event.type !== "retrying" && event.type !== "commitFailed") continue;
+    record({ type: "note", client, what: event.type, message: event.error.message });
+  }
+}
+
+function recordResult(
+  { record }: Context,
+  id: string,
+  sending: Promise<RecordMetadata>,
+): Promise<void> {
+  return sending.then(
+    ({ topic, partition, offset }) =>
+      record({ type: "acknowledged", id, topic, partition, offset: Number(offset) }),
+    ({ sent }: ClientError) => record({ type: "failed", id, sent }),
+  );
+}
