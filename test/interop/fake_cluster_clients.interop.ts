@@ -24,7 +24,7 @@ import {
   kcat,
   platformatic,
   startTool,
-} from "./fake_cluster/clients.ts";
+} from "./clients.ts";
 import { parseTopics } from "./tool_output.ts";
 
 const TOPIC = "orders";

@@ -42,6 +42,11 @@ export class Program {
     Program.#running.add(this);
   }
 
+  /** The standard error so far. */
+  get stderr(): string {
+    return this.#stderr;
+  }
+
   write(lines: readonly string[]): this {
     this.#child.stdin!.write(lines.map((line) => `${line}\n`).join(""));
     return this;

@@ -1,11 +1,12 @@
 // Other people's Kafka clients, and this project's, behind one interface.
 
 import { execFileSync } from "node:child_process";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import process from "node:process";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
-import { connectConsumer, connectProducer } from "../../../mod.ts";
-import { Program } from "../../support/program.ts";
+import { connectConsumer, connectProducer } from "../../mod.ts";
+import { Program } from "../support/program.ts";
 
 export type GroupProtocol = "classic" | "consumer";
 
@@ -15,6 +16,8 @@ export interface Target {
   readonly topic: string;
   /** Another group ID, for kafka-wire's consumer only. */
   readonly groupId?: string;
+  /** The credentials for SASL/PLAIN. The client of @platformatic/kafka ignores them. */
+  readonly login?: { readonly username: string; readonly password: string };
 }
 
 export interface Producer {
@@ -38,8 +41,21 @@ export interface Client {
   startConsumer(target: Target): Consumer;
 }
 
+export interface TransactionalClient extends Client {
+  /** The `client.id` of its consumers. */
+  readonly consumerId: string;
+  /** Commits `TRANSACTION_VALUES` in one transaction, whose ID is the topic's name. */
+  runTransaction(target: Target): Promise<unknown>;
+}
+
+/** What kafka-producer-perf-test sends with `--payload-monotonic`. */
+export const TRANSACTION_VALUES: readonly string[] = ["0", "1", "2"];
+
 /** Makes clients notice a rebalance, and commit, sooner than their defaults do. */
 const INTERVAL_MS = 200;
+const TOOL_DIRECTORY = "build/kafka-tools";
+
+let loginFileCount = 0;
 
 /** Starts one of Kafka's command-line tools, or a Java source file. */
 export function startTool(name: string, ...args: readonly string[]): Program {
@@ -53,12 +69,57 @@ export async function downloadKafka(): Promise<void> {
 
 function startScript(...args: readonly string[]): Program {
   const { KAFKA_LIB = "build/kafka-lib" } = process.env;
-  const env = { ...process.env, KAFKA_LIB: resolve(KAFKA_LIB), KAFKA_STATE: "build/kafka-tools" };
+  const env = { ...process.env, KAFKA_LIB: resolve(KAFKA_LIB), KAFKA_STATE: TOOL_DIRECTORY };
   return new Program("bash", ["test/interop/broker.sh", ...args], env);
 }
 
-export function createKafkajs(bootstrapServers: string): Kafka {
-  return new Kafka({ brokers: bootstrapServers.split(","), logLevel: logLevel.NOTHING });
+export function createKafkajs(bootstrapServers: string, login?: Target["login"]): Kafka {
+  return new Kafka({
+    brokers: bootstrapServers.split(","),
+    logLevel: logLevel.NOTHING,
+    // By default it renews a login 10 s before its end, which is at once if the session is shorter.
+    ...login && { sasl: { mechanism: "plain", ...login }, reauthenticationThreshold: 1_000 },
+  });
+}
+
+function toKcatArguments({ bootstrapServers, login }: Target): string[] {
+  const properties = !login ? [] : [
+    "security.protocol=SASL_PLAINTEXT",
+    "sasl.mechanism=PLAIN",
+    `sasl.username=${login.username}`,
+    `sasl.password=${login.password}`,
+  ];
+  return ["-b", bootstrapServers, ...properties.flatMap((property) => ["-X", property])];
+}
+
+function toJavaArguments(target: Target, ...properties: readonly string[]): string[] {
+  const { bootstrapServers, topic, login } = target;
+  return [
+    ...["--bootstrap-server", bootstrapServers, "--topic", topic],
+    ...properties.flatMap((property) => ["--command-property", property]),
+    ...login ? ["--command-config", writeJavaLogin(login)] : [],
+  ];
+}
+
+/** Returns the path of a new file, because kafka-producer-perf-test rejects "=" in a property. */
+function writeJavaLogin({ username, password }: NonNullable<Target["login"]>): string {
+  const path = `${TOOL_DIRECTORY}/login-${++loginFileCount}.properties`;
+  const properties = [
+    "security.protocol=SASL_PLAINTEXT",
+    "sasl.mechanism=PLAIN",
+    "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required " +
+    `username="${username}" password="${password}";`,
+  ];
+  mkdirSync(TOOL_DIRECTORY, { recursive: true });
+  writeFileSync(path, properties.join("\n"));
+  return path;
+}
+
+function toClientOptions({ bootstrapServers, login }: Target) {
+  return {
+    bootstrapServers,
+    ...login && { tls: false, sasl: { mechanism: "PLAIN", ...login } as const },
+  };
 }
 
 /** Returns a producer that runs a program for each call. */
@@ -70,11 +131,21 @@ function toConsumer(program: Program): Consumer {
   return { lines: program.lines, close: () => program.interrupt() };
 }
 
-export const kafkajs: Client = {
+export const kafkajs: TransactionalClient = {
   name: "kafkajs",
   protocol: "classic",
-  startProducer({ bootstrapServers, topic }) {
-    const producer = createKafkajs(bootstrapServers)
+  consumerId: "kafkajs",
+  async runTransaction({ bootstrapServers, topic, login }) {
+    const producer = createKafkajs(bootstrapServers, login)
+      .producer({ transactionalId: topic, createPartitioner: Partitioners.DefaultPartitioner });
+    await producer.connect();
+    const transaction = await producer.transaction();
+    await transaction.send({ topic, messages: TRANSACTION_VALUES.map((value) => ({ value })) });
+    await transaction.commit();
+    await producer.disconnect();
+  },
+  startProducer({ bootstrapServers, topic, login }) {
+    const producer = createKafkajs(bootstrapServers, login)
       .producer({ createPartitioner: Partitioners.DefaultPartitioner });
     return {
       async send(lines) {
@@ -86,9 +157,9 @@ export const kafkajs: Client = {
       close: () => producer.disconnect(),
     };
   },
-  startConsumer({ bootstrapServers, topic }) {
+  startConsumer({ bootstrapServers, topic, login }) {
     const lines: string[] = [];
-    const consumer = createKafkajs(bootstrapServers)
+    const consumer = createKafkajs(bootstrapServers, login)
       .consumer({ groupId: topic, heartbeatInterval: INTERVAL_MS, maxWaitTimeInMs: INTERVAL_MS });
     const started = (async () => {
       await consumer.connect();
@@ -101,20 +172,28 @@ export const kafkajs: Client = {
   },
 };
 
-export const kcat: Client = {
+export const kcat: TransactionalClient = {
   name: "kcat",
   protocol: "classic",
-  startProducer: ({ bootstrapServers, topic }) =>
+  consumerId: "rdkafka",
+  runTransaction: (target) =>
+    new Program("kcat", [
+      ...toKcatArguments(target),
+      ...["-P", "-t", target.topic, "-X", `transactional.id=${target.topic}`],
+    ]).write(TRANSACTION_VALUES).finish(),
+  startProducer: (target) =>
     runForEachSend(() =>
-      new Program("kcat", ["-b", bootstrapServers, "-P", "-t", topic, "-K:", "-z", "lz4"])
+      new Program("kcat", [...toKcatArguments(target), "-Pt", target.topic, "-K:", "-z", "lz4"])
     ),
-  startConsumer: ({ bootstrapServers, topic }) =>
+  startConsumer: (target) =>
     toConsumer(
       new Program("kcat", [
-        ...["-b", bootstrapServers, "-u", "-X", "auto.offset.reset=earliest"],
+        ...toKcatArguments(target),
+        "-E", // Otherwise it exits as soon as it has no connection.
+        ...["-u", "-X", "auto.offset.reset=earliest"],
         ...["-X", `heartbeat.interval.ms=${INTERVAL_MS}`],
         ...["-X", `auto.commit.interval.ms=${INTERVAL_MS}`],
-        ...["-G", topic, topic],
+        ...["-G", target.topic, target.topic],
       ]),
     ),
 };
@@ -142,20 +221,28 @@ function findRecentNode(): string {
   );
 }
 
-export function java(protocol: GroupProtocol): Client {
+export function java(protocol: GroupProtocol): TransactionalClient {
   return {
     name: "Kafka's console clients",
     protocol,
-    startProducer({ bootstrapServers, topic }) {
+    consumerId: "console-consumer",
+    runTransaction: (target) =>
+      startTool(
+        "producer-perf-test",
+        ...toJavaArguments(target),
+        ...["--transactional-id", target.topic, "--payload-monotonic", "--throughput", "-1"],
+        ...["--num-records", `${TRANSACTION_VALUES.length}`],
+      ).finish(),
+    startProducer(target) {
       const program = startTool(
         "console-producer",
-        ...["--bootstrap-server", bootstrapServers, "--topic", topic],
-        ...["--command-property", "linger.ms=5"],
+        // The tool's defaults are three retries and a timeout of 1.5 s.
+        ...toJavaArguments(target, "linger.ms=5", "retries=1000", "request.timeout.ms=30000"),
         ...["--reader-property", "parse.key=true", "--reader-property", "key.separator=:"],
       );
       return { send: (lines) => program.write(lines), close: () => program.finish() };
     },
-    startConsumer({ bootstrapServers, topic }) {
+    startConsumer(target) {
       const properties = [
         `group.protocol=${protocol}`,
         `auto.commit.interval.ms=${INTERVAL_MS}`,
@@ -163,9 +250,8 @@ export function java(protocol: GroupProtocol): Client {
       ];
       const program = startTool(
         "console-consumer",
-        ...["--bootstrap-server", bootstrapServers, "--topic", topic],
-        ...["--group", topic, "--from-beginning"],
-        ...properties.flatMap((property) => ["--command-property", property]),
+        ...toJavaArguments(target, ...properties),
+        ...["--group", target.topic, "--from-beginning", "--isolation-level", "read_committed"],
       );
       // The JVM leaves the group in a shutdown hook, and then exits with the signal's status.
       return { lines: program.lines, close: () => program.kill("SIGTERM") };
@@ -173,12 +259,24 @@ export function java(protocol: GroupProtocol): Client {
   };
 }
 
-export function kafkaWire(protocol: GroupProtocol): Client {
+export function kafkaWire(protocol: GroupProtocol): TransactionalClient {
   return {
     name: "kafka-wire",
     protocol,
-    startProducer({ bootstrapServers, topic }) {
-      const connecting = connectProducer({ bootstrapServers });
+    consumerId: "kafka-wire",
+    async runTransaction(target) {
+      const { topic } = target;
+      const producer = await connectProducer({
+        ...toClientOptions(target),
+        transactionalId: topic,
+      });
+      await producer.transaction((transaction) => {
+        for (const value of TRANSACTION_VALUES) transaction.send({ topic, value });
+      }).finally(() => producer.close());
+    },
+    startProducer(target) {
+      const { topic } = target;
+      const connecting = connectProducer(toClientOptions(target));
       return {
         async send(lines) {
           const producer = await connecting;
@@ -189,10 +287,11 @@ export function kafkaWire(protocol: GroupProtocol): Client {
         close: async () => await (await connecting).close(),
       };
     },
-    startConsumer({ bootstrapServers, topic, groupId = topic }) {
+    startConsumer(target) {
+      const { topic, groupId = topic } = target;
       const lines: string[] = [];
       const connecting = connectConsumer({
-        bootstrapServers,
+        ...toClientOptions(target),
         topics: [topic],
         groupId,
         groupProtocol: protocol,
