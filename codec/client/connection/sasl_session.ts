@@ -263,7 +263,7 @@ export class SaslSession {
  * Lists the ways in which a broker could quote a token: whole, in base64, or only its PLAIN password,
  * bearer token or SCRAM proof. A proof allows an offline search for the password.
  */
-function listSecrets(token: Uint8Array): string[] {
+export function listSecrets(token: Uint8Array): string[] {
   const text = new TextDecoder().decode(token);
   const whole = token.length >= MIN_SECRET_TOKEN_BYTES ? [text, formatBase64(token)] : [];
   const part = text.split("\0")[2] ?? /(?:auth=Bearer |^c=.*,p=)([!-~]+)/.exec(text)?.[1];

@@ -57,6 +57,7 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
   let source: ReadableStreamDefaultController<Uint8Array>;
   let sink: WritableStreamDefaultController;
   let isReading = true;
+  let onDrained: (() => void) | undefined;
   let onChunk: ((bytes: Uint8Array) => void) | undefined;
   const stopReading = (finish: () => void) => {
     if (isReading) finish();
@@ -69,6 +70,7 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
       // A read is pending, so all earlier chunks have been delivered and none can be overtaken.
       onChunk = directReads.get(readable);
       socket.resume?.();
+      onDrained?.();
     },
     // Keep draining: closing a socket with unread bytes resets it and can lose pending writes.
     cancel: () => stopReading(() => socket.resume?.()),
@@ -91,7 +93,11 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
     },
     end: () => stopReading(() => source.close()),
     fail(error) {
-      stopReading(() => source.error(error));
+      // An error empties the stream's queue, so it waits until the queued chunks have been read.
+      stopReading(() => {
+        onDrained = () => source.error(error);
+        if (source.desiredSize === 0) onDrained();
+      });
       sink.error(error);
     },
   });

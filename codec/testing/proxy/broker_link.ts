@@ -37,6 +37,11 @@ const ADDRESS_FAILURES: readonly FailureReason[] = [
 /** Far from the IDs that a client uses. Wireshark decodes the wrong API if an ID is repeated. */
 const FIRST_LOGIN_CORRELATION_ID = 1_000_000_000;
 
+/** @throws {OptionsError} If a setting is unknown or invalid. */
+export function validateLinkSettings(settings: LinkSettings): void {
+  new BrokerLink({ ...settings, host: "localhost", port: 9092 }); // It does nothing until it is opened.
+}
+
 /** A byte stream to a broker, for the requests of another program. */
 export class BrokerLink {
   readonly #connection: Connection;

@@ -1,5 +1,6 @@
 // The hook of `startProxy`.
 
+import type { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Api, ServerApi } from "../../protocol/wire/mod.ts";
 import { createResponse, readRequest, readResponse, type Request } from "./messages.ts";
 
@@ -11,7 +12,7 @@ export interface ProxyExchange<Req = object, Res = object> {
   /** Which of the two messages is passing through the proxy. */
   readonly direction: "request" | "response";
   /** The name of the API, such as `"Produce"`. */
-  readonly api: string;
+  readonly api: keyof typeof ApiKey;
   /** The version of the API. */
   readonly version: number;
   /** The `client.id` in the request's header. */
@@ -81,7 +82,7 @@ function createExchange(
 ): ProxyExchange {
   return {
     direction: response ? "response" : "request",
-    api: api.name,
+    api: api.name as keyof typeof ApiKey,
     version,
     clientId: header.clientId,
     connection,

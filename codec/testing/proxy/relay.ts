@@ -36,6 +36,8 @@ import {
 const MAX_IN_FLIGHT_BYTES = 16 << 20;
 /** What a request counts for in addition to its frame. This allows about 1,000 small ones. */
 const REQUEST_OVERHEAD_BYTES = 16 << 10;
+/** The size prefix, the API key and version, and the correlation ID. */
+const MIN_REQUEST_BYTES = 12;
 /** How long a broker has to finish the remaining requests after the client has disconnected. */
 export const LINGER_MS = 30_000;
 
@@ -58,8 +60,11 @@ export class Relay {
   readonly #inFlight: Request[] = [];
   #inFlightBytes = 0;
   #onResponse = () => {};
-  #hasSentOneWay = false;
+  /** The correlation ID of the latest request that expects no response. */
+  #lastOneWayId = -Infinity;
   #isOver = false;
+  #onStop = () => {};
+  #lingerTimer: ReturnType<typeof setTimeout> | undefined;
   /** After SaslHandshake v0, both sides send SASL tokens as frames without a header (KIP-43). */
   #rawTokens: "none" | "first" | "more" = "none";
 
@@ -76,20 +81,29 @@ export class Relay {
    * @throws {ClientError} If a message cannot be forwarded.
    */
   async run(): Promise<void> {
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    const stopped = new Promise<void>((resolve) => this.#onStop = resolve);
     const requests = this.#forwardRequests().then((action) => {
-      if (action === "close" || this.#isOver) return;
+      if (action === "close") return;
       // Closing a socket with unread responses resets it, which would discard the last requests.
       this.#broker.end().catch(ignore);
-      return new Promise((resolve) => timer = setTimeout(resolve, LINGER_MS));
+      this.linger();
+      return stopped;
     }, (error) => this.#explain(error, "client"));
     const responses = this.#forwardResponses().catch((error) => this.#explain(error, "broker"));
-    try {
-      await Promise.race([requests, responses]);
-    } finally {
-      this.#isOver = true;
-      clearTimeout(timer);
-    }
+    await Promise.race([requests, responses, stopped]).finally(() => this.stop());
+  }
+
+  /** Limits the time for the remaining messages. Call it when the client has disconnected. */
+  linger(): void {
+    clearTimeout(this.#lingerTimer);
+    if (!this.#isOver) this.#lingerTimer = setTimeout(() => this.stop(), LINGER_MS);
+  }
+
+  /** Ends `run`, even while the hook holds a message. */
+  stop(): void {
+    this.#isOver = true;
+    clearTimeout(this.#lingerTimer);
+    this.#onStop();
   }
 
   async #forwardRequests(): Promise<"close" | undefined> {
@@ -102,7 +116,7 @@ export class Relay {
 
   /** A request starts with the upper byte of its API key, which is 0. Only a first token can too. */
   #isRawToken(frame: Uint8Array): boolean {
-    const isToken = this.#rawTokens === "first" ||
+    const isToken = this.#rawTokens === "first" && !hasRequestHeader(frame) ||
       this.#rawTokens === "more" && frame[PREFIX] !== 0;
     this.#rawTokens = isToken ? "more" : "none";
     return isToken;
@@ -146,7 +160,7 @@ export class Relay {
     if (hasResponse(api, request.body)) {
       this.#inFlight.push(request);
       this.#inFlightBytes += measure(request);
-    } else this.#hasSentOneWay = true;
+    } else this.#lastOneWayId = correlationId;
     await this.#broker.write(request.frame).catch(ignore);
   }
 
@@ -176,7 +190,7 @@ export class Relay {
         }
         this.#inFlightBytes -= measure(this.#inFlight.shift()!);
         this.#onResponse();
-      } else if (!this.#hasSentOneWay) {
+      } else if (peekResponseFrame(frame).correlationId > this.#lastOneWayId) {
         // Some brokers respond to Produce with acks=0. Otherwise this is an error.
         throw this.#createError("the broker sent a response that matches no request");
       }
@@ -223,13 +237,23 @@ export class Relay {
     if (error.reason === "not-kafka" && sender === "client") {
       advice = ". A client must connect to the proxy without TLS";
     }
-    throw this.#createError(`the ${sender} sent an invalid message. ${error.message}${advice}`);
+    // A wrong length makes a decoder read four bytes of text as a number, and they may be a secret's.
+    const problem = error.reason === "limit"
+      ? error.message
+      : error.message.replace(/\d{7,}/g, "…");
+    throw this.#createError(`the ${sender} sent an invalid message. ${problem}${advice}`);
   }
 
   #createError(why: string, reason: ClientError["reason"] = "PROTOCOL_ERROR"): ClientError {
     const message = `Closed a connection to ${this.#options.brokerName}: ${why}`;
     return new ClientError(message.replace(/\.?$/, "."), { reason });
   }
+}
+
+function hasRequestHeader(frame: Uint8Array): boolean {
+  if (frame.length < MIN_REQUEST_BYTES) return false;
+  const { apiKey, apiVersion } = peekRequestFrame(frame);
+  return findSupportedApi(apiKey, apiVersion) !== undefined;
 }
 
 function measure({ frame }: Request): number {

@@ -9,7 +9,7 @@ import type { Endpoint } from "../../client/redirect/decision.ts";
 import type { AcceptedSocket } from "../../platform/tcp_server.ts";
 import { invalidOption, throwOnErrors, validateOptions } from "../../protocol/options/validate.ts";
 import { makeDisposable } from "../tcp/disposable.ts";
-import { BrokerLink, type LinkTarget } from "./broker_link.ts";
+import { BrokerLink, type LinkTarget, validateLinkSettings } from "./broker_link.ts";
 import { type LinkSettings, PROXY_CHECKS, type StartProxyOptions } from "./options.ts";
 import { Relay } from "./relay.ts";
 import { skipRepeats } from "./repeats.ts";
@@ -22,7 +22,7 @@ export interface RunningProxy extends AsyncDisposal {
   /**
    * Ends all connections and releases the ports.
    *
-   * @throws The first error of the `intercept` hook, unless `onError` has received it.
+   * @throws The first error of `onError`, or without that option, of the `intercept` hook.
    */
   close(): Promise<void>;
 }
@@ -80,7 +80,8 @@ class Proxy {
   readonly #onError: StartProxyOptions["onError"];
   readonly #print = skipRepeats((error) => console.error("kafka-wire proxy:", error));
   readonly #links = new Set<BrokerLink>();
-  /** The first error of the hook, until `close` has thrown it. */
+  readonly #relays = new Set<Relay>();
+  /** The first error of the hook or of `onError`, until `close` has thrown it. */
   #hookError: { readonly error: unknown } | undefined;
   #connectionCount = 0;
   #isClosed = false;
@@ -92,7 +93,7 @@ class Proxy {
       & LinkSettings
       & Pick<StartProxyOptions, "intercept" | "onError">,
   ) {
-    new BrokerLink({ ...settings, ...servers[0]! }); // This validates the settings.
+    validateLinkSettings(settings);
     this.#settings = settings;
     this.#intercept = intercept;
     this.#routes = new Routes(listen, servers, (socket, targets) => this.#serve(socket, targets));
@@ -105,6 +106,7 @@ class Proxy {
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    for (const relay of this.#relays) relay.stop();
     for (const link of this.#links) link.close();
     await this.#routes.close();
     const hookError = this.#hookError;
@@ -114,20 +116,30 @@ class Proxy {
 
   #report(error: unknown): void {
     if (this.#isClosed) return;
-    if (this.#onError) this.#onError(error);
-    else this.#print(error instanceof ClientError ? error.message : error);
+    if (!this.#onError) return this.#print(error instanceof ClientError ? error.message : error);
+    try {
+      this.#onError(error);
+    } catch (error) {
+      this.#hookError ??= { error };
+    }
   }
 
   async #serve(socket: AcceptedSocket, targets: readonly LinkTarget[]): Promise<void> {
     const connection = ++this.#connectionCount;
     socket.allowHalfOpen = true; // A client may stop sending, and still wait for its responses.
     const client = toDuplex(socket);
+    let relay: Relay | undefined;
+    // A relay does not read while the hook holds a request, so it would not notice a disconnect.
+    const disconnected = new Promise((resolve) => socket.on("end", resolve).on("close", resolve));
     try {
       for (const target of targets) {
         const link = this.#createLink(target);
         try {
           const isOpen = await link.open().then(() => true, (error) => this.#report(error));
-          if (isOpen) return await this.#createRelay(client, link, target, connection).run();
+          if (!isOpen || this.#isClosed) continue;
+          this.#relays.add(relay = this.#createRelay(client, link, target, connection));
+          disconnected.then(() => relay!.linger());
+          return await relay.run();
         } finally {
           link.close();
           this.#links.delete(link);
@@ -136,6 +148,7 @@ class Proxy {
     } catch (error) {
       this.#report(error);
     } finally {
+      if (relay) this.#relays.delete(relay);
       socket.destroy();
     }
   }

@@ -1,5 +1,6 @@
 // Tests the hook of startProxy.
 
+import process from "node:process";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { Metadata, Produce } from "../../../codec/protocol/catalog/mod.ts";
@@ -103,6 +104,54 @@ describe("the intercept hook", () => {
       expect([count, errors]).toEqual([1, []]);
     });
   }
+
+  it("receives the messages that arrived before a reset, however long it delays them", async () => {
+    let release = () => {};
+    const held = new Promise<void>((resolve) => release = resolve);
+    const [client, broker] = await (await startHarness({ intercept: (it) => it.response && held }))
+      .connect();
+    const ids = [1, 2, 3];
+    client.send(...ids.map(request));
+    for (const _ of ids) await broker.readFrame();
+    for (const id of [...ids, undefined]) {
+      if (id) broker.send(response(id));
+      else broker.socket.resetAndDestroy();
+      for (let turn = 0; turn < 100; turn++) await nextTurn();
+    }
+    release();
+    for (const id of ids) expect(await client.readFrame()).toEqual(response(id));
+  });
+
+  it("does not keep the process alive after close() if it never settles", async () => {
+    const countTimers = () =>
+      process.getActiveResourcesInfo().filter((it) => it === "Timeout").length;
+    const before = countTimers();
+    const { proxy, connect } = await startHarness({
+      intercept: (it) => it.response && new Promise(() => {}),
+    });
+    const [client, broker] = await connect();
+    client.socket.end(request(1));
+    await broker.readFrame();
+    broker.send(response(1));
+    await broker.waitForEnd();
+    await proxy.close();
+    expect(countTimers()).toBeLessThanOrEqual(before);
+  });
+
+  it("has its error passed to close() if onError throws it", async () => {
+    const error = new Error("oops");
+    const onError = (error: unknown) => {
+      throw error;
+    };
+    const { proxy, connect } = await startHarness({
+      intercept: () => Promise.reject(error),
+      onError,
+    });
+    const [client] = await connect();
+    client.send(request(1));
+    await client.waitForEnd();
+    await expect(proxy.close()).rejects.toBe(error);
+  });
 
   const MISTAKES: [what: string, hook: Hook, message: string][] = [
     ["throws", () => Promise.reject(new Error("oops")), "oops"],

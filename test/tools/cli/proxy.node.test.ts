@@ -35,6 +35,7 @@ function createPath(name: string): string {
 /** Starts the command with a recording, and waits until it is ready. */
 async function proxy(servers: string, ...args: readonly string[]) {
   const path = createPath("proxy.pcapng");
+  writeFileSync(path, "An earlier file that everyone can read.", { mode: 0o644 });
   const printed = { out: "", err: "" };
   const result = runCli(
     ["proxy", "--bootstrap-server", servers, "--port", "0", "--write", path, ...args],
@@ -146,6 +147,17 @@ describe("kafka-wire proxy", () => {
     });
   }
 
+  it("masks a password that the broker quotes in its error message", async () => {
+    const error = `Invalid password ${PASSWORD}`;
+    const kafka = await startKafka({ sasl: { mechanisms: { PLAIN: () => () => ({ error }) } } });
+    const { path, printed, endpoint, stop } = await proxy(kafka.bootstrapServers, "--log");
+    const sasl = { mechanism: "PLAIN", username: "alice", password: PASSWORD } as const;
+    await expect(connectBroker({ ...endpoint, sasl, tls: false })).rejects.toThrow("AUTH_FAILED");
+    await stop();
+    expect(printed.out).toContain("Invalid password **********");
+    expect(printed.out + printed.err + readFileSync(path, "latin1")).not.toContain(PASSWORD);
+  });
+
   it("records failed attempts, prints their error once, and diagnoses them", async () => {
     const { port } = await findFreeEndpoint();
     const kafka = await startKafka({ brokers: [{ advertised: { host: "127.0.0.1", port } }] });
@@ -169,6 +181,7 @@ describe("kafka-wire proxy", () => {
     ]);
     const title = new RegExp(`^(?:ERROR|WARNING) .*127.0.0.1:${port}.*`, "m");
     expect(printed.out).toMatch(title);
+    expect(printed.out).toMatch(/itself reported these errors:\n {2}Cannot connect/);
     expect(title.exec(await read("diagnose"))?.[0]).toBe(title.exec(printed.out)?.[0]);
   });
 

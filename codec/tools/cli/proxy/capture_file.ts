@@ -1,4 +1,4 @@
-import { closeSync, openSync, writeFileSync } from "node:fs";
+import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from "node:fs";
 import { ConnectionWriter, encodeFileHeader } from "../../../analysis/export/pcapng.ts";
 import type { CaptureEvent, SaslEvent } from "../../../capture/event.ts";
 import { ASTERISK, redactCredentials } from "../../../capture/kafka/redaction.ts";
@@ -7,6 +7,9 @@ import { registry } from "../../../protocol/catalog/mod.ts";
 import { PREFIX } from "../../../protocol/frame/frame_size.ts";
 import { CliError } from "../errors.ts";
 
+/** The mode of the file, which contains records. */
+const OWNER_ONLY = 0o600;
+const LINE_FEED = 0x0a;
 const SEGMENT_BYTES = 65_000;
 /** Enough for a TLS alert, or to recognise HTTP and SSH. */
 const GREETING_BYTES = 64;
@@ -25,7 +28,11 @@ export class CaptureFile {
   constructor(path: string, masksCredentials: boolean) {
     this.#path = path;
     this.#masksCredentials = masksCredentials;
-    this.#descriptor = this.#access(() => openSync(path, "w", 0o600)); // It will contain records.
+    this.#descriptor = this.#access(() => {
+      const descriptor = openSync(path, "w", OWNER_ONLY);
+      if (fstatSync(descriptor).isFile()) fchmodSync(descriptor, OWNER_ONLY); // It may have existed.
+      return descriptor;
+    });
     this.#write(encodeFileHeader("Recorded by a proxy, without TLS."));
   }
 
@@ -42,10 +49,12 @@ export class CaptureFile {
     else writer.connect(end);
   }
 
-  /** Keeps the first bytes from the server, which are written if they turn out not to be Kafka. */
+  /** Keeps the server's first line, which is written if it turns out not to be Kafka. */
   noteGreeting(connection: number, bytes: Uint8Array): void {
     const recorded = this.#connections.get(connection);
-    if (recorded) recorded.greeting ??= bytes.slice(0, GREETING_BYTES);
+    if (!recorded || recorded.greeting) return;
+    const start = bytes.slice(0, GREETING_BYTES);
+    recorded.greeting = start.subarray(0, start.indexOf(LINE_FEED) + 1 || start.length);
   }
 
   add(event: CaptureEvent): void {

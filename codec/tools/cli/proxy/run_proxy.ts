@@ -1,8 +1,9 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { Diagnosis } from "../../../analysis/mod.ts";
-import { formatString } from "../../../analysis/text/strings.ts";
+import { escapeControls, formatString } from "../../../analysis/text/strings.ts";
 import { socketDialer } from "../../../client/dialers/socket_dialer.ts";
 import { MAX_PORT } from "../../../client/redirect/host.ts";
-import { FakeBrokerError, startProxy } from "../../../testing/mod.ts";
+import { FakeBrokerError, type RunningProxy, startProxy } from "../../../testing/mod.ts";
 import { skipRepeats } from "../../../testing/proxy/repeats.ts";
 import type { Arguments } from "../arguments.ts";
 import { describeFailure, rethrowAsCliError } from "../client/errors.ts";
@@ -17,8 +18,11 @@ import { TrafficLog } from "../traffic_log.ts";
 import { CaptureFile } from "./capture_file.ts";
 import { Recorder } from "./recorder.ts";
 
+const MAX_REPEATED_ERRORS = 5;
+const STOP_GRACE_MS = 1_000;
+
 /** Runs `kafka-wire proxy` until the process is interrupted. */
-export function runProxy(args: Arguments, io: CliIo, output: Output): Promise<number> {
+export async function runProxy(args: Arguments, io: CliIo, output: Output): Promise<number> {
   const [operand] = args.files;
   if (operand !== undefined) throw args.usageError(`Unexpected argument ${formatString(operand)}.`);
   const path = args.get("write");
@@ -34,46 +38,60 @@ export function runProxy(args: Arguments, io: CliIo, output: Output): Promise<nu
     path === undefined ? ["time"] : ["time", "no-redact"],
   );
   const diagnosis = new Diagnosis(log.tracker, { time: parseTimeFormat(args) });
-  const printError = skipRepeats((line: string) => output.printError(line));
+  const errors = new Set<string>();
+  const printError = skipRepeats((line: string) => {
+    if (errors.size < MAX_REPEATED_ERRORS) errors.add(line);
+    output.printError(line);
+  });
+  const failure = new AbortController();
+  const recorder = new Recorder(log, (error) => failure.abort(error));
 
-  return runInterruptibly(async (stop) => {
-    const failures: unknown[] = [];
-    const recorder = new Recorder(log, (error) => {
-      failures.push(error);
-      stop.abort();
+  let proxy: RunningProxy;
+  try {
+    const { tls } = settings;
+    proxy = await startProxy({
+      ...settings,
+      ...hosts,
+      ...tls && { tls: true },
+      bootstrapServers,
+      port,
+      dialer: recorder.wrapDialer(socketDialer(typeof tls === "object" ? tls : {}), Boolean(tls)),
+      onError: (error) => printError(describeFailure(error)),
     });
-    const start = async () => {
-      const { tls } = settings;
-      const dialer = socketDialer(typeof tls === "object" ? tls : {});
-      return await startProxy({
-        ...settings,
-        ...hosts,
-        ...tls && { tls: true },
-        bootstrapServers,
-        port,
-        dialer: recorder.wrapDialer(dialer, Boolean(tls)),
-        onError: (error) => printError(describeFailure(error)),
-      });
-    };
-    const proxy = await start().catch((error) => {
-      if (!(error instanceof FakeBrokerError)) rethrowAsCliError(error);
-      const isBusy = Object(error.cause).code === "EADDRINUSE";
-      throw new CliError(error.message + (isBusy ? " Choose another with --port." : ""));
-    });
-    try {
-      // A second proxy that is started by mistake has failed by now, and cannot erase the recording.
-      if (path !== undefined) recorder.writeTo(new CaptureFile(path, !args.has("no-redact")));
-      if (!isLoopback(hosts.host)) output.printError(EXPOSURE_WARNING);
-      await output.print([proxy.bootstrapServers]);
-      output.printError(`Forwarding to ${[bootstrapServers].flat()}. Press Ctrl-C to stop.`);
-      await waitForAbort(stop.signal);
-    } finally {
-      await Promise.all([recorder.end(), proxy.close()]);
-    }
-    if (failures.length > 0) throw failures[0];
+  } catch (error) {
+    if (!(error instanceof FakeBrokerError)) rethrowAsCliError(error);
+    const isBusy = Object(error.cause).code === "EADDRINUSE";
+    throw new CliError(error.message + (isBusy ? " Choose another with --port." : ""));
+  }
+
+  async function finish(): Promise<void> {
+    await Promise.all([recorder.end(), proxy.close()]);
+    failure.signal.throwIfAborted();
     await output.print([""]);
     if (log.tracker.statistics.connections > 0) await printDiagnosis(diagnosis, io, output);
     else await output.print(["The proxy made no connection to a broker."]);
-    return ExitStatus.SUCCESS;
-  });
+    if (errors.size === 0) return;
+    // These leave little or no Kafka traffic, so the diagnosis can miss them.
+    const lines = [...errors].map((line) => `  ${escapeControls(line)}`);
+    await output.print(["", "The proxy itself reported these errors:", ...lines]);
+  }
+
+  try {
+    // A second proxy that is started by mistake has failed by now, and cannot erase the recording.
+    if (path !== undefined) recorder.writeTo(new CaptureFile(path, !args.has("no-redact")));
+    const { finished } = await runInterruptibly(async ({ signal }) => {
+      if (!isLoopback(hosts.host)) output.printError(EXPOSURE_WARNING);
+      await output.print([proxy.bootstrapServers]);
+      output.printError(`Forwarding to ${[bootstrapServers].flat()}. Press Ctrl-C to stop.`);
+      await Promise.race([waitForAbort(signal), waitForAbort(failure.signal)]);
+      const finished = finish();
+      // If standard output is stalled, the next signal after this wait ends the process.
+      await Promise.race([finished, sleep(STOP_GRACE_MS, undefined, { ref: false })]);
+      return { finished };
+    });
+    await finished;
+  } finally {
+    await proxy.close();
+  }
+  return ExitStatus.SUCCESS;
 }

@@ -3,7 +3,8 @@ import { parseBootstrapList } from "../../../client/cluster/bootstrap.ts";
 import type { Endpoint } from "../../../client/redirect/decision.ts";
 import { MAX_PORT, parseHost, splitHostPort } from "../../../client/redirect/host.ts";
 import { throwOnErrors } from "../../../protocol/options/validate.ts";
-import { BrokerLink } from "../../../testing/proxy/broker_link.ts";
+import { validateLinkSettings } from "../../../testing/proxy/broker_link.ts";
+import { skipRepeats } from "../../../testing/proxy/repeats.ts";
 import type { Arguments } from "../arguments.ts";
 import { rethrowAsCliError } from "../client/errors.ts";
 import { EXPOSURE_WARNING, readLinkOptions } from "../client/options.ts";
@@ -30,12 +31,12 @@ export async function runTunnel(args: Arguments, output: Output): Promise<number
 
   const { settings } = readLinkOptions(args);
   try {
-    new BrokerLink({ ...settings, ...brokers[0]! }); // This validates the settings.
+    validateLinkSettings(settings);
   } catch (error) {
     rethrowAsCliError(error);
   }
 
-  const log = (line: string) => output.printError(line);
+  const log = skipRepeats((line: string) => output.printError(line));
   const tunnel = await startTunnel({ listen, origins, brokers, settings, log }).catch((error) => {
     throw new CliError(`Cannot listen on ${listen.host}:${listen.port}: ${error.message}`);
   });
