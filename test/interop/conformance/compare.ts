@@ -41,6 +41,7 @@ const UNORDERED: Readonly<Record<string, string>> = {
   "JoinGroup.members": "memberId",
   "ListGroups.groups": "groupId",
   "ListTransactions.transactionStates": "transactionalId",
+  "ListPartitionReassignments.topics": "name",
   "Metadata.topics": "name",
   "Metadata.topics.partitions": "partitionIndex",
   "Produce.responses.partitionResponses": "index",

@@ -49,7 +49,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     fields: ["ConsumerGroupHeartbeat.heartbeatIntervalMs"],
     fake: 100,
-    guide: "send a heartbeat every 100 ms",
+    guide: "`group.consumer.heartbeat.interval.ms` to 100",
   },
   {
     fields: ["CreateTopics.topics.errorMessage"],

@@ -67,6 +67,7 @@ const MAX_IDLE_WAKES_PER_SECOND = 200;
 export class InvariantChecker {
   isClosed = false;
   isHealthy: boolean;
+  readonly #hasIncidents: boolean;
   usesAnyNodeOnly: boolean;
   /** Whether all effects of earlier inputs have been polled. Some checks need exact times. */
   isCaughtUp = true;
@@ -99,6 +100,7 @@ export class InvariantChecker {
 
   constructor(scenario: Scenario, settings: ClusterSettings, world: World, check: Check) {
     this.isHealthy = scenario.isHealthy;
+    this.#hasIncidents = !scenario.isHealthy;
     this.usesAnyNodeOnly = scenario.usesAnyNodeOnly;
     this.#wasRedirected = settings.redirector !== null;
     this.#settings = settings;
@@ -582,10 +584,14 @@ export class InvariantChecker {
       );
     }
     for (const { host, closeReasons } of this.#world.allNodes) {
+      // Incidents can delay a request or a login for longer than a session lasts.
+      const unexpected = closeReasons.filter((reason) =>
+        !this.#hasIncidents || !reason.startsWith("The SASL session expired")
+      );
       this.#check(
         "brokers receive only requests that they can read",
-        closeReasons.length === 0,
-        () => `${host}: ${closeReasons[0]}`,
+        unexpected.length === 0,
+        () => `${host}: ${unexpected[0]}`,
       );
     }
   }
