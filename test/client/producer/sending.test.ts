@@ -2,6 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { ProduceRequest } from "../../../codec/protocol/messages/produce.ts";
 import { readBatches } from "../../../codec/protocol/records/mod.ts";
 import { FakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
+import { storedZstd } from "../../interop/stored_zstd.ts";
+import { decompressors } from "../../protocol/records/decompressors.ts";
 import { connectProducer, OptionsError, type ProducerRecord } from "../../../mod.ts";
 import { RELEASES } from "../../fixtures/old_brokers.ts";
 import {
@@ -150,18 +152,16 @@ describe("a producer's batches", () => {
     it(`are compressed with ${codec}, also after a split`, async () => {
       const topics = [{ name: "orders", configs: { "max.message.bytes": "1000" } }];
       const cluster = new FakeCluster({ brokers: 1, topics });
-      // Not every runtime has zstd.
-      const reverse = { zstd: (bytes: Uint8Array) => bytes.slice().reverse() };
       const producer = await connectProducer({
         bootstrapServers: cluster.bootstrapServers,
         dialer: memoryDial(cluster.brokers),
         compressionType: codec,
-        compressors: reverse,
+        compressors: { zstd: storedZstd }, // Not every runtime has zstd.
       });
       const values = range(300).map((i) => `${i ** 5}`);
       await Promise.all(values.map((value) => producer.send({ topic: "orders", value })));
       await producer.close();
-      const records = await cluster.readRecords("orders", { decompressors: reverse });
+      const records = await cluster.readRecords("orders", { decompressors });
       expect(records.map(({ value }) => value)).toEqual(values);
       const { log } = cluster.topic("orders")!.partitions[0]!;
       expect([...readBatches(log.read(0n, {}))].at(-1)).toMatchObject({ codec });

@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { Producer } from "../../../mod.ts";
 import { catchError, type Outcome, placeOn, summarize, toOutcome, withProducer } from "./kit.ts";
+import { storedZstd } from "../../interop/stored_zstd.ts";
 
 function detach(bytes: Uint8Array): void {
   structuredClone(bytes, { transfer: [bytes.buffer as ArrayBuffer] });
@@ -15,7 +16,9 @@ describe("a producer's compressor", () => {
     "is called again if it has not finished within requestTimeoutMs",
     withProducer({ cluster: placeOn(1) }, async (t) => {
       let calls = 0;
-      const compressors = { zstd: (bytes: Uint8Array) => calls++ === 0 ? hang() : bytes };
+      const compressors = {
+        zstd: (bytes: Uint8Array) => calls++ === 0 ? hang() : storedZstd(bytes),
+      };
       t.producer = await t.connectProducer({ compressionType: "zstd", compressors });
       expect([await t.send("a"), await t.send("b")]).toEqual([[0], [1]]);
     }),

@@ -16,6 +16,10 @@ import {
 import { isTransient } from "../../../codec/client/common/errors.ts";
 import type { RebalanceListener } from "../../../codec/client/consumer/options.ts";
 import { ErrorCode } from "../../../codec/protocol/catalog/constants.ts";
+import {
+  compressSnappy,
+  decompressSnappy,
+} from "../../../codec/protocol/records/compression/snappy.ts";
 import { GROUP, INPUT, OUTPUT, parseValue, Process, toJson, type World } from "./world.ts";
 
 export const MODES = ["idempotent", "plain", "transactional"] as const;
@@ -75,10 +79,12 @@ class Writer {
       ...mode === "plain" && { enableIdempotence: false, acks: random.one(["all", 1, 0] as const) },
       ...mode === "transactional" &&
         { transactionalId: name, transactionTimeoutMs: random.one([10_000, 60_000]) },
-      // A real compressor would finish in real time.
+      // The runtime's compressors would finish in real time.
       ...world.choose("compression", ["none", "none", "slow"]) === "slow" && {
-        compressionType: "gzip",
-        compressors: { gzip: (bytes) => process.sleep(random.below(30)).then(() => bytes) },
+        compressionType: "snappy",
+        compressors: {
+          snappy: (bytes) => process.sleep(random.below(30)).then(() => compressSnappy(bytes)),
+        },
       },
     };
     world.trace(() => `${process.name} connects with ${toJson(options)}`);
@@ -243,7 +249,9 @@ function connectMember(world: World, process: Process, own: ConsumerOptions): Pr
     fetchMaxWaitMs: 5_000,
     maxPartitionFetchBytes: random.one([200, 1 << 20]),
     fetchMaxBytes: random.one([5_000, 1 << 20]),
-    decompressors: { gzip: (bytes) => process.sleep(random.below(30)).then(() => bytes) },
+    decompressors: {
+      snappy: (bytes) => process.sleep(random.below(30)).then(() => decompressSnappy(bytes)),
+    },
     onPartitionsAssigned: listen("assigned"),
     onPartitionsRevoked: listen("revoked"),
     onPartitionsLost: listen("lost"),
