@@ -126,7 +126,7 @@ describe("through the proxy", () => {
     ["a rule rejects the address", {}, { redirector: '* => reject "no route"' }, /no route/],
   ];
   for (const [what, cluster, options, why] of FAILURES) {
-    it(`no request reaches a broker, and the proxy says why, if ${what}`, async () => {
+    it(`no request reaches a broker, and the proxy reports why, if ${what}`, async () => {
       const { kafka, proxy, errors } = await start(cluster, options);
       await expect(
         connectBroker({ ...toEndpoint(proxy), clientId: "app" }).then((it) =>

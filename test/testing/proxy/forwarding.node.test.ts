@@ -34,14 +34,14 @@ function addTrailingBytes(frame: Uint8Array, text: string): Uint8Array {
 }
 
 describe("the proxy", () => {
-  it("gives each broker a port that leads to it, and changes nothing else", async () => {
+  it("opens a port that leads to each broker, and changes nothing else", async () => {
     const other = await Listener.start();
     onTestFinished(() => other.stop());
     const { connect } = await startHarness({
       redirector: `rack:r2 => 127.0.0.1:${other.endpoint.port}`,
     });
     const connection = await connect();
-    // The brokers have the same address, so only a redirect rule can tell them apart.
+    // The brokers have the same address, so only a redirect rule can distinguish them.
     const brokers = [1, 2].map((nodeId) => ({
       nodeId,
       host: "b.internal",
@@ -102,13 +102,13 @@ describe("the proxy", () => {
       const changed = new Set<string>();
       for (const { api, version, direction, frame } of lines) {
         if (direction === "response") continue;
-        const answer = lines.find((it) =>
+        const reply = lines.find((it) =>
           it.api === api && it.version === version && it.direction === "response"
         )!.frame.slice();
-        new DataView(answer.buffer).setInt32(4, peekRequestFrame(frame).correlationId);
-        const [sent, received] = await exchange(await connect(), frame, answer);
+        new DataView(reply.buffer).setInt32(4, peekRequestFrame(frame).correlationId);
+        const [sent, received] = await exchange(await connect(), frame, reply);
         expect(sent).toEqual(frame);
-        if (Buffer.compare(received!, answer) !== 0) changed.add(api);
+        if (Buffer.compare(received!, reply) !== 0) changed.add(api);
       }
       expect([[...changed].sort(), errors]).toEqual([
         ["ApiVersions", "DescribeCluster", "Metadata"],
@@ -253,7 +253,7 @@ describe("between a client and a broker that are both newer, the proxy", () => {
   });
 });
 
-describe("the proxy closes only the affected connection, and says why,", () => {
+describe("the proxy closes only the affected connection, and reports why,", () => {
   const truncated = (frame: Uint8Array) => toFrame(frame.subarray(4, -3));
   const CASES: [what: string, sender: "client" | "broker", bytes: Uint8Array, why: RegExp][] = [
     [
@@ -298,6 +298,26 @@ describe("the proxy closes only the affected connection, and says why,", () => {
       expect(await exchange(healthy, request(1), response(1))).toEqual([request(1), response(1)]);
     });
   }
+
+  it("if a response matches no request after one with acks=0", async () => {
+    const { connect, errors } = await startHarness();
+    const [client, broker] = await connect();
+    client.send(produce(1, 0), request(2));
+    await broker.readFrame().then(() => broker.readFrame());
+    broker.send(response(99));
+    expect(await client.readFrame()).toBeUndefined();
+    expect(errors).toEqual([expect.stringContaining("matches no request")]);
+  });
+
+  it("if a login is malformed, without quoting its password as a number", async () => {
+    const { connect, errors } = await startHarness();
+    const [client] = await connect();
+    // The token lacks its length, so the decoder reads "hunt" as that.
+    client.send(addTrailingBytes(toFrame([0, 36, 0, 1, 0, 0, 0, 1, 255, 255]), "hunter2"));
+    expect(await client.readFrame()).toBeUndefined();
+    expect(errors).toEqual([expect.stringContaining("SaslAuthenticateRequest")]);
+    expect(errors[0]).not.toMatch(/1,?752,?526,?45/);
+  });
 
   it("if a response has more brokers than it has ports for", async () => {
     const { connect, errors } = await startHarness();

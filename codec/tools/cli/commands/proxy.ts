@@ -1,6 +1,6 @@
 import { type Command, CONNECTION_OPTIONS, HOST_OPTIONS, LOG_OPTIONS } from "../command.ts";
 
-/** `kafka-wire proxy` stands between any client and a cluster. */
+/** `kafka-wire proxy` forwards the traffic between any client and a cluster. */
 export const proxyCommand: Command = {
   name: "proxy",
   operands: "",
