@@ -1,6 +1,6 @@
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import type { Direction } from "../../capture/event.ts";
-import type { CaptureTime, TcpEndpoint } from "../../capture/packet.ts";
+import type { CaptureTime, TcpConnection, TcpEndpoint } from "../../capture/packet.ts";
 import { anInteger, anObject, required, validateOptions } from "../../protocol/options/validate.ts";
 import { buildPacket, parseIpAddress, TcpFlag, type TcpPeer } from "./packet.ts";
 
@@ -73,7 +73,12 @@ export function exportConnection(
     segmentBytes = 1_460,
   } = options;
   const blocks = [encodeFileHeader("Exported from a decoded connection.")];
-  const connection = new ConnectionWriter(client, server, segmentBytes, (it) => blocks.push(it));
+  const ends = [client, server] as const;
+  const connection = new ConnectionWriter(
+    { number: 0, ends },
+    segmentBytes,
+    (it) => blocks.push(it),
+  );
   const allChunks = [...chunks];
   let time = allChunks[0]?.time ?? { seconds: 0, nanoseconds: 0 };
   connection.connect(time);
@@ -94,13 +99,13 @@ export class ConnectionWriter {
   #packetCount = 0;
 
   constructor(
-    client: TcpEndpoint,
-    server: TcpEndpoint,
+    { number, ends: [client, server] }: TcpConnection,
     segmentBytes: number,
     write: (block: Uint8Array) => void,
   ) {
-    this.#client = createPeer(client, 1_000);
-    this.#server = createPeer(server, 2_000);
+    // Ports are reused, and a SYN with the same sequence number would be a retransmission.
+    this.#client = createPeer(client, 1_000 + number);
+    this.#server = createPeer(server, 2_000 + number);
     this.#segmentBytes = segmentBytes;
     this.#write = write;
   }

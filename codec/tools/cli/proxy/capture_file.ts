@@ -81,8 +81,8 @@ export class CaptureFile {
     closeSync(this.#descriptor);
   }
 
-  #connect({ ends: [client, server] }: TcpConnection, time: CaptureTime): ConnectionWriter {
-    const writer = new ConnectionWriter(client, server, SEGMENT_BYTES, (it) => this.#write(it));
+  #connect(connection: TcpConnection, time: CaptureTime): ConnectionWriter {
+    const writer = new ConnectionWriter(connection, SEGMENT_BYTES, (it) => this.#write(it));
     writer.connect(time);
     return writer;
   }
