@@ -1,0 +1,16 @@
+name: Install programs
+description: Installs the dependencies, browsers, Java and other programs that the suites need.
+
+runs:
+  using: composite
+  steps:
+    - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+      with:
+        micromamba-version: 2.9.0-0
+    - shell: bash
+      run: |
+        npm ci --ignore-scripts
+        npm ci --ignore-scripts --prefix test/bench/peers
+        bash .ci/install-programs
+        echo "NODE_22=$PWD/build/node22/bin/node" >>"$GITHUB_ENV"
+        echo "NODE_24=$PWD/build/node24/bin/node" >>"$GITHUB_ENV"

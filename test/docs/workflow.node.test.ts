@@ -1,0 +1,13 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+
+function listScripts(file: string): string[] {
+  const scripts = readFileSync(file, "utf8")
+    .matchAll(/(?<=npm (?:run )?|- )(?:start|test|check)(?::[a-z]+)?(?![\w/])/g);
+  return [...new Set([...scripts].map(([script]) => script))].sort();
+}
+
+it("the GitHub workflow runs the same scripts as .ci/run", () => {
+  expect(listScripts(".ci/run")).toContain("test:interop");
+  expect(listScripts(".github/workflows/ci.yml")).toEqual(listScripts(".ci/run"));
+});
