@@ -41,7 +41,7 @@ function createSlowHandler() {
 const runAlone = (section: Section) => section.run();
 
 describeGuide("README.md", {
-  async "kafka-wire"(section) {
+  async "Produce and consume"(section) {
     const running = section.run();
     await eventually(() => expect(section.lines).toEqual(["paid"]));
     section.process.emit("SIGINT");

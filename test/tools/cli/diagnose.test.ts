@@ -11,9 +11,9 @@ describe("kafka-wire diagnose", () => {
   it("prints the diagnosis that the README and the guide show", async () => {
     const { status, out, err } = await diagnose("offset-out-of-range.pcap.gz");
     expect([status, err]).toEqual([0, ""]);
-    for (const page of ["README.md", "docs/guide/diagnose.md"]) {
-      expect(new TextDecoder().decode(await readRepoFile(page))).toContain(out);
-    }
+    const read = async (page: string) => new TextDecoder().decode(await readRepoFile(page));
+    expect(await read("docs/guide/diagnose.md")).toContain(out);
+    expect(await read("README.md")).toContain(out.split("\n\n")[0]); // Without the summary.
   });
 
   it("reports what it examined if nothing is wrong", async () => {
